@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { type BenchHost, renderInventory } from './inventory.js'
 import { runProcess } from './process.js'
 import type { TestBed } from './test-bed.js'
@@ -40,12 +41,21 @@ export async function withManyHosts<T>(
   try {
     return await work((count) => bed.write(`many-${count}.yaml`, renderInventory(manyHosts(count), access)))
   } finally {
+    await bed.onHost(host.name, `systemctl stop ${unit}; rm -f ${config}`)
+    await waitForClosedConnections()
     await runProcess(['ip', 'route', 'delete', range, 'via', host.address])
-    await bed.onHost(
-      host.name,
-      `systemctl stop ${unit}; ip route delete local ${range} dev lo; rm -f ${config}`,
-    )
+    await bed.onHost(host.name, `ip route delete local ${range} dev lo`)
   }
+}
+
+/** Without the route, the last packets of a kept connection would go to the default gateway. */
+async function waitForClosedConnections(): Promise<void> {
+  for (let tries = 0; tries < 150; tries++) {
+    const { stdout } = await runProcess(['ss', '-Htn', 'exclude', 'time-wait', 'dst', range])
+    if (stdout === '') return
+    await sleep(500)
+  }
+  throw new Error(`connections to ${range} are still open, so its route stays until the lab is down`)
 }
 
 /** The first `count` of them. */
