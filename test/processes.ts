@@ -7,6 +7,7 @@ export const processTests = [
   'compatibility.test.ts',
   'docs/sbom.test.ts',
   'docs/troubleshoot.test.ts',
+  'engine/delegated-tasks.test.ts',
   'engine/host/hosts.test.ts',
   'engine/play/resume.test.ts',
   'engine/task/async.test.ts',

@@ -89,7 +89,7 @@ export type Outcome =
 
 export interface RunOptions {
   readonly become?: Become | undefined
-  /** The host whose task it is, if that was delegated to this one. */
+  /** The host whose task it is, if that was delegated to this one and may overlap with those of other hosts. */
   readonly taskOf?: string | undefined
   readonly signal?: AbortSignal | undefined
   /** Once it is aborted, the script no longer waits for a lock that another run holds. */

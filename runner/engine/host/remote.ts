@@ -11,7 +11,7 @@ export interface RemoteOptions {
   readonly name: string
   readonly user: string
   readonly become?: Become | undefined
-  /** The host whose task it is, if that was delegated. */
+  /** The host whose task it is, if that was delegated and may overlap with those of other hosts. */
   readonly taskOf?: string | undefined
   readonly environment: Readonly<Record<string, string>>
   /** Milliseconds for all scripts and uploads together; of a module's own limit and this one, the shorter holds. */

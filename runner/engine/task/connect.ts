@@ -32,6 +32,7 @@ export async function openHost(
   if (become?.password) run.redactor.add(become.password)
   const { action } = task
   const awaits = action.kind !== 'control' && action.module.awaitsHost
+  const overlaps = name !== host.name && action.kind === 'module' && action.module.canOverlap
   const isBack = host.returning && name === host.name
   const open = () => (isBack ? run.connections.back(target) : run.connections.to(target))
   const connection = awaits ? undefined : await open()
@@ -40,7 +41,7 @@ export async function openHost(
     name,
     user: connection?.user ?? target.user ?? '',
     become,
-    taskOf: name === host.name ? undefined : host.name,
+    taskOf: overlaps ? host.name : undefined,
     environment: environmentOf(task.keywords, scope),
     timeoutMs: effective.timeoutMs,
     signal: context.kill,

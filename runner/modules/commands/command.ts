@@ -84,6 +84,7 @@ export const command = defineModule({
   args,
   freeForm: 'cmd',
   canDetach: true,
+  canOverlap: true,
   probe: (host, args: Args) => probeGuards(host, args),
   diff(args, state) {
     if (state.skip !== undefined) return undefined

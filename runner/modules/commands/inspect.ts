@@ -54,6 +54,7 @@ export const inspect = defineModule({
       program: args.script ?? (await controller.readFile(controller.find('files', args.src!))),
     }
   },
+  canOverlap: true,
   probe: (host, { program, argv }) => host.run(run({ program: program!, words: joinWords(argv) })),
   diff({ src }, state: Completed) {
     if (state.code === 0) return undefined

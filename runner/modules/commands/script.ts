@@ -85,6 +85,7 @@ export const runScript = defineModule({
     const [file = ''] = splitShellWords(args.cmd)
     return { ...args, program: await controller.readFile(controller.find('files', file)) }
   },
+  canOverlap: true,
   probe: (host, args: Args) => probeGuards(host, args),
   diff(args, state) {
     if (state.skip !== undefined) return undefined

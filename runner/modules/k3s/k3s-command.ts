@@ -43,6 +43,7 @@ export const k3sCommand = defineModule({
     ],
   },
   args,
+  canOverlap: true,
   probe: async (_host, _args: Args) => ({}),
   diff: (args, state) => command.diff(asCommand(args), state),
   apply: (host, args, change) => command.apply(host, asCommand(args), change),

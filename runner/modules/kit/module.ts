@@ -104,6 +104,11 @@ export interface Module<A = unknown, S = unknown, C = unknown> {
    * run does not wait (`async`).
    */
   readonly canDetach?: true
+  /**
+   * If several hosts delegate it to one, their scripts run there at the same time. For modules that run the user's commands or wait.
+   * Scripts of other modules take turns, because they could change the same file, user or package.
+   */
+  readonly canOverlap?: true
   /** Its `apply` needs no lock on the host: it works while another run holds it. */
   readonly ignoresLock?: true
   /** It waits for the host itself: a connection that cannot be opened is an error of a script, not of the task. */

@@ -53,6 +53,7 @@ export const k8sInfo = defineModule({
   },
   args,
   aliases: { api: 'api_version', version: 'api_version', verify_ssl: 'validate_certs' },
+  canOverlap: true,
   async probe(host, args: Args): Promise<readonly unknown[]> {
     const values = {
       kubectl: kubectlOf(args),

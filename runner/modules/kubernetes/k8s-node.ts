@@ -39,6 +39,7 @@ export const k8sNode = defineModule({
     ],
   },
   args: nodeArgs,
+  canOverlap: true,
   async probe(host, args: NodeArgs): Promise<NodeState> {
     const pods = args.drain ? 'yes' : 'no'
     const values = {

@@ -136,6 +136,7 @@ export const k8sWait = defineModule({
     ],
   },
   args,
+  canOverlap: true,
   async probe(host, args: Args) {
     return answerOf(outputText((await host.query(scriptFor(args, 0))).stdout))
   },

@@ -35,6 +35,7 @@ export const uri = defineModule({
     ],
   },
   args,
+  canOverlap: true,
   async probe(host, args: Args): Promise<State> {
     const { skip } = await probeGuards(host, args)
     if (skip !== undefined) return { skip }

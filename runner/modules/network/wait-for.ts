@@ -155,6 +155,7 @@ export const waitFor = defineModule({
     ],
   },
   args,
+  canOverlap: true,
   async probe(host, args: Args): Promise<State> {
     const drain = args.state === 'drained' ? await drainOf(host, args) : undefined
     if (args.port === undefined && args.path === undefined) return { met: true, drain }

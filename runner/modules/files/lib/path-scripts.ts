@@ -65,13 +65,14 @@ export const makeParents = `${own}make() {
   make "\${1%/*}"
   # a/.. is there as soon as a is.
   [ -d "$1" ] && return 0
-  if [ -n "$mode" ]; then
-    (umask 077 && mkdir -- "$1") || exit 1
-  else
-    (umask 022 && mkdir -- "$1") || exit 1
-    # The mkdir of uutils takes away the bit that the directory above hands down.
-    if [ -g "\${1%/*}/" ] && [ ! -g "$1" ]; then chmod g+s -- "$1" || exit 1; fi
+  if [ -n "$mode" ]; then fs_mask=077; else fs_mask=022; fi
+  if ! (umask "$fs_mask" && mkdir -- "$1"); then
+    # Another host that shares the file system may have been faster.
+    [ -d "$1" ] && [ ! -L "$1" ] && return 0
+    exit 1
   fi
+  # The mkdir of uutils takes away the bit that the directory above hands down.
+  if [ -z "$mode" ] && [ -g "\${1%/*}/" ] && [ ! -g "$1" ]; then chmod g+s -- "$1" || exit 1; fi
   fs_new "$1" "$1" dir
   own "$1"
   if [ -n "$mode" ]; then chmod -- "$mode" "$1" || exit 1; fi

@@ -1,0 +1,52 @@
+import { readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { play, temporaryFolder } from '../../support/playbook.js'
+
+const names = ['h1', 'h2', 'h3', 'h4', 'h5', 'h6', 'h7', 'h8']
+
+/** Runs a task on all hosts. `mkdir` is slow there, so that those who run at the same time meet in it. */
+async function onAll(task: string, files: Record<string, string> = {}) {
+  const dir = temporaryFolder({
+    ...files,
+    'bin/mkdir': '#!/bin/sh\nsleep 0.3\nexec /bin/mkdir "$@"\n',
+  })
+  const ran = await play(
+    `
+- hosts: web
+  gather_facts: false
+  environment: { PATH: "${dir}/bin:/usr/bin:/bin" }
+  tasks:
+    - { file: { path: ${dir}/bin/mkdir, mode: "0755" }, run_once: true }
+    - { ${task.replaceAll('DIR', dir).replaceAll('HOST', '<%= inventory_hostname %>')} }
+`,
+    { dir, hosts: names.length },
+  )
+  expect(ran.trace.filter((line) => line.endsWith('failed'))).toEqual([])
+  expect(ran).toMatchObject({ exitCode: 0, stderr: '' })
+  return dir
+}
+
+it.each([
+  'file: { path: "DIR/a/b/HOST", state: directory }',
+  'file: { path: "DIR/a/b/HOST", state: directory, mode: "0755" }',
+  'lineinfile: { path: "DIR/a/b/HOST", line: x, create: true }',
+])('hosts can create the same directories: %s', async (task) => {
+  for (const keyword of [', delegate_to: localhost', ''])
+    expect(readdirSync(join(await onAll(task + keyword), 'a/b')).sort()).toEqual(names)
+})
+
+it('the scripts of a delegated module do not overlap', async () => {
+  const validate = "sh -c '/bin/mkdir DIR/busy && sleep 0.1 && rmdir DIR/busy' %s"
+  await onAll(`copy: { dest: "DIR/HOST", content: x, validate: "${validate}" }, delegate_to: localhost`)
+})
+
+const meet = 'cd "$1"; touch "here-$2"; until [ "$(ls here-* | wc -l)" = 8 ]; do sleep 0.1; done\n'
+
+it.each([
+  'command: "sh DIR/meet.sh DIR HOST"',
+  'shell: "sh DIR/meet.sh DIR HOST"',
+  'script: "meet.sh DIR HOST"',
+])('delegated commands run at the same time: %s', async (task) => {
+  await onAll(`${task}, delegate_to: localhost, timeout: 15`, { 'meet.sh': `#!/bin/sh\n${meet}` })
+})
