@@ -8,7 +8,15 @@ import { withCurrentVars } from '../plan/read/vars-files.js'
 import type { Files } from '../syntax/files.js'
 import type { Run } from './context.js'
 import { createControllers } from './controller.js'
-import { limitsOf, type PlayLimits, patternOf, playHosts, playScope, runPlay } from './play/play.js'
+import {
+  failHosts,
+  limitsOf,
+  type PlayLimits,
+  patternOf,
+  playHosts,
+  playScope,
+  runPlay,
+} from './play/play.js'
 import { firstFalse } from './task/keywords.js'
 import { connectionPasswords, hideVariables } from './task/redact.js'
 import { taskScope } from './variables/scope.js'
@@ -89,7 +97,7 @@ async function runPlays(
   const controllers = createControllers(files)
   const played = new Set(hosts.flatMap((names) => names ?? []))
   for (const [index, planned] of run.plan.plays.entries()) {
-    const play = inputErrors(() => withCurrentVars(planned, files))
+    const { play, problem } = currentPlay(planned, files)
     const isNext = index > 0 && play.playbook !== run.plan.plays[index - 1]!.playbook
     if (isNext && hasFailed(run, played)) {
       reportSkipped(run, index - 1)
@@ -97,7 +105,7 @@ async function runPlays(
     }
     const names = hostsByNow(run, play, hosts[index])
     for (const name of names) played.add(name)
-    const active = names.filter((name) => run.hosts.get(name)?.state === 'active')
+    const active = names.map((name) => run.hosts.get(name)!).filter(({ state }) => state === 'active')
     if (run.stop.aborted) return { played, isComplete: false }
     if (names.length === 0) {
       const pattern = patternOf(run, play)
@@ -108,13 +116,24 @@ async function runPlays(
     }
     hideSecrets(run, play, names)
     if (active.length === 0) continue
-    const { aborted } = await runPlay(run, play, names, { playVars: answers, ...limits[index]! }, controllers)
-    if (aborted) {
+    if (problem) failHosts(run, active, problem)
+    const given = { playVars: answers, ...limits[index]! }
+    if (problem || (await runPlay(run, play, names, given, controllers)).aborted) {
       reportSkipped(run, index)
       return { played, isComplete: false }
     }
   }
   return { played, isComplete: true }
+}
+
+/** An earlier play may have written its `vars_files`. A mistake in them fails its hosts: exit code 1 would say that none was touched. */
+function currentPlay(play: Play, files: Files): { readonly play: Play; readonly problem?: EvaluationError } {
+  try {
+    return { play: withCurrentVars(play, files) }
+  } catch (error) {
+    if (error instanceof EvaluationError) return { play, problem: error }
+    throw error
+  }
 }
 
 /** Whether a host has failed or could not be reached: then no further playbook begins (Ansible's rule). */

@@ -2,6 +2,7 @@ import type { Compiled } from '../expression/compiled.js'
 import type { LoadedInventory } from '../inventory/inventory.js'
 import type { ControlModule } from '../modules/control/control.js'
 import type { AnyModule } from '../modules/kit/module.js'
+import type { Files } from '../syntax/files.js'
 import type { MappingEntry } from '../syntax/node.js'
 import type { Span } from '../syntax/source.js'
 import type { Layer } from '../vars/layers.js'
@@ -235,8 +236,12 @@ export interface HostVarsFile {
   readonly names: readonly Compiled[]
   /** Every file that it can be. */
   readonly possible: readonly Layer[]
-  /** The variables of the first that is there. @throws EvaluationError if none is */
-  read(names: readonly string[]): Layer
+  /**
+   * The variables of the first that is there.
+   * @param files as they are now; by default, as they were when the plan was read
+   * @throws EvaluationError if none is
+   */
+  read(names: readonly string[], files?: Files): Layer
 }
 
 export interface Play {

@@ -115,12 +115,17 @@ function batchesOf(
   try {
     return cutBatches(active, batchSizes(play.serial, total, scope))
   } catch (error) {
-    run.emit({ type: 'message', level: 'error', text: failedItem(undefined, error).message ?? '' })
-    for (const host of active) {
-      host.state = 'failed'
-      host.stats.failed++
-    }
+    failHosts(run, active, error)
     return undefined
+  }
+}
+
+/** Reports an error that keeps a play from starting. */
+export function failHosts(run: Run, hosts: readonly HostRun[], error: unknown): void {
+  run.emit({ type: 'message', level: 'error', text: failedItem(undefined, error).message ?? '' })
+  for (const host of hosts) {
+    host.state = 'failed'
+    host.stats.failed++
   }
 }
 

@@ -6,7 +6,7 @@ import type { Node } from '../../syntax/node.js'
 import { asMapping } from '../../syntax/read.js'
 import { type SourceFile, withholdValues } from '../../syntax/source.js'
 import { parseYaml } from '../../syntax/yaml.js'
-import type { Layer } from '../../vars/layers.js'
+import { isSameList, type Layer } from '../../vars/layers.js'
 import { variablesFromNode } from '../../vars/variables.js'
 import type { HostVarsFile, Play } from '../plays.js'
 import { type Reader, readValue } from './context.js'
@@ -60,11 +60,12 @@ function readOfHosts(item: Node, nodes: readonly Node[], dir: string, reader: Re
     place: { name: 'vars-files', vars: new Map() },
     names,
     possible: [...layers.values()],
-    read(texts) {
-      const path = firstThere(texts, dir, files)
+    read(texts, current = files) {
+      const path = firstThere(texts, dir, current)
       if (path === undefined)
         throw new EvaluationError(`the file of variables does not exist: ${texts.join(', ')}`, item.span)
-      const layer = layers.get(path) ?? layerOf(path, files, refuse)
+      const known = layers.get(path)
+      const layer = known ? currentLayer(known, current) : layerOf(path, current, refuse)
       layers.set(path, layer)
       return layer
     },
@@ -103,21 +104,30 @@ function possiblePaths(name: Compiled, dir: string, files: Files): string[] {
 const sources = new WeakMap<Layer, SourceFile>()
 
 function layerOf(path: string, files: Files, report: Report): Layer {
-  const layer = readLayer(path, files, report) ?? { name: 'vars-files', vars: new Map() }
+  return readLayer(path, files, report) ?? withSource({ name: 'vars-files', vars: new Map() }, path, files)
+}
+
+function withSource(layer: Layer, path: string, files: Files): Layer {
   const source = files.read(path)
   if (source) sources.set(layer, source)
   return layer
 }
 
+/** Reads the file of a layer again if it has changed. One that was deleted keeps its variables. @throws EvaluationError */
+function currentLayer(layer: Layer, files: Files): Layer {
+  const source = sources.get(layer)
+  const now = source && files.read(source.path)
+  return now && now.text !== source.text ? layerOf(source.path, files, refuse) : layer
+}
+
 /** The play with the variables that its files hold now: an earlier play may have written them. @throws EvaluationError */
 export function withCurrentVars(play: Play, files: Files): Play {
-  const current = (layer: Layer): Layer => {
-    const source = sources.get(layer)
-    const isSame = source === undefined || files.read(source.path)?.text === source.text
-    return isSame ? layer : layerOf(source.path, files, refuse)
-  }
-  const layers = play.layers.map(current)
-  return layers.some((layer, index) => layer !== play.layers[index]) ? { ...play, layers } : play
+  const layers = play.layers.map((layer) => currentLayer(layer, files))
+  const varsFilesOfHosts = play.varsFilesOfHosts.map(
+    (file): HostVarsFile => ({ ...file, read: (names) => file.read(names, files) }),
+  )
+  const isSame = varsFilesOfHosts.length === 0 && isSameList(layers, play.layers)
+  return isSame ? play : { ...play, layers, varsFilesOfHosts }
 }
 
 /** Nothing where the file is no mapping. */
@@ -126,5 +136,6 @@ function readLayer(path: string, files: Files, report: Report): Layer | undefine
   const node = file && parseYaml(file, report)
   const mapping = node && asMapping(node, 'a file of variables', report)
   const options = { jinja: 'inventory', note: path } as const
-  return mapping && { name: 'vars-files', vars: variablesFromNode(mapping, 'vars-files', report, options) }
+  const vars = mapping && variablesFromNode(mapping, 'vars-files', report, options)
+  return vars && withSource({ name: 'vars-files', vars }, path, files)
 }

@@ -52,10 +52,27 @@ it('a template of a role in Jinja stays one when it has changed', async () => {
   expect(ran.messages).toEqual(['h1: two 2'])
 })
 
-it('a play uses what its vars_files hold when it begins', async () => {
-  const dir = temporaryFolder({ 'own.yaml': 'value: one\n' })
-  const play1 = `- hosts: web\n  gather_facts: false\n  vars_files: [own.yaml]\n  tasks:\n${show('value')}`
-  const change = `    - shell: sed -i s/one/two/ own.yaml\n      args: { chdir: "${dir}" }\n`
-  const ran = await play(`${play1}${change}${play1}`, { dir })
-  expect(ran.messages).toEqual(['h1: one', 'h1: two'])
+/** Two plays with the same `vars_files`. The first one runs a command on the file. */
+function playsWith(name: string, command: string) {
+  const dir = temporaryFolder({ 'own-h1.yaml': 'value: one\n' })
+  const each = `- hosts: web\n  gather_facts: false\n  vars_files: ["${name}"]\n  tasks:\n${show('value')}`
+  const change = `    - shell: ${command} own-h1.yaml\n      args: { chdir: "${dir}" }\n`
+  return play(`${each}${change}${each}`, { dir })
+}
+
+it('a file of vars_files that was deleted keeps its variables', async () => {
+  expect((await playsWith('own-h1.yaml', 'rm')).messages).toEqual(['h1: one', 'h1: one'])
+})
+
+const varsFiles = ['own-h1.yaml', 'own-<%= inventory_hostname %>.yaml']
+
+it.each(varsFiles)('a play uses what its vars_files hold when it begins: %s', async (name) => {
+  expect((await playsWith(name, 'sed -i s/one/two/')).messages).toEqual(['h1: one', 'h1: two'])
+})
+
+it.each(varsFiles)('a mistake that an earlier play writes there fails the hosts: %s', async (name) => {
+  const ran = await playsWith(name, "sed -i 's/one/[two/'")
+  expect(ran.exitCode).toBe(2)
+  expect(JSON.stringify(ran.events)).toMatch(/own-h1\.yaml:\d+:\d+: /)
+  expect(ran.events.at(-1)).toMatchObject({ type: 'run_finished', stats: { h1: { changed: 1, failed: 1 } } })
 })
