@@ -35,6 +35,8 @@ export function optimizeIfLong(): void {
   setTimeout(optimizeAsUsual, shortRunMs).unref()
 }
 
+const modulesOfEveryRun = ['node:crypto', 'node:fs/promises', 'node:timers/promises']
+
 export interface BuiltProgram {
   readonly script: Script
   readonly program: typeof entry
@@ -47,7 +49,9 @@ export interface BuiltProgram {
  * @param digest of the program's text; without it, no other code than the build's is used
  */
 export function readProgram(path: string, digest?: string): BuiltProgram {
-  // V8 takes code only if it was made under the same flags.
+  // V8 takes code only if it was made under the same flags: that of Node's modules under the defaults, that of the program under ours.
+  const load = createRequire(path)
+  for (const name of modulesOfEveryRun) load(name)
   optimizeLate()
   const built = `${path}.${codeName}`
   const own = digest === undefined || existsSync(built) ? undefined : ownCodePath(digest)
@@ -55,7 +59,7 @@ export function readProgram(path: string, digest?: string): BuiltProgram {
   const script = new Script(text, { filename: path, ...(cachedData && { cachedData }) })
   const keep = own === undefined ? undefined : codeKeeper(script, own)
   const module = { exports: {} as typeof entry }
-  script.runInThisContext()(module.exports, createRequire(path), module, path, dirname(path))
+  script.runInThisContext()(module.exports, load, module, path, dirname(path))
   const keepCode = (): void => {
     if (!keep) return
     optimizeLate()

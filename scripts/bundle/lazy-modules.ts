@@ -40,11 +40,16 @@ export function lazyImports(source: string): string {
   )
 }
 
-/** What a package asserts with `assert` is asserted, but Node's module is loaded by the first assertion. */
-export const lazyAssert = (source: string): string =>
-  source
-    .replace(/^(?:const|var) assert = require\('assert'\);$/m, '')
-    .replace(/\bassert(?=[.(])/g, "require('assert')")
+const smallAssert = `const assert = (value, ...rest) => { if (!value) require('assert')(value, ...rest) };
+assert.ok = assert;
+assert.equal = (a, b, ...rest) => { if (a !== b) require('assert').equal(a, b, ...rest) };`
+
+/** Assertions of a package load Node's module only if they fail. */
+export function lazyAssert(source: string): string {
+  const [other] = /\bassert\.(?!ok\(|equal\()\w+/.exec(source) ?? []
+  if (other) throw new Error(`a package uses ${other}: see lazyAssert`)
+  return source.replace(/^(?:const|var) assert = require\('assert'\);$/m, smallAssert)
+}
 
 /** ssh2 opens zlib when it is loaded: here its first compressed connection does. */
 export function lazyZlib(source: string): string {

@@ -72,6 +72,19 @@ interface Packets {
 it('does no work of packages at each start that few runs need', () => {
   const writer = lazyAssert(ofPackage('asn1/lib/ber/writer.js'))
   expect(writer).not.toMatch(/assert = require/)
-  expect(writer).toContain("require('assert').ok(from)")
   expect(knownEd25519(ofPackage('ssh2/lib/protocol/constants.js'))).toContain('crypto.getFips() === 0 ||')
+})
+
+it('loads assert only for an assertion that fails', () => {
+  const loaded: string[] = []
+  const run = (code: string) =>
+    new Function('require', lazyAssert(`var assert = require('assert');\n${code}`))((name: string) => {
+      loaded.push(name)
+      return createRequire(import.meta.url)(name)
+    })
+  run('assert(1); assert.ok(1); assert.equal(1, 1)')
+  expect(loaded).toEqual([])
+  for (const code of ['assert(0, "why")', 'assert.ok(0, "why")', 'assert.equal(1, 2, "why")'])
+    expect(() => run(code)).toThrow('why')
+  expect(() => lazyAssert('assert.deepEqual(a, b)')).toThrow('assert.deepEqual')
 })
