@@ -12,8 +12,12 @@ export function quote(value: string | Buffer | Secret): Buffer {
   return Buffer.from(quoteLatin1(value), 'latin1')
 }
 
+/** Printable ASCII without `'`, as most values are. */
+const plainText = /^[ -&(-~]*$/
+
 /** The same as text of one character a byte: what is put together of many words is faster so. */
 export function quoteLatin1(value: string | Buffer | Secret): string {
+  if (typeof value === 'string' && plainText.test(value)) return `'${value}'`
   const text = latin1(value)
   if (text.includes('\0')) throw new QuoteError('a value with a NUL byte cannot reach a shell')
   return `'${text.replaceAll("'", "'\\''")}'`

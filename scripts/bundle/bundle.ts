@@ -7,6 +7,7 @@ import { builtExpressions } from './built-expressions.js'
 import { builtIncludes } from './built-includes.js'
 import { knownEd25519, lazyAssert, lazyImports, lazyRegistry, lazyZlib } from './lazy-modules.js'
 import { changedCiphers } from './ssh2-ciphers.js'
+import { stableSpreads } from './stable-spreads.js'
 
 /**
  * Bundles the program into one file, program.cjs, with the code that V8 makes of it beside it (see built-program.ts): reading
@@ -189,7 +190,7 @@ writeFileSync(join(out, 'index.js'), index)
  */
 function finish(path: string): string {
   const escaped = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`
-  const text = readFileSync(path, 'utf8').replace(/[^\0-\x7f]/g, escaped)
+  const text = stableSpreads(readFileSync(path, 'utf8')).replace(/[^\0-\x7f]/g, escaped)
   const program = `(function (exports, require, module, __filename, __dirname) {${text}\n})`
   writeFileSync(path, program)
   return createHash('sha256').update(program).digest('hex').slice(0, 32)

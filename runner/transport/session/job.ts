@@ -1,5 +1,5 @@
 import type { Outcome, RunOptions, Script } from '../transport.js'
-import { type OutputBuffer, output, outputBuffer } from './output-buffer.js'
+import { OutputBuffer, output } from './output-buffer.js'
 
 /** What a session answers: an outcome, or that the script certainly did not begin and may be given to another session. */
 export type SessionOutcome = Outcome | { readonly kind: 'notStarted' }
@@ -38,8 +38,8 @@ export function newJob(
   return {
     script,
     onOutput,
-    stdout: outputBuffer(limit),
-    stderr: outputBuffer(limit),
+    stdout: new OutputBuffer(limit),
+    stderr: new OutputBuffer(limit),
     settle,
     fail,
     sequence: 0,

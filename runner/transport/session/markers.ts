@@ -17,7 +17,7 @@ export interface MarkerSink {
   marker(marker: Marker): void
 }
 
-const markerRule = /^(\d{1,15}):([beul]):(\d{1,10})$/
+const markerRule = /^(\d{1,15}):([beul]):(\d{1,10})\n/
 const longestTail = 32
 
 /** Feeds chunks of one stream of a session; finds markers however they are split; keeps less than 70 bytes. */
@@ -25,30 +25,25 @@ export function markerReader(nonce: string, sink: MarkerSink): (chunk: Buffer) =
   const text = `${markerByte}${nonce}:`
   // Memory of its own: in Node's pool, it would keep 8 KiB for as long as the connection is open.
   const start = Buffer.alloc(text.length, text)
-  let carry = Buffer.alloc(0)
+  let carry: Buffer | undefined
   return (chunk) => {
-    let rest = carry.length > 0 ? Buffer.concat([carry, chunk]) : chunk
-    carry = Buffer.alloc(0)
-    while (rest.length > 0) {
-      const at = rest.indexOf(start)
-      if (at < 0) {
-        const kept = partialStart(rest, start)
-        if (rest.length > kept) sink.data(rest.subarray(0, rest.length - kept))
-        carry = Buffer.from(rest.subarray(rest.length - kept))
-        return
-      }
-      if (at > 0) sink.data(rest.subarray(0, at))
-      const tail = rest.subarray(at + start.length, at + start.length + longestTail)
-      const newline = tail.indexOf(10)
-      if (newline < 0 && tail.length < longestTail) {
-        carry = Buffer.from(rest.subarray(at))
-        return
-      }
-      const match = markerRule.exec(tail.subarray(0, Math.max(newline, 0)).toString('latin1'))
-      if (match)
+    const bytes = carry ? Buffer.concat([carry, chunk]) : chunk
+    carry = undefined
+    for (let from = 0; from < bytes.length; ) {
+      const found = bytes.indexOf(start, from)
+      const at = found < 0 ? bytes.length - partialStart(bytes.subarray(from), start) : found
+      if (at > from) sink.data(bytes.subarray(from, at))
+      if (at === bytes.length) return
+      from = at + start.length
+      const tail = bytes.toString('latin1', from, from + longestTail)
+      const match = markerRule.exec(tail)
+      if (match) {
         sink.marker({ sequence: Number(match[1]), kind: match[2] as Marker['kind'], value: Number(match[3]) })
-      else sink.data(rest.subarray(at, at + start.length))
-      rest = rest.subarray(at + start.length + (match ? newline + 1 : 0))
+        from += match[0].length
+      } else if (tail.length < longestTail && !tail.includes('\n')) {
+        carry = Buffer.from(bytes.subarray(at))
+        return
+      } else sink.data(bytes.subarray(at, from))
     }
   }
 }

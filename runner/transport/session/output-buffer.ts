@@ -1,28 +1,27 @@
 import type { Output } from '../transport.js'
 
 /** Keeps at most `limit` bytes of a stream; the rest is counted as truncated and forgotten. */
-export interface OutputBuffer {
-  add(chunk: Buffer): void
-  bytes(): Buffer
-  readonly truncated: boolean
-}
+export class OutputBuffer {
+  readonly #chunks: Buffer[] = []
+  /** Below zero once bytes were dropped. */
+  #room: number
 
-export function outputBuffer(limit: number): OutputBuffer {
-  const chunks: Buffer[] = []
-  let size = 0
-  let truncated = false
-  return {
-    add(chunk) {
-      const room = limit - size
-      if (chunk.length > room) truncated = true
-      // A copy, because a view would keep the whole network buffer alive.
-      if (room > 0) chunks.push(Buffer.from(chunk.subarray(0, room)))
-      size += Math.min(room, chunk.length)
-    },
-    bytes: () => Buffer.concat(chunks),
-    get truncated() {
-      return truncated
-    },
+  constructor(limit: number) {
+    this.#room = limit
+  }
+
+  add(chunk: Buffer): void {
+    // A copy, because a view would keep the whole network buffer alive.
+    if (this.#room > 0) this.#chunks.push(Buffer.from(chunk.subarray(0, this.#room)))
+    this.#room -= chunk.length
+  }
+
+  bytes(): Buffer {
+    return this.#chunks.length === 1 ? this.#chunks[0]! : Buffer.concat(this.#chunks)
+  }
+
+  get truncated(): boolean {
+    return this.#room < 0
   }
 }
 

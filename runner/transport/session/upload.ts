@@ -5,7 +5,7 @@ import type { Outcome, RunOptions, Script } from '../transport.js'
 import type { Channel, ChannelEnd, Remote } from './channel.js'
 import { onAbort } from './on-abort.js'
 import { startProgram } from './open.js'
-import { output, outputBuffer } from './output-buffer.js'
+import { OutputBuffer, output } from './output-buffer.js'
 import { deathSignal } from './signals.js'
 
 const outputLimit = 64 * 1024
@@ -24,8 +24,8 @@ export async function uploadFile(
   { become, signal }: RunOptions,
 ): Promise<Outcome> {
   const channel = await startProgram(remote, become, uploadProgram(path))
-  const stdout = outputBuffer(outputLimit)
-  const stderr = outputBuffer(outputLimit)
+  const stdout = new OutputBuffer(outputLimit)
+  const stderr = new OutputBuffer(outputLimit)
   channel.stdout.on('data', (chunk: Buffer) => stdout.add(chunk)).resume()
   channel.stderr.on('data', (chunk: Buffer) => stderr.add(chunk)).resume()
   if (signal?.aborted) channel.close()

@@ -1,5 +1,6 @@
 /** PATTERNS of ssh_config(5): `*` and `?` alone. Linear in time, whatever the pattern. */
 export function matchesPattern(pattern: string, text: string): boolean {
+  if (!pattern.includes('*') && !pattern.includes('?')) return pattern === text
   let [p, n, star, mark] = [0, 0, -1, 0]
   while (n < text.length) {
     if (pattern[p] === '*') [star, mark] = [p++, n]

@@ -1,13 +1,10 @@
 import type { Duplex } from 'node:stream'
 import type { Client } from 'ssh2'
 
-/** What of ssh2's inside is reached into (see ssh-hooks.ts). */
+/** What of ssh2's inside is reached into (see login.ts). */
 interface Inside {
-  readonly _protocol: { _cipher: Cipher }
-}
-
-interface Cipher {
-  encrypt(packet: Buffer): void
+  /** After each exchange of keys, the new cipher writes with this function. */
+  readonly _protocol: { _onWrite: (piece: Buffer) => void }
 }
 
 /**
@@ -26,21 +23,13 @@ export function sendWholePackets(client: Client, stream: Duplex): void {
     corked = false
     stream.uncork()
   }
-  let cipher = protocol._cipher
-  // ssh2 puts another one there after every exchange of keys.
-  Object.defineProperty(protocol, '_cipher', {
-    get: () => cipher,
-    set: (next: Cipher) => {
-      const encrypt = next.encrypt.bind(next)
-      next.encrypt = (packet) => {
-        if (!corked) {
-          corked = true
-          stream.cork()
-          process.nextTick(release)
-        }
-        encrypt(packet)
-      }
-      cipher = next
-    },
-  })
+  const write = protocol._onWrite
+  protocol._onWrite = (piece) => {
+    if (!corked) {
+      corked = true
+      stream.cork()
+      process.nextTick(release)
+    }
+    write(piece)
+  }
 }

@@ -39,15 +39,11 @@ describe('what is sent in one go leaves in one piece', () => {
         done()
       },
     })
-    const protocol = { _cipher: {} as { encrypt(packet: Buffer): void } }
+    const protocol = { _onWrite: (piece: string) => stream.write(piece) }
     sendWholePackets({ _protocol: protocol } as unknown as Client, stream)
     for (const keys of ['old', 'new']) {
-      protocol._cipher = {
-        encrypt: (packet) => {
-          for (const piece of [keys, packet, 'tag']) stream.write(piece)
-        },
-      }
-      for (const packet of ['-one-', '-two-']) protocol._cipher.encrypt(Buffer.from(packet))
+      const write = protocol._onWrite
+      for (const packet of ['-one-', '-two-']) for (const piece of [keys, packet, 'tag']) write(piece)
       await new Promise((resolve) => setImmediate(resolve))
     }
     expect(written).toEqual(['old-one-tagold-two-tag', 'new-one-tagnew-two-tag'])
