@@ -1,34 +1,8 @@
-import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { peerProgram } from './peers.js'
 import { type Finished, runAnyway, runProcess } from './process.js'
-
-/** Debian's packages that are measured against. */
-const packages = ['ansible-core', 'ansible-mitogen', 'python3-mitogen'] as const
-
-/** Installs what is missing, as root on Debian or Ubuntu. @throws Error naming it elsewhere */
-export async function ensureAnsible(): Promise<void> {
-  const found = await runAnyway(['dpkg-query', '-W', '-f', `\${Package}\n`, ...packages])
-  const missing = packages.filter((name) => !found.stdout.split('\n').includes(name))
-  if (missing.length === 0) return
-  if (process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get'))
-    throw new Error(`missing Debian packages, installed here only as root: ${missing.join(' ')}`)
-  const env = { DEBIAN_FRONTEND: 'noninteractive' }
-  await runProcess(['apt-get', 'update', '-qq'], { env })
-  await runProcess(['apt-get', 'install', '-y', '-qq', '--no-install-recommends', ...missing], { env })
-}
-
-/** `ansible-core 2.14.18-0+deb12u2, ansible-mitogen 0.3.3-9+deb12u1`. */
-export async function ansibleVersions(): Promise<string> {
-  const { stdout } = await runProcess([
-    'dpkg-query',
-    '-W',
-    '-f',
-    `\${Package} \${Version}\n`,
-    ...packages.slice(0, 2),
-  ])
-  return stdout.trim().replaceAll('\n', ', ')
-}
 
 export interface AnsibleOptions {
   readonly forks: number
@@ -38,13 +12,13 @@ export interface AnsibleOptions {
 
 /**
  * Runs ansible-playbook with pipelining. Its ssh masters get a folder of their own and are ended with it: every run
- * connects anew, as every run of tsplay does.
+ * logs in.
  */
 export async function runAnsible(args: readonly string[], options: AnsibleOptions): Promise<Finished> {
   const folder = mkdtempSync(join(tmpdir(), 'tsb-'))
   const config = join(folder, 'ansible.cfg')
   writeFileSync(config, '')
-  const mitogen = options.mitogen ? { ANSIBLE_STRATEGY: 'mitogen_linear', MITOGEN_POOL_SIZE: '32' } : {}
+  const mitogen = options.mitogen ? await mitogenSettings() : {}
   const env = {
     // Ansible refuses to start in a locale that is not UTF-8.
     LC_ALL: 'C.UTF-8',
@@ -59,9 +33,22 @@ export async function runAnsible(args: readonly string[], options: AnsibleOption
     ...mitogen,
   }
   try {
-    return await runProcess(['ansible-playbook', ...args], { env, timeoutMs: options.timeoutMs ?? 600_000 })
+    return await runProcess([peerProgram('ansible-playbook'), ...args], {
+      env,
+      timeoutMs: options.timeoutMs ?? 600_000,
+    })
   } finally {
     await endMasters(folder)
+  }
+}
+
+async function mitogenSettings(): Promise<Record<string, string>> {
+  const find = 'import ansible_mitogen; print(ansible_mitogen.__path__[0])'
+  const { stdout } = await runProcess([peerProgram('python'), '-c', find])
+  return {
+    ANSIBLE_STRATEGY_PLUGINS: join(stdout.trim(), 'plugins/strategy'),
+    ANSIBLE_STRATEGY: 'mitogen_linear',
+    MITOGEN_POOL_SIZE: '32',
   }
 }
 

@@ -1,6 +1,6 @@
 import type { TestBed } from './test-bed.js'
 
-/** A benchmark: measures, checks that what it measured was done, and gives its section of docs/benchmarks.md. */
+/** A benchmark: measures, checks that what it measured was done, and gives its section of the docs. */
 export interface Bench {
   /** On the command line, and of its section. */
   readonly name: string

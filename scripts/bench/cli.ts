@@ -10,7 +10,7 @@ import { scale } from './scale.js'
 import { secondRun } from './second-run.js'
 import { startUp } from './start-up.js'
 import { withTestBed } from './test-bed.js'
-import { true100 } from './true-100.js'
+import { trueCommand } from './true.js'
 import { upload } from './upload.js'
 
 const benches: readonly Bench[] = [
@@ -19,7 +19,7 @@ const benches: readonly Bench[] = [
   roundTrips,
   mix,
   languages,
-  true100,
+  trueCommand,
   scale,
   upload,
   firstRun,

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type BenchHost, renderInventory } from './inventory.js'
+import { type Access, type BenchHost, renderInventory } from './inventory.js'
 import { runProcess } from './process.js'
 import type { TestBed } from './test-bed.js'
 
@@ -22,7 +22,7 @@ PidFile none
  */
 export async function withManyHosts<T>(
   bed: TestBed,
-  work: (inventory: (count: number) => string) => Promise<T>,
+  work: (inventory: (count: number) => string, access: Access) => Promise<T>,
 ): Promise<T> {
   const host = bed.hosts.at(-1)!
   const access = bed.accessAs(host.name)
@@ -39,7 +39,10 @@ export async function withManyHosts<T>(
   )
   await runProcess(['ip', 'route', 'add', range, 'via', host.address])
   try {
-    return await work((count) => bed.write(`many-${count}.yaml`, renderInventory(manyHosts(count), access)))
+    return await work(
+      (count) => bed.write(`many-${count}.yaml`, renderInventory(manyHosts(count), access)),
+      access,
+    )
   } finally {
     await bed.onHost(host.name, `systemctl stop ${unit}; rm -f ${config}`)
     await waitForClosedConnections()

@@ -1,10 +1,12 @@
-import { ansibleVersions, ensureAnsible, runAnsible } from './ansible.js'
+import { runAnsible } from './ansible.js'
 import type { Bench } from './bench.js'
 import { bundled } from './bundle.js'
 import { renderInventory } from './inventory.js'
 import { mixChanges, mixFolder, mixTasks, renderPlaybook } from './mix-tasks.js'
 import { table, writeFigure } from './page.js'
+import { installPeers, peerTitle } from './peers.js'
 import { type Finished, keepsConnections, runBefore, runProcess, runTsplay } from './process.js'
+import { checkResults, renderDeploy, renderPyinfraInventory, runPyinfra } from './pyinfra.js'
 import { checkRecap } from './recap.js'
 import { median, withTarget } from './statistics.js'
 import type { TestBed } from './test-bed.js'
@@ -16,6 +18,8 @@ export interface Contender {
   /** What it does before its first run that is not measured. */
   prepare?(): Promise<unknown>
   run(): Promise<Finished>
+  /** For a program that prints no recap. @throws Error if the run made another number of changes */
+  check?(finished: Finished, changed: number): void
 }
 
 /** What each run took, in seconds. */
@@ -24,13 +28,16 @@ export interface Times {
   readonly second: number[]
 }
 
-/** The mix on ten hosts that have nothing of it yet, and again: tsplay, Ansible, Mitogen and a bare ssh2 loop. */
+const [nextRun, withLogin, bareLoop] = ['tsplay, next run', 'tsplay, with login', 'bare ssh2 loop']
+const ansible = peerTitle('ansible-core')
+
+/** The mix on ten hosts that have nothing of it yet, and again: tsplay, pyinfra, Ansible, Mitogen and a bare ssh2 loop. */
 export const mix: Bench = {
   name: 'mix',
   run: {
     on: 'lab',
     async measure(bed) {
-      await ensureAnsible()
+      await installPeers()
       const contenders = await contendersOn(bed)
       const times = new Map(contenders.map(({ name }) => [name, { first: [], second: [] } as Times]))
       const rounds = Math.max(...contenders.map(({ rounds }) => rounds))
@@ -50,17 +57,29 @@ async function contendersOn(bed: TestBed): Promise<Contender[]> {
   const order = bed.write('bare.json', JSON.stringify({ hosts: bed.hosts, access: bed.access, tasks }))
   const bare = await bundled('bare-loop')
   const args = ['-i', inventory, playbook]
+  const pyinfraHosts = bed.write('hosts.py', renderPyinfraInventory(bed.hosts, bed.access))
+  const deploy = bed.write('mix.py', renderDeploy(tasks))
   return [
-    { name: 'bare ssh2 loop', rounds: 5, run: () => runProcess(['node', bare, order]) },
-    { name: 'tsplay', rounds: 5, run: () => runTsplay([...args, '--output', 'plain']) },
     {
-      name: 'tsplay, over the connections of the run before',
-      rounds: 5,
+      name: nextRun,
+      rounds: 9,
       prepare: () => runBefore(['adhoc', 'all', '-i', inventory, '-m', 'ping']),
       run: () => runTsplay([...args, '--output', 'plain'], keepsConnections),
     },
-    { name: 'Mitogen', rounds: 2, run: () => runAnsible(args, { forks: 50, mitogen: true }) },
-    { name: 'ansible-core', rounds: 1, run: () => runAnsible(args, { forks: 50 }) },
+    { name: withLogin, rounds: 9, run: () => runTsplay([...args, '--output', 'plain']) },
+    { name: bareLoop, rounds: 9, run: () => runProcess(['node', bare, order]) },
+    {
+      name: peerTitle('pyinfra'),
+      rounds: 5,
+      run: () => runPyinfra(pyinfraHosts, deploy, bed.hosts.length),
+      check: ({ stderr }, changed) => checkResults(stderr, tasks, bed.hosts.length, changed),
+    },
+    {
+      name: `Ansible with ${peerTitle('mitogen')}`,
+      rounds: 2,
+      run: () => runAnsible(args, { forks: 50, mitogen: true }),
+    },
+    { name: ansible, rounds: 1, run: () => runAnsible(args, { forks: 50 }) },
   ]
 }
 
@@ -74,35 +93,31 @@ export async function compete(bed: TestBed, contender: Contender, times: Times):
     [times.second, 0],
   ] as const
   for (const [list, changed] of measured) {
-    const { seconds, stdout } = await contender.run()
-    checkRecap(stdout, bed.hosts.length, changed)
-    list.push(seconds)
+    const finished = await contender.run()
+    if (contender.check) contender.check(finished, changed)
+    else checkRecap(finished.stdout, bed.hosts.length, changed)
+    list.push(finished.seconds)
   }
   const show = measured.map(([list]) => `${list.at(-1)!.toFixed(2)} s`)
   console.log(`${contender.name}: first run ${show[0]}, second run ${show[1]}`)
 }
 
-async function describe(
-  contenders: readonly Contender[],
-  times: ReadonlyMap<string, Times>,
-): Promise<string> {
-  const firstOf = (name: string): number => median(times.get(name)!.first)
-  const secondOf = (name: string): number => median(times.get(name)!.second)
+function describe(contenders: readonly Contender[], times: ReadonlyMap<string, Times>): string {
+  const seconds = (name: string, run: keyof Times): number => median(times.get(name)![run])
+  const cells = (name: string, run: keyof Times, target: number): string[] => {
+    const ratio = seconds(name, run) / seconds(bareLoop, run)
+    const isOwn = name === nextRun || name === withLogin
+    const shown = isOwn ? withTarget(`${name}, ${run} run ÷ bare loop`, ratio, '≤', target) : ratio.toFixed(2)
+    return [seconds(name, run).toFixed(2), shown]
+  }
   const rows = contenders.map(({ name, rounds }) => [
     name,
-    firstOf(name).toFixed(2),
-    (firstOf(name) / firstOf('tsplay')).toFixed(2),
-    secondOf(name).toFixed(2),
-    (secondOf(name) / secondOf('tsplay')).toFixed(2),
+    ...cells(name, 'first', 1),
+    ...cells(name, 'second', 0.6),
     `${rounds}`,
   ])
-  const head = ['', 'first run, s', '÷ tsplay', 'second run, s', '÷ tsplay', 'runs']
-  const faster = (name: string, target: number): string =>
-    withTarget(`${name} ÷ tsplay`, secondOf(name) / secondOf('tsplay'), '≥', target, 1)
-  const bare = withTarget('tsplay ÷ bare loop', secondOf('tsplay') / secondOf('bare ssh2 loop'), '≤', 1.3)
-  writeFigure('ansible', (secondOf('ansible-core') / secondOf('tsplay')).toFixed(0))
-  return `${table(head, rows)}
-
-With nothing to change: ansible-core ÷ tsplay ${faster('ansible-core', 60)}; Mitogen ÷ tsplay ${faster('Mitogen', 13)}; tsplay ÷ bare loop ${bare}.
-Medians; ${await ansibleVersions()}.`
+  const faster = (name: string): number => seconds(name, 'second') / seconds(withLogin, 'second')
+  writeFigure('ansible', withTarget('Ansible ÷ tsplay', faster(ansible), '≥', 60, 0))
+  writeFigure('pyinfra', faster(peerTitle('pyinfra')).toFixed(0))
+  return table(['', '35 changes, s', '÷ bare loop', 'no change, s', '÷ bare loop', 'runs'], rows)
 }

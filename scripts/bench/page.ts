@@ -12,9 +12,15 @@ export function replaceBetween(text: string, name: string, body: string): string
   return `${text.slice(0, from + start.length)}${body}${text.slice(to)}`
 }
 
-/** Writes a section of docs/benchmarks.md, with the machine that it was measured on. */
+const mainSections = ['mix', 'second-run', 'true', 'scale']
+
+/** The page that has the section of a benchmark. */
+export const pageOf = (name: string): string =>
+  mainSections.includes(name) ? 'docs/benchmarks.md' : 'docs/benchmark-details.md'
+
+/** Writes the section of a benchmark, with the machine that it was measured on. */
 export function writeSection(name: string, body: string): void {
-  write('docs/benchmarks.md', name, `\nMeasured on ${machine()}.\n\n${body.trim()}\n`)
+  write(pageOf(name), name, `\nMeasured on ${machine()}.\n\n${body.trim()}\n`)
 }
 
 /** Writes a figure into a sentence of the README. */
@@ -36,5 +42,5 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
 function machine(): string {
   const [cpu] = cpus()
   const memory = `${Math.round(totalmem() / 2 ** 30)} GiB`
-  return `${cpus().length} × ${cpu?.model.trim() ?? 'unknown CPU'}, ${memory}, Linux ${release()}, Node.js ${process.version}; the hosts run on the same machine`
+  return `${cpus().length} × ${cpu?.model.trim() ?? 'unknown CPU'}, ${memory}, Linux ${release()}, Node.js ${process.version}`
 }

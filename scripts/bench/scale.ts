@@ -7,7 +7,7 @@ import { measureTsplay, runBefore, runTsplay } from './process.js'
 import { checkRecap } from './recap.js'
 import { median, type Point, slope, withTarget } from './statistics.js'
 
-const counts = [100, 300, 1000]
+const counts = [100, 250, 1000, 5000]
 /** Of 256 connections that stay open. */
 const most = 250
 
@@ -18,7 +18,7 @@ interface Measured {
   readonly residentKiB: number
 }
 
-/** 20 tasks on 100, 300 and 1,000 hosts: what a host costs the controller, and whether it costs more among many. */
+/** 20 tasks on 100 to 5,000 hosts: what a host costs the controller, and whether it costs more among many. */
 export const scale: Bench = {
   name: 'scale',
   run: {
@@ -31,12 +31,12 @@ export const scale: Bench = {
         const measured: Measured[] = []
         for (const hosts of counts) {
           const args = ['-i', inventoryOf(hosts), playbook, '--output', 'plain']
-          const { seconds, stdout, usage } = await measureTsplay(args)
+          const { seconds, stdout, usage } = await measureTsplay(args, { timeoutMs: 1_800_000 })
           checkRecap(stdout, hosts, 0)
           measured.push({ hosts, seconds, ...usage })
           console.log(`${hosts} hosts: ${seconds.toFixed(2)} s`)
         }
-        return `${describe(measured)}\n\n${await nextRuns(inventoryOf(most), playbook)}`
+        return `${describe(measured)}\n${await nextRuns(inventoryOf(most), playbook)}`
       }),
   },
 }
@@ -53,7 +53,7 @@ async function nextRuns(inventory: string, playbook: string): Promise<string> {
     console.log(`${most} hosts, over open connections: ${perHost.at(-1)!.toFixed(1)} ms of CPU a host`)
   }
   const cpu = withTarget('CPU of a next run a host, ms', median(perHost), '≤', 10, 1)
-  return `The next runs on ${most} hosts, in the process that keeps the connections: ${cpu} ms of CPU a host (median of ${perHost.length}).`
+  return `Next runs on ${most} hosts: ${cpu} ms of CPU a host (median of ${perHost.length}).`
 }
 
 function scaleTasks(): MixTask[] {
@@ -86,7 +86,7 @@ function describe(measured: readonly Measured[]): string {
   const points = measured.map(({ hosts, residentKiB }): Point => [hosts, residentKiB])
   const [first, last] = [measured[0]!, measured.at(-1)!]
   const head = ['hosts', 'wall, s', 'controller CPU, s', 'CPU a host, ms', 'controller memory, MiB']
-  const memory = withTarget('memory for each further host, KiB', slope(points), '≤', 300, 0)
+  const memory = withTarget('memory for each further host, KiB', slope(points), '≤', 250, 0)
   return `${table(head, rows)}
 
 Memory for each further host: ${memory} KiB. CPU a host among ${last.hosts} ÷ among ${first.hosts}: ${(perHost(last) / perHost(first)).toFixed(2)}.`

@@ -2,12 +2,21 @@ import { renderInventory } from '../../test/lab/inventory.js'
 import { labDir } from '../../test/lab/paths.js'
 import { readState } from '../../test/lab/state.js'
 import type { Bench } from './bench.js'
+import { startDelayProxy } from './delay-proxy.js'
 import { table, writeFigure } from './page.js'
-import { keepsConnections, type ProcessOptions, runTsplay } from './process.js'
+import { keepsConnections, type ProcessOptions, runBefore, runTsplay } from './process.js'
 import { checkRecap } from './recap.js'
-import { median } from './statistics.js'
+import { median, withTarget } from './statistics.js'
+import type { TestBed } from './test-bed.js'
 
-const counted = 15
+const rounds = { near: 15, far: 5 }
+/** Round trips of two simulated networks, in ms. Both are so long that the work of a run hides no round trip. */
+const [farMs, fartherMs] = [200, 400]
+
+const ways: readonly { readonly name: string; readonly options: ProcessOptions }[] = [
+  { name: 'next run', options: keepsConnections },
+  { name: 'with login', options: {} },
+]
 
 /** How long a run of cluster.yaml takes that finds nothing to do, on three servers and two agents. */
 export const secondRun: Bench = {
@@ -15,29 +24,64 @@ export const secondRun: Bench = {
   run: {
     on: 'lab',
     async measure(bed) {
-      const inventory = bed.write('cluster.yaml', fiveHosts())
-      const run = (options?: ProcessOptions) =>
-        runTsplay(['-i', inventory, 'cluster.yaml', '--output', 'plain'], options)
-      checkRecap((await run(keepsConnections)).stdout, 5, 'any') // makes the cluster, if it is not there
-      const ways = [
-        { name: 'in a process of its own, which logs in', options: undefined, times: [] as number[] },
-        { name: 'in the process that the last run left', options: keepsConnections, times: [] as number[] },
-      ]
-      for (let round = 0; round < counted; round++)
-        for (const { name, options, times } of ways) {
-          const { seconds, stdout } = await run(options)
-          checkRecap(stdout, 5, 0)
-          times.push(seconds)
-          console.log(`second-run, ${name}: ${seconds.toFixed(2)} s`)
-        }
-      writeFigure('second-run', `${median(ways[1]!.times).toFixed(1)} s`)
-      const rows = ways.map(({ name, times }) => [
+      const args = ['cluster.yaml', '--output', 'plain', '-i', bed.write('cluster.yaml', fiveHosts())]
+      checkRecap((await runTsplay(args)).stdout, 5, 'any') // makes the cluster, if it is not there
+      const near = await medians(args, rounds.near)
+      const far = await delayedMedians(bed, args, farMs)
+      const farther = await delayedMedians(bed, args, fartherMs)
+      writeFigure('second-run', `${near[0]!.toFixed(1)} s`)
+      const rows = ways.map(({ name }, way) => [
         name,
-        ...[Math.min(...times), median(times), Math.max(...times)].map((time) => time.toFixed(2)),
+        withTarget(`${name}, s`, near[way]!, '≤', 1),
+        far[way]!.toFixed(2),
+        farther[way]!.toFixed(2),
+        withTarget(
+          `${name}, round trips`,
+          ((farther[way]! - far[way]!) * 1000) / (fartherMs - farMs),
+          '≤',
+          15,
+          0,
+        ),
       ])
-      return table(['`cluster.yaml`, 5 hosts, nothing to change', 'fastest, s', 'median', 'slowest'], rows)
+      const head = ['', 'no delay, s', `${farMs} ms, s`, `${fartherMs} ms, s`, 'round trips in a row']
+      return `${table(head, rows)}\n\nMedians of ${rounds.near} runs; with a delay, of ${rounds.far}.`
     },
   },
+}
+
+/** The seconds of each way, measured in turns. */
+async function medians(args: readonly string[], count: number): Promise<number[]> {
+  await runBefore(args)
+  const times = ways.map((): number[] => [])
+  for (let round = 0; round < count; round++)
+    for (const [way, { name, options }] of ways.entries()) {
+      const { seconds, stdout } = await runTsplay(args, options)
+      checkRecap(stdout, 5, 0)
+      times[way]!.push(seconds)
+      console.log(`second-run, ${name}: ${seconds.toFixed(2)} s`)
+    }
+  return times.map(median)
+}
+
+/** The same through proxies. `ansible_host` stays, because the nodes reach each other by it. */
+async function delayedMedians(bed: TestBed, args: readonly string[], roundTripMs: number): Promise<number[]> {
+  const hosts = bed.hosts.slice(0, 5)
+  const proxies = await Promise.all(
+    hosts.map(({ address, port }) => startDelayProxy({ host: address, port }, roundTripMs / 2)),
+  )
+  const variables = hosts.map(({ name, address }, index) => [
+    name,
+    {
+      ansible_port: proxies[index]!.port,
+      ansible_ssh_extra_args: `-o HostName=127.0.0.1 -o HostKeyAlias=${address}`,
+    },
+  ])
+  const inventory = JSON.stringify({ all: { hosts: Object.fromEntries(variables) } })
+  try {
+    return await medians([...args, '-i', bed.write('delayed.yaml', inventory)], rounds.far)
+  } finally {
+    await Promise.all(proxies.map((proxy) => proxy.close()))
+  }
 }
 
 /** The lab's own inventory, of three servers and two agents. */

@@ -1,5 +1,3 @@
-import { readdirSync } from 'node:fs'
-import { resolve } from 'node:path'
 import type { Bench } from './bench.js'
 import { withLargePlaybook } from './large-playbook.js'
 import { table } from './page.js'
@@ -9,7 +7,8 @@ import { median, withTarget } from './statistics.js'
 const rounds = 5
 const manyTasks = 10_000
 const largeName = `\`tsplay --syntax-check\` of ${manyTasks.toLocaleString('en')} tasks`
-const root = resolve(import.meta.dirname, '../..')
+/** The largest playbook that ships, and a small one. */
+const playbooks = ['cluster.yaml', 'verify.yaml']
 
 /** What it costs to start at all, and to read and check a playbook, beyond starting Node.js. */
 export const startUp: Bench = {
@@ -22,7 +21,6 @@ export const startUp: Bench = {
 
 async function measure(large: string, largeInventory: string): Promise<string> {
   const inventory = ['-i', 'inventories/single.yaml']
-  const playbooks = readdirSync(resolve(root, 'playbooks')).filter((name) => name.endsWith('.yaml'))
   const commands = new Map<string, readonly string[]>([
     ['`node -e 0`', ['node', '-e', '0']],
     ['`tsplay --version`', [...tsplay, '--version']],

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { replaceBetween, table } from '../../../scripts/bench/page.js'
+import { pageOf, replaceBetween, table } from '../../../scripts/bench/page.js'
 
 const page = 'before\n<!-- a -->\nold\n<!-- /a -->\nbetween\n<!-- ab -->\n<!-- /ab -->\n'
 
@@ -13,15 +13,13 @@ describe('replaceBetween', () => {
   it('refuses a place that is not there', () =>
     expect(() => replaceBetween(page, 'b', 'new')).toThrow("no place 'b'"))
 
-  const sections = ['mix', 'round-trips', 'true-100', 'scale', 'upload', 'start-up', 'second-run']
-  const places = sections.map((name) => ['docs/benchmarks.md', name] as const)
-  it.each([...places, ['README.md', 'second-run'] as const, ['README.md', 'ansible'] as const])(
-    'finds in %s the place %s',
-    (file, name) => {
-      const text = readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8')
-      expect(replaceBetween(text, name, 'measured')).toContain(`<!-- ${name} -->measured<!-- /${name} -->`)
-    },
-  )
+  const sections = ['mix', 'round-trips', 'true', 'scale', 'upload', 'start-up', 'second-run']
+  const places = sections.map((name) => [pageOf(name), name] as const)
+  const figures = ['second-run', 'ansible', 'pyinfra'].map((name) => ['README.md', name] as const)
+  it.each([...places, ...figures])('finds in %s the place %s', (file, name) => {
+    const text = readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8')
+    expect(replaceBetween(text, name, 'measured')).toContain(`<!-- ${name} -->measured<!-- /${name} -->`)
+  })
 })
 
 it('writes Markdown tables', () => {

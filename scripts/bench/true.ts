@@ -1,0 +1,106 @@
+import { mkdtempSync, readFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { endMasters, runAnsible } from './ansible.js'
+import type { Bench } from './bench.js'
+import { type Access, type BenchHost, renderInventory } from './inventory.js'
+import { manyHosts, withManyHosts } from './many-hosts.js'
+import { type MixTask, renderPlaybook } from './mix-tasks.js'
+import { table } from './page.js'
+import { installPeers, peerTitle } from './peers.js'
+import { type Finished, keepsConnections, runBefore, runProcess, runTsplay } from './process.js'
+import {
+  checkResults,
+  renderDeploy,
+  renderPyinfraInventory,
+  runPyinfra,
+  withoutWildcards,
+} from './pyinfra.js'
+import { checkRecap } from './recap.js'
+import { median, withTarget } from './statistics.js'
+import type { TestBed } from './test-bed.js'
+
+const tasks: readonly MixTask[] = [{ kind: 'command', cmd: 'true' }]
+const rounds = { few: 9, many: 3 }
+const nextRun = 'tsplay, next run'
+const overSockets = 'ssh, over open control sockets'
+
+/** `true` on 10 and on 100 hosts, as whole processes. */
+export const trueCommand: Bench = {
+  name: 'true',
+  run: {
+    on: 'lab',
+    async measure(bed) {
+      await installPeers()
+      const few = await medians(bed, bed.hosts, bed.access, rounds.few)
+      const many = await withManyHosts(bed, (_, access) => medians(bed, manyHosts(100), access, rounds.many))
+      const rows = [...few].map(([name, seconds]) => [name, seconds.toFixed(2), many.get(name)!.toFixed(2)])
+      const ratio = withTarget('next run ÷ ssh', few.get(nextRun)! / few.get(overSockets)!, '≤', 3, 1)
+      return `${table(['', '10 hosts, s', '100 hosts, s'], rows)}
+
+Medians of ${rounds.few} and ${rounds.many} runs; Ansible ran once. On 10 hosts, next run ÷ ssh over control sockets: ${ratio}.`
+    },
+  },
+}
+
+/** The seconds of each program, measured in turns. */
+async function medians(
+  bed: TestBed,
+  hosts: readonly BenchHost[],
+  access: Access,
+  count: number,
+): Promise<ReadonlyMap<string, number>> {
+  const inventory = bed.write('true-hosts.yaml', renderInventory(hosts, access))
+  const files = ['-i', inventory, bed.write('true.yaml', renderPlaybook(tasks))]
+  const args = [...files, '-f', `${hosts.length}`, '--output', 'plain']
+  const knownHosts = bed.write(
+    'pyinfra_known_hosts',
+    withoutWildcards(readFileSync(access.knownHosts, 'utf8'), hosts),
+  )
+  const pyinfraHosts = bed.write('true_hosts.py', renderPyinfraInventory(hosts, { ...access, knownHosts }))
+  const deploy = bed.write('true.py', renderDeploy(tasks))
+  const times = new Map<string, number[]>()
+  const add = (name: string, { seconds }: Finished): void => {
+    times.set(name, [...(times.get(name) ?? []), seconds])
+    console.log(`${hosts.length} hosts, ${name}: ${seconds.toFixed(3)} s`)
+  }
+  const addPlaybook = (name: string, finished: Finished): void => {
+    checkRecap(finished.stdout, hosts.length, 0)
+    add(name, finished)
+  }
+  for (let round = 0; round < count; round++) {
+    await runBefore(args)
+    addPlaybook(nextRun, await runTsplay(args, keepsConnections))
+    addPlaybook('tsplay, with login', await runTsplay(args))
+    const [login, again] = await runClients(hosts, access)
+    add(overSockets, again)
+    add('ssh, with login', login)
+    const pyinfra = await runPyinfra(pyinfraHosts, deploy, hosts.length)
+    checkResults(pyinfra.stderr, tasks, hosts.length, 0)
+    add(peerTitle('pyinfra'), pyinfra)
+  }
+  addPlaybook(peerTitle('ansible-core'), await runAnsible(files, { forks: hosts.length }))
+  return new Map([...times].map(([name, seconds]) => [name, median(seconds)]))
+}
+
+/** As many OpenSSH clients at once as there are hosts; then again, over the control sockets that the first left. */
+async function runClients(hosts: readonly BenchHost[], access: Access): Promise<[Finished, Finished]> {
+  const folder = mkdtempSync(join(tmpdir(), 'tsb-'))
+  const options = [
+    `ControlPath=${folder}/%C`,
+    'ControlMaster=auto',
+    'ControlPersist=60',
+    `UserKnownHostsFile=${access.knownHosts}`,
+    'IdentitiesOnly=yes',
+    'BatchMode=yes',
+    'LogLevel=ERROR',
+  ]
+  const urls = hosts.map(({ address, port }) => `ssh://${access.user}@${address}:${port}`)
+  const ssh = `ssh -n -F /dev/null -i ${access.key} ${options.map((option) => `-o ${option}`).join(' ')}`
+  const loop = `printf '%s\\n' ${urls.join(' ')} | xargs -P ${hosts.length} -I HOST ${ssh} HOST true >/dev/null 2>&1`
+  try {
+    return [await runProcess(['sh', '-c', loop]), await runProcess(['sh', '-c', loop])]
+  } finally {
+    await endMasters(folder)
+  }
+}
