@@ -29,6 +29,8 @@ export interface Times {
 }
 
 const [nextRun, withLogin, bareLoop] = ['tsplay, next run', 'tsplay, with login', 'bare ssh2 loop']
+/** For tsplay and the bare loop: they differ by less than two runs of one of them do. */
+const closeRounds = 21
 const ansible = peerTitle('ansible-core')
 
 /** The mix on ten hosts that have nothing of it yet, and again: tsplay, pyinfra, Ansible, Mitogen and a bare ssh2 loop. */
@@ -62,12 +64,12 @@ async function contendersOn(bed: TestBed): Promise<Contender[]> {
   return [
     {
       name: nextRun,
-      rounds: 9,
+      rounds: closeRounds,
       prepare: () => runBefore(['adhoc', 'all', '-i', inventory, '-m', 'ping']),
       run: () => runTsplay([...args, '--output', 'plain'], keepsConnections),
     },
-    { name: withLogin, rounds: 9, run: () => runTsplay([...args, '--output', 'plain']) },
-    { name: bareLoop, rounds: 9, run: () => runProcess(['node', bare, order]) },
+    { name: withLogin, rounds: closeRounds, run: () => runTsplay([...args, '--output', 'plain']) },
+    { name: bareLoop, rounds: closeRounds, run: () => runProcess(['node', bare, order]) },
     {
       name: peerTitle('pyinfra'),
       rounds: 5,

@@ -10,7 +10,7 @@ import { median, withTarget } from './statistics.js'
 import type { TestBed } from './test-bed.js'
 
 const rounds = { near: 15, far: 5 }
-/** Round trips of two simulated networks, in ms. Both are so long that the work of a run hides no round trip. */
+/** Round trips of two simulated networks, in ms. Work that overlaps with waiting does so in both. */
 const [farMs, fartherMs] = [200, 400]
 
 const ways: readonly { readonly name: string; readonly options: ProcessOptions }[] = [
