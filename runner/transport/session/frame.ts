@@ -3,6 +3,7 @@ import type { Script } from '../transport.js'
 import { type HostLock, lockGuard, renderLock } from './host-lock.js'
 import { leftoverFunctions, sweep } from './leftovers.js'
 import { assignments } from './script.js'
+import { splitBody } from './shared-functions.js'
 
 /** First byte of every marker: rare in output, so that live output is hardly ever held back. */
 export const markerByte = '\u0001'
@@ -66,6 +67,8 @@ export function renderPrelude(nonce: string, sweeps = false): Buffer {
 /** Remembers which bodies a shell already holds. One per session. */
 export interface BodyCache {
   readonly names: Map<string, string>
+  /** The definitions of the shared functions that it has. */
+  readonly functions: Set<string>
   /** The shell was told to take the run's lock. */
   lockTaken?: boolean
 }
@@ -88,7 +91,7 @@ export function renderFrame(script: Script, sequence: number, bodies: BodyCache,
     const cached = bodies.names.size < maxBodies
     const number = cached ? `${bodies.names.size}` : ''
     name = `tsplay_body${number}`
-    frame += `tsplay_define '${number}' ${quoteLatin1(script.body)}\n`
+    frame += renderDefinitions(script.body, number, bodies.functions)
     if (cached) bodies.names.set(script.body, name)
   }
   const locks = lock !== undefined && script.exclusive === true
@@ -101,6 +104,16 @@ export function renderFrame(script: Script, sequence: number, bodies: BodyCache,
   frame += `(\ntsplay_begin ${sequence}\n${locks ? lockGuard : ''}${assigned}${name}\n) 9>&-`
   if (!hasInput) frame += ' </dev/null'
   return Buffer.from(`${frame}\ntsplay_end ${sequence} $?\n`, 'latin1')
+}
+
+/** Defines a body, and those of its shared functions that the shell lacks. */
+function renderDefinitions(body: string, number: string, defined: Set<string>): string {
+  const { functions, rest } = splitBody(body)
+  // Before a function is taken as defined: it throws.
+  const own = `tsplay_define '${number}' ${quoteLatin1(rest)}\n`
+  const missing = functions.filter((text) => !defined.has(text))
+  for (const text of missing) defined.add(text)
+  return latin1(missing.join('')) + own
 }
 
 /** Bytes as one quoted word that printf, as its format, prints back: the only way to a NUL that every sh has built in. */

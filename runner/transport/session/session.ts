@@ -49,7 +49,7 @@ export class Session {
   readonly #channel: Channel
   readonly #options: SessionOptions
   readonly #nonce = randomBytes(16).toString('hex')
-  readonly #bodies: BodyCache = { names: new Map() }
+  readonly #bodies: BodyCache = { names: new Map(), functions: new Set() }
   /** Unfinished, in order: begun or written ones first, then queued ones. */
   #jobs: Job[] = []
   #sequence = 0

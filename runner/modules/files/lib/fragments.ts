@@ -1,3 +1,4 @@
+import { sharedFunctions } from '../../../transport/session/shared-functions.js'
 import { contextFunction } from './selinux-context.js'
 
 /**
@@ -6,14 +7,14 @@ import { contextFunction } from './selinux-context.js'
  */
 
 /** `fs_expand PATH`: sets fs_path, with `~/` as the home of the user that runs the script. Messages are in English. */
-export const expandPath = `fs_expand() {
+export const expandPath = sharedFunctions(`fs_expand() {
   # shellcheck disable=SC2088 # the tilde itself is meant
   case $1 in
     '~' | '~/'*) fs_path=\${HOME:?}\${1#?} ;;
     *) fs_path=$1 ;;
   esac
 }
-`
+`)
 
 /** The same for scripts whose programs shall answer in English. */
 export const expandHome = `LC_ALL=C
@@ -25,7 +26,7 @@ ${expandPath}`
  * it would stand in there? Where it cannot be told, because a folder may not be searched, the script ends with a
  * message: what cannot be seen is not absent.
  */
-export const findPath = `# shellcheck disable=SC2034 # not every script reads fs_parent
+export const findPath = sharedFunctions(`# shellcheck disable=SC2034 # not every script reads fs_parent
 fs_find() {
   if [ -e "$1" ] || [ -L "$1" ]; then return 0; fi
   fs_parent=yes
@@ -42,31 +43,31 @@ fs_find() {
   printf '%s\\n' "permission denied: \${fs_dir:-/}" >&2
   exit 1
 }
-`
+`)
 
 /**
  * `fs_replace FROM TO`: renames, so that there is no moment without a TO. A plain rename onto a link to a directory moves into
  * that directory; `-T` does not, and an old busybox has no `-T`.
  */
-export const replacePath = `fs_replace() {
+export const replacePath = sharedFunctions(`fs_replace() {
   if [ ! -L "$2" ] || [ ! -d "$2" ]; then mv -f -- "$1" "$2"
   else mv -f -T -- "$1" "$2" 2>/dev/null || { rm -f -- "$2" && mv -f -- "$1" "$2"; }
   fi
 }
-`
+`)
 
 /**
  * `fs_quick FILE`: sets fs_sum to the SHA-256, by openssl where the host has it: it uses what processors have for that, which
  * `sha256sum` of most distributions does not, and reads a k3s binary in a fifth of the time. To start it takes longer. Otherwise
  * fs_sum is ''.
  */
-const quickSum = `fs_quick() {
+const quickSum = sharedFunctions(`fs_quick() {
   fs_sum=''
   command -v openssl >/dev/null 2>&1 || return 0
   fs_sum=$(openssl dgst -sha256 -r "$1" 2>/dev/null) || fs_sum=''
   fs_sum=\${fs_sum%% *}
 }
-`
+`)
 
 /**
  * `fs_state PATH FOLLOW HASH`: prints what is there, as files/state.ts reads it. HASH yes: with the SHA-256 of a regular
@@ -74,7 +75,7 @@ const quickSum = `fs_quick() {
  * With fs_large `yes` the file is probably a large one. What `stat` and `sha256sum` have said of the path already may stand in
  * fs_stat and fs_sum, for the next use alone.
  */
-export const printState = `${contextFunction}${quickSum}fs_format='there
+export const printState = sharedFunctions(`${contextFunction}${quickSum}fs_format='there
 %f %a %u %g %s %Y %h %i %d %X %Z
 %U
 %G'
@@ -129,4 +130,4 @@ fs_state() {
   fs_context "$1" "$2"
   printf '\\n'
 }
-`
+`)

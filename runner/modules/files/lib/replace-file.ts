@@ -1,3 +1,4 @@
+import { sharedFunctions } from '../../../transport/session/shared-functions.js'
 import { changedExit } from '../../kit/outcome.js'
 
 /**
@@ -7,7 +8,7 @@ import { changedExit } from '../../kit/outcome.js'
  *
  * `fs_inherit_all OLD NEW`: with its mode, too, for a file whose mode stays: those who may read the old one may read the new one.
  */
-export const inheritAttributes = `fs_inherit_all() {
+export const inheritAttributes = sharedFunctions(`fs_inherit_all() {
   if [ ! -f "$1" ] || [ -L "$1" ]; then return 0; fi
   cp --attributes-only --preserve=mode,xattr -- "$1" "$2" 2>/dev/null || fs_inherit "$1" "$2"
 }
@@ -27,7 +28,7 @@ fs_inherit() {
   case $fs_acl in *mask::*) ;; *) return 0 ;; esac
   printf '%s\\n' "$fs_acl" | sed -e 's/^mask::.*/mask::---/' -e 's/^other::.*/other::---/' | setfacl --set-file=- -- "$2"
 }
-`
+`)
 
 /**
  * `fs_take NEW FILE EXPECT BACKUP`: a new file takes the name of another. EXPECT is the SHA-256 of what was read there, `absent`,
@@ -35,7 +36,7 @@ fs_inherit() {
  * edit files of that directory. With BACKUP `yes`, the old file is copied first, and `fs_saved` is the path of the copy: it is
  * named as Ansible's are, and a second copy within a second gets another number, not the place of the first.
  */
-export const takePlace = `fs_saved=''
+export const takePlace = sharedFunctions(`fs_saved=''
 fs_backup() {
   fs_number=$$
   fs_now=$(date +%Y-%m-%d@%H:%M:%S)
@@ -69,4 +70,4 @@ fs_take() {
     fs_rename "$@"
   fi
 }
-`
+`)

@@ -1,3 +1,4 @@
+import { sharedFunctions } from '../../../transport/session/shared-functions.js'
 import type { FileState } from './state.js'
 
 /** What a person asked of a file's SELinux context. `_default`: as the host's policy has it for the path. */
@@ -58,7 +59,7 @@ fi
  * `fs_context PATH FOLLOW`: prints the context as files/state.ts reads it, and with fs_policy `yes` the policy's, too.
  * `matchpathcon` is on every host with SELinux.
  */
-export const contextFunction = `${findSelinux}fs_policy=no
+export const contextFunction = sharedFunctions(`${findSelinux}fs_policy=no
 fs_context() {
   [ "$fs_selinux" = yes ] || return 0
   if [ "$2" = yes ]; then printf 'context=%s\\n' "$(stat -L -c %C -- "$1" 2>/dev/null)"
@@ -68,14 +69,14 @@ fs_context() {
   fs_default=$(matchpathcon -n -- "$1") || exit 1
   printf 'policy=%s\\n' "$fs_default"
 }
-`
+`)
 
 /**
  * - `fs_new FILE PLACE KIND`: FILE, which is or will be PLACE, gets the context that the policy has for something of that kind
  *   (file, dir, lnk_file) there. Where a file system has no contexts it goes without.
  * - `fs_keep FILE PLACE KIND`: FILE, which will be PLACE, gets the context of what is there now, or else that of something new.
  */
-export const keepContext = `${findSelinux}fs_new() {
+export const keepContext = sharedFunctions(`${findSelinux}fs_new() {
   [ "$fs_selinux" = yes ] || return 0
   fs_default=$(matchpathcon -m "$3" -n -- "$2" 2>/dev/null) || return 0
   case $fs_default in *:*) chcon -h -- "$fs_default" "$1" 2>/dev/null || : ;; esac
@@ -84,10 +85,10 @@ fs_keep() {
   [ "$fs_selinux" = yes ] || return 0
   if [ -e "$2" ] && [ ! -L "$2" ]; then chcon -h --reference="$2" -- "$1"; else fs_new "$1" "$2" "$3"; fi
 }
-`
+`)
 
 /** `fs_relabel CHCON-WORDS…`: sets the parts in `$label`. */
-export const setContext = `${findSelinux}fs_relabel() {
+export const setContext = sharedFunctions(`${findSelinux}fs_relabel() {
   if [ "$fs_selinux" = no ] || [ -z "$label" ]; then return 0; fi
   fs_rest=$label
   for fs_flag in u r t; do
@@ -98,4 +99,4 @@ export const setContext = `${findSelinux}fs_relabel() {
   [ -z "$fs_rest" ] || set -- -l "$fs_rest" "$@"
   chcon "$@"
 }
-`
+`)

@@ -1,10 +1,11 @@
 import { listTemplate } from '../../../transport/session/leftovers.js'
+import { sharedFunctions } from '../../../transport/session/shared-functions.js'
 
 /**
  * `fs_sweep DIRECTORY`: removes temporary files of writers that were interrupted (the power failed, their shell was killed), if
  * they are an hour old: nobody writes to them any more. Costs no process if there are none.
  */
-export const removeStaleTempFiles = `fs_sweep() {
+export const removeStaleTempFiles = sharedFunctions(`fs_sweep() {
   for fs_old in "$1"/.tsplay.*; do
     # The lock of a run, which may be older.
     case $fs_old in */.tsplay.lock) continue ;; esac
@@ -13,27 +14,27 @@ export const removeStaleTempFiles = `fs_sweep() {
     fi
   done
 }
-`
+`)
 
 /**
  * `fs_drop PATH…`: removes temporary files and directories. What a read-only file system keeps is listed for the next run, which
  * removes it.
  */
-export const dropTempFiles = `fs_drop() {
+export const dropTempFiles = sharedFunctions(`fs_drop() {
   for fs_left do
     if [ -z "$fs_left" ] || rm -rf -- "$fs_left"; then continue; fi
     case $fs_left in /*) ;; *) fs_left=$PWD/$fs_left ;; esac
     fs_list=$(mktemp ${listTemplate}) && printf '\\n%s\\n' "$fs_left" >"$fs_list"
   done
 }
-`
+`)
 
 /**
  * `fs_why FILE`: why no more can be written to a file, in the system's words (\`No space left on device\`, \`Disk quota
  * exceeded\`); nothing if it can. Not every shell’s printf, not every curl and not busybox’s head tells. `fs_unwritten FILE FOLDER` ends the
  * script with it.
  */
-export const reportDiskFull = `fs_why() {
+export const reportDiskFull = sharedFunctions(`fs_why() {
   fs_said=$(head -c 1048576 /dev/zero 2>/dev/null | cat 2>&1 >>"$1") && return 0
   printf '%s' "\${fs_said##*: }"
 }
@@ -42,4 +43,4 @@ fs_unwritten() {
   printf '%s\\n' "could not write to $2\${fs_reason:+: $fs_reason}" >&2
   exit 1
 }
-`
+`)

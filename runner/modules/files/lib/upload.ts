@@ -1,5 +1,6 @@
 import { createHash, randomBytes } from 'node:crypto'
 import type { Readable } from 'node:stream'
+import { sharedFunctions } from '../../../transport/session/shared-functions.js'
 import { type ApplyHost, ModuleFailure } from '../../kit/module.js'
 import { shellScript } from '../../kit/script.js'
 
@@ -45,7 +46,7 @@ export async function removeUpload(host: ApplyHost, temp: string): Promise<void>
  * `fs_parts UPLOAD`: removes what interrupted runs have uploaded for the same path and nobody has open: only one run at a time
  * changes a host.
  */
-export const removeParts = `fs_parts() {
+export const removeParts = sharedFunctions(`fs_parts() {
   case \${1##*/} in .tsplay.????????????-????????-??????????) ;; *) return 0 ;; esac
   fs_run=\${1%-*}
   for fs_part in "\${fs_run%-*}"-*; do
@@ -54,4 +55,4 @@ export const removeParts = `fs_parts() {
     ls -l /proc/[0-9]*/fd 2>/dev/null | grep -qF -- "$fs_part" || rm -f -- "$fs_part"
   done
 }
-`
+`)
