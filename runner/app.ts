@@ -2,6 +2,7 @@ import { setMaxListeners } from 'node:events'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { usage } from './cli/arguments.js'
 import { createRun } from './cli/create-run.js'
+import { withExtraVars } from './cli/extra-vars.js'
 import type { PlanMemory } from './cli/keeper/plan-memory.js'
 import { nextCommand } from './cli/next-command.js'
 import type { CliOptions } from './cli/options.js'
@@ -63,15 +64,15 @@ function tellPrograms(
   for (const diagnostic of found) reporter.handle(diagnosticEvent(diagnostic))
 }
 
-async function loadAndRun(options: CliOptions, context: ProcessContext): Promise<ExitCode> {
-  if (options.playbooks.length === 0)
-    throw usage('no playbook given', 'tsplay -i inventory.yaml cluster.yaml')
-  if (options.inventories.length === 0 && !options.syntaxCheck)
-    throw usage('no inventory given', `tsplay -i inventory.yaml ${options.playbooks.join(' ')}`)
+async function loadAndRun(given: CliOptions, context: ProcessContext): Promise<ExitCode> {
+  if (given.playbooks.length === 0) throw usage('no playbook given', 'tsplay -i inventory.yaml cluster.yaml')
+  if (given.inventories.length === 0 && !given.syntaxCheck)
+    throw usage('no inventory given', `tsplay -i inventory.yaml ${given.playbooks.join(' ')}`)
   // Every script that runs listens to them; there is no leak to warn of.
   setMaxListeners(0, context.stop, context.abort)
-  const keyring = await readKeyring(options.vault ?? {}, context.ask ?? askTerminal)
+  const keyring = await readKeyring(given.vault ?? {}, context.ask ?? askTerminal)
   const { files, watch } = watchFiles(vaultedFiles(context.files ?? diskFiles(), keyring))
+  const options = withExtraVars(given, files)
   await loadLibrary(options.playbooks, context.cwd, files)
   const hosts = createReach(options, context)
   try {

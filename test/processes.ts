@@ -4,6 +4,7 @@
  */
 export const processTests = [
   'cli/process.test.ts',
+  'cli/vault.test.ts',
   'compatibility.test.ts',
   'docs/sbom.test.ts',
   'docs/troubleshoot.test.ts',

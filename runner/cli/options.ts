@@ -3,7 +3,6 @@ import { InputError } from '../errors.js'
 import { becomeMethods } from '../transport/transport.js'
 import { type AnsibleSettings, noSettings } from './ansible/settings.js'
 import { parseArguments } from './arguments.js'
-import { readExtraVars } from './extra-vars.js'
 import { readLimit } from './limit-file.js'
 import {
   commaList,
@@ -90,12 +89,10 @@ const execution = {
     multiple: true,
     value: 'VARS',
     help: 'set variables: key=value, YAML, JSON or @FILE',
-    read: (
-      given: readonly string[] = [],
-      _name: string,
-      problems: Diagnostic[],
-    ): ReadonlyMap<string, unknown> => readExtraVars(given, problems),
+    as: 'extraVarSources',
+    read: (given: readonly string[] = []) => given,
   },
+  'template-extra-vars': { type: 'boolean', help: 'evaluate templates in the values of -e, as Ansible does' },
   forks: {
     type: 'string',
     short: 'f',
@@ -253,11 +250,13 @@ type Fields<T> = { readonly [K in keyof T as FieldName<K, T[K]>]: FieldValue<T[K
 
 type RunFields = Fields<typeof runOptions>
 /** Callers of the first release's API do not give these: a field that is added belongs here. */
-type LaterField = 'reports' | 'resume' | 'keepConnectionsSeconds'
+type LaterField = 'extraVarSources' | 'templateExtraVars' | 'reports' | 'resume' | 'keepConnectionsSeconds'
 
 /** The command line, read and checked: a field for each option, and what follows from several. */
 export interface CliOptions extends Omit<RunFields, LaterField>, Partial<Pick<RunFields, LaterField>> {
   readonly playbooks: readonly string[]
+  /** Extra variables as data. `withExtraVars` adds those of `-e`. */
+  readonly extraVars: ReadonlyMap<string, unknown>
   /** What ansible.cfg sets besides the options. */
   readonly ansible?: AnsibleSettings
   readonly vault?: VaultSources
@@ -286,17 +285,19 @@ export function readOptions(
   const problems: Diagnostic[] = []
   const fields = Object.entries<OptionRow>(runOptions).map(([name, row]) => {
     const { type, read } = row
-    const given = values[name as keyof typeof runOptions]
+    const origin = Object.hasOwn(given, name) ? undefined : ansible.origins?.[name]
+    const written = values[name as keyof typeof runOptions]
     const value = read
-      ? (read as Read)(given, `--${name}`, problems)
+      ? (read as Read)(written, origin ? `${name} (${origin})` : `--${name}`, problems)
       : type === 'boolean'
-        ? (given ?? false)
-        : given
+        ? (written ?? false)
+        : written
     return [fieldOf(name, row), value]
   })
   const options: CliOptions = {
     ...(Object.fromEntries(fields) as RunFields),
     playbooks: positionals,
+    extraVars: new Map(),
     limit: readLimit(values.limit, values.journal),
     ansible,
     vault: values,

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises'
 import { text } from 'node:stream/consumers'
 import { Interrupted } from '../errors.js'
 import { Secret } from '../secrets/secret.js'
+import { withoutByteOrderMark } from '../syntax/files.js'
 import type { Ask } from '../transport/transport.js'
 import { usage } from './arguments.js'
 import type { CliOptions } from './options.js'
@@ -49,7 +50,7 @@ async function fromFile(option: string, path: string | undefined): Promise<Secre
       )
     },
   )
-  const line = content.split(/\r?\n/)[0]!
+  const line = withoutByteOrderMark(content).split(/\r?\n/)[0]!
   if (line === '') throw usage(`${option}: the first line of ${path} is empty`)
   return new Secret(line)
 }

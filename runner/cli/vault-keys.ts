@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { accessSync, constants, readFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename } from 'node:path'
-import { Interrupted } from '../errors.js'
+import { InputError, Interrupted } from '../errors.js'
 import { Secret } from '../secrets/secret.js'
 import { Keyring, type VaultKey } from '../secrets/vault/keyring.js'
 import type { Ask } from '../transport/transport.js'
@@ -59,6 +59,21 @@ export async function readKeyring(sources: VaultSources, ask: Ask): Promise<Keyr
   return new Keyring(keys)
 }
 
+/** Passwords to encrypt with: only those that are named. A typed one is asked for twice. @throws InputError */
+export async function readNewKeys(sources: VaultSources, ask: Ask): Promise<VaultKey[]> {
+  const twice: Ask = async (question, options) => {
+    const name = question.replace('Vault', 'vault')
+    const answer = await ask(`New ${name}`, options)
+    if (answer.trim() === '') throw usage('the vault password is empty', 'nothing was changed')
+    if (answer !== (await ask(`Confirm new ${name}`, options)))
+      throw usage('the passwords do not match', 'nothing was changed')
+    return answer
+  }
+  return (
+    await readKeyring({ ...sources, 'vault-password-file': sources['vault-password-file'] ?? [] }, twice)
+  ).keys
+}
+
 function sourcesOf(sources: VaultSources): { readonly id: string | undefined; readonly source: string }[] {
   return (sources['vault-id'] ?? []).map((written) => {
     const [, label, source = written] = /^([^@]*)@(.*)$/s.exec(written) ?? []
@@ -80,7 +95,7 @@ export function keysOfFiles(sources: VaultSources): VaultKey[] {
 async function asked(id: string | undefined, ask: Ask): Promise<Secret> {
   const question = id === undefined ? 'Vault password' : `Vault password (${id})`
   const answer = await ask(question, { private: true }).catch((error: Error) => {
-    if (error instanceof Interrupted) throw error
+    if (error instanceof Interrupted || error instanceof InputError) throw error
     throw usage(`the vault password: ${error.message}`, 'without a terminal, use --vault-password-file FILE')
   })
   return new Secret(answer)

@@ -9,6 +9,7 @@ import { isJinja } from '../expression/language.js'
 import { type Controller, ModuleFailure } from '../modules/kit/module.js'
 import type { Task } from '../plan/plays.js'
 import { searchFolders } from '../plan/read/search.js'
+import { isVaulted } from '../secrets/vault/envelope.js'
 import { fileMemo } from '../syntax/file-memo.js'
 import { type Files, stampOf } from '../syntax/files.js'
 import { formatPosition } from '../syntax/source.js'
@@ -93,6 +94,7 @@ function compileFile(path: string, files: Files): Compiled {
   if (!found) throw new ModuleFailure(`no such template: ${path}`)
   // `compileTemplate` remembers its results by this object: with a copy, it reads the included templates again.
   const file = !isJinja(found) && found.text.includes('include') ? { ...found } : found
+  files.adopt?.(file)
   const compiled = compileTemplate(file, (diagnostic) => diagnostics.push(diagnostic), { files })
   if (compiled) return compiled
   const [first] = diagnostics
@@ -103,18 +105,16 @@ function compileFile(path: string, files: Files): Compiled {
 
 /** The content of a file that ansible-vault encrypted: hosts get it in clear (Ansible's rule). */
 function decrypted(path: string, files: Files): Buffer | undefined {
-  const start = Buffer.alloc(vaultMark.length)
+  const start = Buffer.alloc(64)
   const file = openSync(path, 'r')
   try {
     readSync(file, start)
   } finally {
     closeSync(file)
   }
-  if (start.toString('latin1') !== vaultMark) return undefined
+  if (!isVaulted(start.toString())) return undefined
   return files.openVaulted?.(path, readFileSync(path, 'utf8'))
 }
-
-const vaultMark = '$ANSIBLE_VAULT;'
 
 interface Digest {
   readonly size: number

@@ -2,7 +2,6 @@ import { type Diagnostic, formatDiagnostic, InputError } from '../errors.js'
 import { noteAnyChange } from '../expression/variable-changes.js'
 import { type Addition, type LoadedInventory, readHostKey } from '../inventory/index.js'
 import { ModuleFailure } from '../modules/kit/module.js'
-import { diskFiles } from '../syntax/files.js'
 import { createHostRun, type HostRun } from './host/host.js'
 
 /** The inventory of a run, which may grow while it goes on. */
@@ -38,7 +37,7 @@ export function createLiveInventory(loaded: LoadedInventory, hosts: Map<string, 
       additions.push(one)
       if (!isKnown(current, one)) take((report) => current.grown([one], report))
     },
-    refresh: () => take((report) => current.reread(diskFiles(), report).grown(additions, report)),
+    refresh: () => take((report) => current.reread(report).grown(additions, report)),
   }
 }
 

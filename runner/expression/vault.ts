@@ -1,7 +1,9 @@
+import { isUtf8 } from 'node:buffer'
 import { InputError } from '../errors.js'
+import { decryptSops } from '../secrets/sops.js'
 import { isVaulted } from '../secrets/vault/envelope.js'
-import type { Keyring } from '../secrets/vault/keyring.js'
-import type { Files } from '../syntax/files.js'
+import { Keyring } from '../secrets/vault/keyring.js'
+import { decodeUtf8, type Files, withoutByteOrderMark } from '../syntax/files.js'
 import type { Node, ScalarNode } from '../syntax/node.js'
 import { type SourceFile, withholdValues } from '../syntax/source.js'
 import { parseYaml } from '../syntax/yaml.js'
@@ -14,12 +16,12 @@ const hint = 'give it with --vault-password-file FILE, --vault-id LABEL@FILE or 
 /** Files that are decrypted when they are read, and whose `!vault` values are when they are used. */
 export function vaultedFiles(files: Files, keyring: Keyring): Files {
   const known = new WeakMap<SourceFile, SourceFile>()
-  const open = (path: string, text: string): Buffer => {
-    try {
-      return keyring.open(text)
-    } catch (error) {
-      throw new InputError([{ code: 'missing-file', message: `${path}: ${(error as Error).message}`, hint }])
-    }
+  const open = (path: string, text: string): Buffer => openVault(path, text, keyring)
+  const openSops = (file: SourceFile): SourceFile => {
+    const clear = known.get(file) ?? decrypted(file.path, decryptSops(file), keyring)
+    known.set(file, clear)
+    if (isJinja(file)) markJinja(clear)
+    return clear
   }
   /** By path: a file that has changed is another one, in the same language. */
   const latest = new Map<string, SourceFile>()
@@ -30,7 +32,7 @@ export function vaultedFiles(files: Files, keyring: Keyring): Files {
       keyrings.set(file, keyring)
       return file
     }
-    const clear = known.get(file) ?? decrypted(path, open(path, file.text).toString('utf8'), keyring)
+    const clear = known.get(file) ?? decrypted(path, open(path, file.text), keyring)
     known.set(file, clear)
     return clear
   }
@@ -42,10 +44,24 @@ export function vaultedFiles(files: Files, keyring: Keyring): Files {
     latest.set(path, file)
     return file
   }
-  return { ...files, read, openVaulted: (path, text) => open(path, text) }
+  return { ...files, read, openVaulted: open, openSops, adopt: (file) => void keyrings.set(file, keyring) }
 }
 
-function decrypted(path: string, text: string, keyring: Keyring): SourceFile {
+/** The vault passwords of the run that read this file. */
+export const keyringFor = (file: SourceFile): Keyring => keyrings.get(file) ?? new Keyring([])
+
+/** @throws InputError if no password decrypts the text */
+export function openVault(path: string, text: string, keyring: Keyring): Buffer {
+  try {
+    return keyring.open(text)
+  } catch (error) {
+    throw new InputError([{ code: 'missing-file', message: `${path}: ${(error as Error).message}`, hint }])
+  }
+}
+
+/** Decrypted content as a text file. Its values are secrets from now on. @throws InputError if it is not UTF-8 */
+export function decrypted(path: string, content: Buffer, keyring: Keyring): SourceFile {
+  const text = withoutByteOrderMark(decodeUtf8(path, content))
   const file = withholdValues({ path, text })
   keyrings.set(file, keyring)
   const node = parseYaml(file, () => undefined)
@@ -53,10 +69,27 @@ function decrypted(path: string, text: string, keyring: Keyring): SourceFile {
   return file
 }
 
-function textsOf(node: Node): string[] {
-  if (node.kind === 'scalar') return typeof node.value === 'string' ? [node.value] : []
+/** All strings in a value, except those with the given tag. */
+export function textsOf(node: Node, except: ScalarNode['mark'] = 'vault'): string[] {
+  if (node.kind === 'scalar')
+    return typeof node.value === 'string' && node.mark !== except ? [node.value] : []
   const inner = node.kind === 'sequence' ? node.items : node.entries.map(({ value }) => value)
-  return inner.flatMap(textsOf)
+  return inner.flatMap((each) => textsOf(each, except))
+}
+
+/** JSON has no tags: Ansible writes `{"__ansible_vault": "…"}` and `{"__ansible_unsafe": "…"}` instead. */
+export function markedInJson(node: Node): ScalarNode | undefined {
+  const only = node.kind === 'mapping' && node.entries.length === 1 ? node.entries[0] : undefined
+  if (only?.value.kind !== 'scalar') return undefined
+  const mark = (['vault', 'unsafe'] as const).find((name) => only.key === `__ansible_${name}`)
+  return mark && { ...only.value, mark }
+}
+
+export function hasVaultTag(node: Node): boolean {
+  if (node.kind === 'scalar') return node.mark === 'vault'
+  return node.kind === 'sequence'
+    ? node.items.some(hasVaultTag)
+    : node.entries.some(({ value }) => hasVaultTag(value))
 }
 
 /** A value after one of Ansible's tags. */
@@ -74,9 +107,10 @@ function compileVaulted({ value, span }: ScalarNode): Compiled {
     written: { __ansible_vault: value },
     evaluate() {
       try {
-        const keyring = keyrings.get(span.file)
-        if (!keyring) throw new Error('no vault password is given')
-        const text = keyring.open(String(value)).toString('utf8')
+        const keyring = keyringFor(span.file)
+        const content = keyring.open(String(value))
+        if (!isUtf8(content)) throw new Error('the decrypted value is not UTF-8 text')
+        const text = content.toString('utf8')
         keyring.reveal({ values: [text], isFile: false })
         return text
       } catch (error) {

@@ -1,5 +1,4 @@
 import type { Report } from '../errors.js'
-import type { Files } from '../syntax/files.js'
 import type { Layer, Variable } from '../vars/layers.js'
 
 export interface InventoryHost {
@@ -55,7 +54,7 @@ export interface LoadedInventory extends Inventory {
   /** The same with more in it, in the place of this one. Mistakes of `group_vars` of new groups are reported. */
   grown(additions: readonly Addition[], report: Report): LoadedInventory
   /** Its sources read anew, from the disk as `files` sees it; programs are run again. */
-  reread(files: Files, report: Report): LoadedInventory
+  reread(report: Report): LoadedInventory
 }
 
 /** Names of the controller itself: a pattern may name them although no inventory does. */

@@ -4,6 +4,7 @@ import { constant } from '../expression/index.js'
 import type { Files } from '../syntax/files.js'
 import { type SourceFile, withholdValues } from '../syntax/source.js'
 import { parseYaml } from '../syntax/yaml.js'
+import { readVariableSource } from '../vars/load.js'
 import { addChild, addHost, createDraft, type Draft, finish } from './builder.js'
 import { readHostKey } from './host-key.js'
 import { readIniInventory } from './ini-source.js'
@@ -52,7 +53,7 @@ function assemble(draft: Draft, dirs: readonly string[], options: InventoryOptio
       for (const addition of additions) addTo(draft, addition)
       return assemble(draft, dirs, { ...options, report: later })
     },
-    reread: (anew, later) => loadInventory({ ...options, files: anew, report: later }),
+    reread: (later) => loadInventory({ ...options, report: later }),
   }
 }
 
@@ -126,10 +127,10 @@ function readFile(path: string, files: Files, draft: Draft, report: Report): voi
 
 function readSource(path: string, files: Files, draft: Draft, report: Report): void {
   if (isProgram(path, files)) {
-    readProgram(path, draft, report)
+    readProgram(path, files, draft, report)
     return
   }
-  const file = withholdValues(files.read(path))
+  const file = withholdValues(readVariableSource(path, files))
   if (!file) {
     const hint = 'a list of hosts needs a comma: -i host1,'
     report({ code: 'missing-file', message: `there is no inventory ${path}`, hint })

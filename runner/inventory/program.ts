@@ -2,8 +2,10 @@ import { spawnSync } from 'node:child_process'
 import { closeSync, openSync, readSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { Report } from '../errors.js'
-import { constant } from '../expression/index.js'
+import { type Compiled, compileNode, constant } from '../expression/index.js'
 import type { Files } from '../syntax/files.js'
+import { withholdValues } from '../syntax/source.js'
+import { parseYamlData } from '../syntax/yaml.js'
 import type { Variable } from '../vars/layers.js'
 import { foreignVariableProblem } from '../vars/variables.js'
 import { addChild, addHost, type Draft, groupOf } from './builder.js'
@@ -18,6 +20,7 @@ const maxBytes = 50 * 1024 * 1024
 type Json = Readonly<Record<string, unknown>>
 
 interface Program {
+  readonly files: Files
   readonly path: string
   readonly draft: Draft
   readonly report: Report
@@ -42,8 +45,8 @@ export function isProgram(path: string, files: Files): boolean {
  * contract). It runs without a shell, without input and for a bounded time. What it says is data: a value with
  * `{{ … }}` or `<%= %>` is taken literally.
  */
-export function readProgram(path: string, draft: Draft, report: Report): void {
-  const program: Program = { path, draft, report, hosts: new Set() }
+export function readProgram(path: string, files: Files, draft: Draft, report: Report): void {
+  const program: Program = { path, files, draft, report, hosts: new Set() }
   const answer = ask(program, ['--list'])
   if (!answer) return
   const { _meta: meta, ...groups } = answer
@@ -153,8 +156,22 @@ function setVariables(
         `${program.path}: ${JSON.stringify(name)} of ${owner} is not a valid variable name`,
         problem,
       )
-    else vars.set(name, { value: constant(value), origin: { layer, note: `${owner}, from ${program.path}` } })
+    else
+      vars.set(name, {
+        value: compileValue(value, program),
+        origin: { layer, note: `${owner}, from ${program.path}` },
+      })
   }
+}
+
+/** Values are data, but may contain vaulted text in Ansible's JSON form. */
+function compileValue(value: unknown, { path, files, report }: Program): Compiled {
+  const text = JSON.stringify(value)
+  if (!text.includes('"__ansible_')) return constant(value)
+  const file = withholdValues({ path, text })
+  files.adopt?.(file)
+  const node = parseYamlData(file, report)
+  return node ? compileNode(node, report, { jinja: 'data' }) : constant(null)
 }
 
 function isObject(value: unknown): value is Json {

@@ -1,11 +1,8 @@
 import { join } from 'node:path'
 import type { Report } from '../errors.js'
 import type { DirectoryEntry, Files } from '../syntax/files.js'
-import { asMapping } from '../syntax/read.js'
-import { withholdValues } from '../syntax/source.js'
-import { parseYaml } from '../syntax/yaml.js'
 import type { Layer, LayerName } from '../vars/layers.js'
-import { variablesFromNode } from '../vars/variables.js'
+import { loadVariables } from '../vars/load.js'
 
 /** Where a pair of `group_vars` and `host_vars` stands. */
 type Place = 'inventory' | 'playbook'
@@ -26,6 +23,10 @@ interface Known {
 
 /** The endings that a file of variables may have, in the order in which they are tried. */
 const endings = ['', '.yml', '.yaml', '.json']
+
+/** These files are read in addition and last, as the vars plugin of community.sops does. */
+const sopsEndings = ['.sops.yaml', '.sops.yml', '.sops.json']
+const hasSopsEnding = (path: string): boolean => sopsEndings.some((ending) => path.endsWith(ending))
 
 /** Read `group_vars/` and `host_vars/` of a folder, for the groups and hosts that there are. */
 export function readVarsFolders(dir: string, place: Place, known: Known): VarsFolders {
@@ -49,7 +50,12 @@ function readFolder(
   const found = new Map<string, Layer[]>()
   if (entries.size === 0) return found
   for (const name of names) {
-    const paths = pathsFor(dir, name, entries, known)
+    const encrypted = sopsEndings.filter((ending) => entries.has(name + ending))
+    const paths = [
+      ...pathsFor(dir, name, entries, known),
+      ...encrypted.map((ending) => join(dir, name + ending)),
+    ]
+    paths.sort((a, b) => Number(hasSopsEnding(a)) - Number(hasSopsEnding(b)))
     const layers = paths.flatMap((path) => readLayer(path, layerName(name), known))
     if (layers.length > 0) found.set(name, layers)
   }
@@ -80,9 +86,6 @@ export function filesBelow(dir: string, files: Files): string[] {
 }
 
 function readLayer(path: string, name: LayerName, { files, report }: Known): Layer[] {
-  const file = withholdValues(files.read(path))
-  const root = file && parseYaml(file, report)
-  const mapping = root && asMapping(root, path, report)
-  if (!mapping) return []
-  return [{ name, vars: variablesFromNode(mapping, name, report, { jinja: 'inventory', note: path }) }]
+  const vars = loadVariables(path, name, files, report)
+  return vars ? [{ name, vars }] : []
 }

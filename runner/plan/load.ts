@@ -6,6 +6,7 @@ import { isJinja } from '../expression/index.js'
 import { type LoadedInventory, loadInventory } from '../inventory/index.js'
 import type { Files } from '../syntax/files.js'
 import type { SourceFile } from '../syntax/source.js'
+import { extraLayer } from '../vars/extra.js'
 import type { Layer } from '../vars/layers.js'
 import { checkPlan } from './check/index.js'
 import { inventoryLayers } from './check/inventory.js'
@@ -14,7 +15,6 @@ import type { Deferral, Reader } from './read/context.js'
 import { readDirective } from './read/include.js'
 import { type ReadingPause, readPlaybook, untilEnd } from './read/playbook.js'
 import { playbookFiles } from './read/role/find.js'
-import { extraLayer } from './read/static-scope.js'
 
 export interface PlanOptions {
   /** Paths of inventories, or `host,` lists. */

@@ -1,9 +1,13 @@
+import { isUtf8 } from 'node:buffer'
 import {
   accessSync,
+  closeSync,
   constants,
   type Dirent,
+  openSync,
   readdirSync,
   readFileSync,
+  readSync,
   realpathSync,
   type Stats,
   statSync,
@@ -34,6 +38,10 @@ export interface Files {
   realPath?(path: string): string | undefined
   /** The content of a file whose text is encrypted by ansible-vault; absent where no run gives passwords. */
   openVaulted?(path: string, text: string): Buffer
+  /** The decrypted form of a file that sops encrypted. @throws InputError */
+  openSops?(file: SourceFile): SourceFile
+  /** Makes the run's vault passwords available to a text that was not read through `read`. */
+  adopt?(file: SourceFile): void
   /** May this user execute the file? Absent where files are no programs. */
   isExecutable?(path: string): boolean
 }
@@ -74,17 +82,43 @@ export const stampOf = (found: Stats | undefined): string =>
   found ? `${found.dev} ${found.ino} ${found.size} ${found.mtimeMs} ${found.ctimeMs} ${found.mode}` : ''
 
 function readText(path: string, info: Stats | undefined): SourceFile | undefined {
+  const bytes = info && readBytes(path, info)
+  return bytes && { path, text: withoutByteOrderMark(decodeUtf8(path, bytes)) }
+}
+
+/** The content of a file or pipe; `undefined` if it does not exist. @throws InputError if it is unreadable or over 50 MB */
+export function readBytes(path: string, info = stat(path)): Buffer | undefined {
   if (!info) return undefined
   if (info.isDirectory()) throw unusable(path, 'it is a directory')
-  if (info.size > maxBytes) throw unusable(path, 'it is larger than 50 MB')
-  const bytes = orAbsent(path, () => readFileSync(path))
-  if (!bytes) return undefined
+  if (info.size > maxBytes) throw unusable(path, tooLarge)
+  return orAbsent(path, () => (info.isFile() ? readFileSync(path) : readStream(path)))
+}
+
+const tooLarge = 'it is larger than 50 MB'
+
+/** A pipe or device has no size to check in advance. */
+function readStream(path: string): Buffer {
+  const descriptor = openSync(path, 'r')
   try {
-    return { path, text: new TextDecoder('utf-8', { fatal: true }).decode(bytes) }
-  } catch {
-    throw unusable(path, 'it is not UTF-8 text')
+    const buffer = Buffer.allocUnsafe(maxBytes + 1)
+    for (let size = 0; size <= maxBytes; ) {
+      const count = readSync(descriptor, buffer, size, buffer.length - size, null)
+      if (count === 0) return buffer.subarray(0, size)
+      size += count
+    }
+    throw new Error(tooLarge)
+  } finally {
+    closeSync(descriptor)
   }
 }
+
+/** @throws InputError for any other encoding */
+export function decodeUtf8(path: string, bytes: Buffer): string {
+  if (!isUtf8(bytes)) throw unusable(path, 'it is not UTF-8 text')
+  return bytes.toString('utf8')
+}
+
+export const withoutByteOrderMark = (text: string): string => text.replace(/^\uFEFF/, '')
 
 function listDirectory(path: string): DirectoryEntry[] | undefined {
   const entries = orAbsent(path, () => readdirSync(path, { withFileTypes: true }))

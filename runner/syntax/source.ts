@@ -73,8 +73,10 @@ export const holdsVariables = (file: SourceFile): boolean =>
 export function withoutValue(message: string, span: Span | undefined): string {
   const text = span && valueFiles.has(span.file) ? span.file.text.slice(span.start, span.end) : ''
   if (text === '') return message
+  const isInWord = (at: number): boolean =>
+    /\w/.test(message.charAt(at - 1) + message.charAt(at + text.length))
   return message
-    .replaceAll(text, '…')
+    .replaceAll(text, (_, at: number) => (isInWord(at) ? text : '…'))
     .replace(/, as \S+$|(?<=read as) the number \S+$/, (end) => (end.startsWith(',') ? '' : ' a number'))
 }
 

@@ -14,6 +14,12 @@ export function explainYamlError(error: YAMLParseError, file: SourceFile): Diagn
     const message = 'a tab cannot indent in YAML'
     return { code: 'yaml', message, span: { file, start: at, end: at + 1 }, hint: 'write spaces' }
   }
+  const space = /(?:^[ -]*|:)\u00a0/.exec(line)
+  if (space) {
+    const at = from + space[0].length - 1
+    const message = 'YAML does not read a no-break space (U+00A0) as a space'
+    return { code: 'yaml', message, span: { file, start: at, end: at + 1 }, hint: 'write a normal space' }
+  }
   const message = error.code === 'RESOURCE_EXHAUSTION' ? 'nested too deeply to be read' : error.message
   return {
     code: 'yaml',

@@ -2,11 +2,8 @@ import { isAbsolute, join, resolve } from 'node:path'
 import { didYouMean, type Report } from '../errors.js'
 import { toRegex } from '../expression/jinja/values/regex.js'
 import type { Files } from '../syntax/files.js'
-import { asMapping } from '../syntax/read.js'
-import { withholdValues } from '../syntax/source.js'
-import { parseYaml } from '../syntax/yaml.js'
 import type { Variable } from './layers.js'
-import { variablesFromNode } from './variables.js'
+import { loadVariables } from './load.js'
 
 /** Which files of variables are asked for, one or those of a folder: as the arguments of `include_vars` have it. */
 export interface VarsRequest {
@@ -42,7 +39,8 @@ export function readIncludedVars(
       : filesOf(request.dir, request, folders, files, report)
   const vars = new Map<string, Variable>()
   for (const path of paths)
-    for (const [name, variable] of readVars(path, files, report)) vars.set(name, variable)
+    for (const [name, variable] of loadVariables(path, 'include-vars', files, report) ?? [])
+      vars.set(name, variable)
   return { paths, vars }
 }
 
@@ -103,13 +101,4 @@ function hasExtension(path: string, request: VarsRequest, report: Report): boole
       hint: 'to skip such files, set ignore_unknown_extensions: true',
     })
   return false
-}
-
-function readVars(path: string, files: Files, report: Report): ReadonlyMap<string, Variable> {
-  const file = withholdValues(files.read(path))
-  const root = file && parseYaml(file, report)
-  const mapping = root && asMapping(root, path, report)
-  return mapping
-    ? variablesFromNode(mapping, 'include-vars', report, { jinja: 'inventory', note: path })
-    : new Map()
 }

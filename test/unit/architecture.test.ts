@@ -40,7 +40,7 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   secrets: [],
   transport: ['secrets'],
   expression: ['k3s', 'syntax', 'secrets', 'transport'],
-  vars: ['expression', 'syntax'],
+  vars: ['expression', 'syntax', 'secrets'],
   inventory: ['vars', 'expression', 'syntax', 'secrets', 'transport'],
   k3s: ['expression'],
   modules: ['k3s', 'transport', 'secrets', 'expression', 'vars'],

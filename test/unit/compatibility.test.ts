@@ -2,10 +2,12 @@ import { cpSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { afterEach, describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
+import { withExtraVars } from '../../runner/cli/extra-vars.js'
 import { parseOptions } from '../../runner/cli/options.js'
 import { type CliOptions, exitCodes, run } from '../../runner/index.js'
 import { type ArgumentOption, checkOption } from '../../runner/modules/control/validate-argument-spec.js'
 import { useModules } from '../../runner/modules/registry.js'
+import { diskFiles } from '../../runner/syntax/files.js'
 import { optionsOf } from '../../scripts/docs/roles.js'
 import { play, temporaryFolder } from '../support/playbook.js'
 
@@ -95,7 +97,10 @@ describe('what was made for the first release works', () => {
 
   it.each(expected.options)('options: $args', ({ args, options }) => {
     const parsed = parseOptions(args)
-    expect({ ...parsed, extraVars: Object.fromEntries(parsed.extraVars) }).toMatchObject(options)
+    expect({
+      ...parsed,
+      extraVars: Object.fromEntries(withExtraVars(parsed, diskFiles()).extraVars),
+    }).toMatchObject(options)
   })
 
   it('the TypeScript API, called with the options of that time', async () => {

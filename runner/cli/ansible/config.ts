@@ -26,9 +26,13 @@ export function findConfig(
   const read = (path: string): SourceFile | undefined => {
     if (files.isDirectory(path)) return undefined
     try {
-      return files.read(path)
+      const file = files.read(path)
+      if (file?.text.includes('\0'))
+        throw new InputError([{ code: 'option', message: `${path} cannot be read: it is not UTF-8 text` }])
+      return file && { path, text: file.text.replace(/\r(?!\n)/g, '\n') }
     } catch (error) {
-      if (!(error instanceof InputError)) throw error
+      // Like Ansible, skip only a file that this user may not read.
+      if (!(error instanceof InputError && error.message.includes('permission denied'))) throw error
       report({ code: 'option', severity: 'warning', message: `${error.message}; it is ignored` })
       return undefined
     }
@@ -39,7 +43,7 @@ export function findConfig(
   const named = said && resolve(cwd, said.replace(/^~(?=\/|$)/, homedir()))
   const first = named && (read(named) ?? read(join(named, 'ansible.cfg')))
   const own = first || isOpen ? undefined : read(here)
-  if (!first && isOpen && read(here))
+  if (!first && isOpen && files.isFile(here))
     report({
       code: 'option',
       severity: 'warning',

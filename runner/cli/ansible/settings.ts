@@ -31,7 +31,7 @@ export const noSettings: AnsibleSettings = {
   warnings: [],
 }
 
-type Kind = 'text' | 'flag' | 'path' | 'paths' | 'sources' | 'list'
+type Kind = 'text' | 'number' | 'flag' | 'path' | 'paths' | 'sources' | 'list'
 
 /** Settings by their names in ansible.cfg, with the option of this program that means the same, if there is one. */
 const used: Readonly<Record<string, { kind: Kind; option?: string; env?: string }>> = {
@@ -41,9 +41,9 @@ const used: Readonly<Record<string, { kind: Kind; option?: string; env?: string 
   'defaults.remote_user': { kind: 'text', option: 'user' },
   'defaults.private_key_file': { kind: 'path', option: 'private-key' },
   'defaults.host_key_checking': { kind: 'flag' },
-  'defaults.remote_port': { kind: 'text' },
-  'defaults.forks': { kind: 'text', option: 'forks' },
-  'defaults.timeout': { kind: 'text', option: 'timeout' },
+  'defaults.remote_port': { kind: 'number' },
+  'defaults.forks': { kind: 'number', option: 'forks' },
+  'defaults.timeout': { kind: 'number', option: 'timeout' },
   'defaults.transport': { kind: 'text', option: 'connection' },
   'defaults.ask_pass': { kind: 'flag', option: 'ask-pass' },
   'defaults.connection_password_file': { kind: 'path', option: 'connection-password-file' },
@@ -52,12 +52,13 @@ const used: Readonly<Record<string, { kind: Kind; option?: string; env?: string 
   'defaults.ask_vault_pass': { kind: 'flag', option: 'ask-vault-password' },
   'defaults.vault_password_file': { kind: 'sources', option: 'vault-password-file' },
   'defaults.vault_identity_list': { kind: 'list', option: 'vault-id' },
+  'defaults.vault_encrypt_identity': { kind: 'text', option: 'encrypt-vault-id' },
   'privilege_escalation.become': { kind: 'flag', option: 'become' },
   'privilege_escalation.become_user': { kind: 'text', option: 'become-user' },
   'privilege_escalation.become_method': { kind: 'text', option: 'become-method' },
   'privilege_escalation.become_ask_pass': { kind: 'flag', option: 'ask-become-pass' },
   'ssh_connection.host_key_checking': { kind: 'flag', env: 'SSH_HOST_KEY_CHECKING' },
-  'ssh_connection.timeout': { kind: 'text', option: 'timeout', env: 'SSH_TIMEOUT' },
+  'ssh_connection.timeout': { kind: 'number', option: 'timeout', env: 'SSH_TIMEOUT' },
   'ssh_connection.ssh_args': { kind: 'text' },
   'ssh_connection.ssh_common_args': { kind: 'text', option: 'ssh-common-args' },
   'ssh_connection.ssh_extra_args': { kind: 'text', option: 'ssh-extra-args' },
@@ -168,7 +169,10 @@ function settingValue(
   // A list of hosts ends in a comma.
   if (kind === 'sources') return /,\s*$/.test(text) ? [text] : words(/,/).map(path)
   if (kind === 'text') return text
-  const flag = booleanOf(text.trim())
+  // A number or a flag cannot contain `#`, so it starts a comment.
+  const bare = text.replace(/\s#.*/, '').trim()
+  if (kind === 'number') return bare
+  const flag = booleanOf(bare)
   if (flag !== undefined) return flag
   throw new InputError([
     { code: 'option', message: `the Ansible setting ${name} must be True or False, not '${text}'` },

@@ -1,5 +1,5 @@
 import { type CodeDoc, diagnosticCodes } from '../../diagnostic-codes.js'
-import { type Diagnostic, didYouMean } from '../../errors.js'
+import { didYouMean } from '../../errors.js'
 import { type ExitCode, exitCodes } from '../../exit-codes.js'
 import { EvaluationError } from '../../expression/index.js'
 import { resolvePattern } from '../../inventory/index.js'
@@ -7,22 +7,24 @@ import type { Inventory } from '../../inventory/inventory.js'
 import { loadLibrary } from '../../library/load.js'
 import { loadPlan } from '../../plan/load.js'
 import type { PlanNode, Play } from '../../plan/plays.js'
-import { extraLayer, staticScope } from '../../plan/read/static-scope.js'
+import { staticScope } from '../../plan/read/static-scope.js'
 import { Secret } from '../../secrets/secret.js'
-import { diskFiles } from '../../syntax/files.js'
+import { diskFiles, type Files } from '../../syntax/files.js'
 import { formatPosition } from '../../syntax/source.js'
+import { extraLayer } from '../../vars/extra.js'
 import { type Layer, type LayerName, layerDocs, type Variable } from '../../vars/layers.js'
 import { magicVariables } from '../../vars/magic.js'
 import type { HostScope } from '../../vars/scope.js'
 import { parseArguments, usage } from '../arguments.js'
-import { readExtraVars } from '../extra-vars.js'
-import { type VaultSources, vaultOptions } from '../vault-keys.js'
+import { withExtraVars } from '../extra-vars.js'
+import { vaultOptions } from '../vault-keys.js'
 import { type CommandWorld, filesWith, readInventories, refuse } from './options.js'
 import { toPythonJson } from './python.js'
 
 const options = {
   inventory: { type: 'string', short: 'i', multiple: true },
   'extra-vars': { type: 'string', short: 'e', multiple: true },
+  'template-extra-vars': { type: 'boolean' },
   role: { type: 'string' },
   ...vaultOptions,
 } as const
@@ -46,11 +48,15 @@ export async function explainCommand(argv: readonly string[], world: CommandWorl
       'give a host and a variable, or the code of an error',
       'tsplay explain -i inventory.yaml HOST VARIABLE [PLAYBOOK [--role ROLE]], or tsplay explain undefined-variable',
     )
-  const problems: Diagnostic[] = []
-  const extraVars = readExtraVars(values['extra-vars'] ?? [], problems)
-  refuse(problems, world)
+  const files = filesWith(values, world.cwd)
+  const given = {
+    extraVarSources: values['extra-vars'] ?? [],
+    templateExtraVars: values['template-extra-vars'] ?? false,
+  }
+  const { extraVars, warnings } = withExtraVars({ ...given, extraVars: new Map(), warnings: [] }, files)
+  refuse(warnings, world)
   if (playbook !== undefined) await loadLibrary([playbook], world.cwd, diskFiles())
-  const { inventory, plays } = load(values.inventory ?? [], playbook, extraVars, { ...world, vault: values })
+  const { inventory, plays } = load(values.inventory ?? [], playbook, extraVars, { ...world, files })
   const [host, ...others] = resolvePattern(inventory, pattern)
   if (host === undefined || others.length > 0)
     throw usage(`${pattern} matches ${others.length > 0 ? 'more than one host' : 'no host'}`)
@@ -129,11 +135,11 @@ function load(
   sources: readonly string[],
   playbook: string | undefined,
   extraVars: ReadonlyMap<string, unknown>,
-  world: CommandWorld & { readonly vault: VaultSources },
+  world: CommandWorld & { readonly files: Files },
 ): { inventory: Inventory; plays: readonly PlayVariables[] } {
   if (playbook === undefined)
     return {
-      inventory: readInventories(sources, world, world.vault),
+      inventory: readInventories(sources, world, world.files),
       plays: [{ layers: [], secrets: new Set(), nodes: [], handlers: [] }],
     }
   if (sources.length === 0) throw usage('no inventory given', '-i inventory.yaml')
@@ -141,7 +147,7 @@ function load(
     inventories: sources,
     playbooks: [playbook],
     extraVars,
-    files: filesWith(world.vault),
+    files: world.files,
     cwd: world.cwd,
   })
   return plan
@@ -153,16 +159,19 @@ function describe(name: string, scope: HostScope, isSecret: boolean): string | u
   if (!found) return undefined
   const isHidden = isSecret || [found.winner, ...found.hidden].some(isVaulted)
   const value = (text: () => string): string => (isHidden ? '(secret)' : text())
+  // A role that is read several times defines its variables several times, at the same place.
+  const hidden = new Map(found.hidden.map((variable) => [placeOf(variable), variable]))
+  hidden.delete(placeOf(found.winner))
   const lines = [
     `${name} = ${value(() => currentValue(name, scope))}`,
     `  set by ${placeOf(found.winner)}`,
-    ...found.hidden.map((variable) => `  hides ${placeOf(variable)}: ${value(() => shown(variable))}`),
+    ...[...hidden].map(([place, variable]) => `  hides ${place}: ${value(() => shown(variable))}`),
   ]
   return `${lines.join('\n')}\n`
 }
 
 const isVaulted = ({ value: { written } }: Variable): boolean =>
-  typeof written === 'object' && written !== null && '__ansible_vault' in written
+  JSON.stringify(written ?? null).includes('$ANSIBLE_VAULT;')
 
 function describeOther(host: string, name: string, scope: HostScope): string {
   const isMagic = Object.hasOwn(magicVariables, name)

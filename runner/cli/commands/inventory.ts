@@ -7,7 +7,7 @@ import { parseArguments, usage } from '../arguments.js'
 import { readLimit } from '../limit-file.js'
 import { vaultOptions } from '../vault-keys.js'
 import { graphView, hostValues, listView, yamlView } from './inventory-views.js'
-import { type CommandWorld, readInventories } from './options.js'
+import { type CommandWorld, filesWith, readInventories } from './options.js'
 import { toPythonJson } from './python.js'
 
 const options = {
@@ -31,7 +31,7 @@ export function inventoryCommand(argv: readonly string[], world: CommandWorld): 
   if (chosen.length !== 1) throw usage('use one of --list, --graph and --host NAME')
   if (positionals.length > (values.graph ? 1 : 0))
     throw usage(`unexpected arguments: ${positionals.join(' ')}`)
-  const inventory = readInventories(values.inventory ?? [], world, values)
+  const inventory = readInventories(values.inventory ?? [], world, filesWith(values, world.cwd))
   const limit = readLimit(values.limit)
   const hosts = resolvePattern(inventory, 'all', { limit })
   const show = (value: object): string =>

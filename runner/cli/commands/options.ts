@@ -4,6 +4,7 @@ import { loadInventory } from '../../inventory/index.js'
 import type { Inventory } from '../../inventory/inventory.js'
 import { Keyring } from '../../secrets/vault/keyring.js'
 import { diskFiles, type Files } from '../../syntax/files.js'
+import { namesOnly } from '../../vars/load.js'
 import { readAnsibleSettings } from '../ansible/settings.js'
 import { usage } from '../arguments.js'
 import { keysOfFiles, type VaultSources } from '../vault-keys.js'
@@ -19,7 +20,7 @@ export interface CommandWorld {
 export function readInventories(
   sources: readonly string[],
   { stderr, cwd }: Pick<CommandWorld, 'stderr' | 'cwd'>,
-  vault: VaultSources = {},
+  files: Files = namesOnly(filesWith({}, cwd)),
 ): Inventory {
   const usual = sources.length > 0 ? undefined : readAnsibleSettings(process.env, cwd).options.inventory
   const chosen = usual === undefined ? sources : [usual].flat().map(String)
@@ -27,7 +28,7 @@ export function readInventories(
   const found: Diagnostic[] = []
   const inventory = loadInventory({
     sources: chosen,
-    files: filesWith(vault),
+    files,
     report: (one) => found.push(one),
   })
   refuse(found, { stderr })
@@ -35,8 +36,11 @@ export function readInventories(
 }
 
 /** The disk, with vaulted files in clear where their password is in a file. */
-export const filesWith = (vault: VaultSources): Files =>
-  vaultedFiles(diskFiles(), new Keyring(keysOfFiles(vault)))
+export const filesWith = (vault: VaultSources, cwd: string): Files =>
+  vaultedFiles(
+    diskFiles(),
+    new Keyring(keysOfFiles({ ...readAnsibleSettings(process.env, cwd).options, ...vault })),
+  )
 
 /** Warnings go to stderr. @throws InputError with all of it where there is a mistake */
 export function refuse(found: readonly Diagnostic[], { stderr }: Pick<CommandWorld, 'stderr'>): void {

@@ -136,8 +136,13 @@ async function performQuietly(
 ): Promise<StepOutcome> {
   const events: RunEvent[] = []
   const quiet = createStepper({ ...run, emit: (event) => events.push(event) }, batch, controllers)
-  const outcome = await quiet.perform(step, host, quiet.info(step, [host]))
-  if (outcome.result.failed) for (const event of events) run.emit(event)
+  const task = quiet.info(step, [host])
+  const outcome = await quiet.perform(step, host, task)
+  if (outcome.result.failed) {
+    run.emit({ type: 'task_started', task, hosts: [host.name] })
+    for (const event of events) run.emit(event)
+    run.emit({ type: 'task_finished', task })
+  }
   return outcome
 }
 

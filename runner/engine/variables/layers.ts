@@ -1,4 +1,5 @@
 import { type Compiled, constant } from '../../expression/index.js'
+import { extraLayer } from '../../vars/extra.js'
 import type { Layer, Variable } from '../../vars/layers.js'
 import { environmentName } from '../../vars/magic.js'
 import type { Run } from '../context.js'
@@ -13,7 +14,7 @@ export function layerOf(name: Layer['name'], values: ReadonlyMap<string, unknown
 const extraVars = new WeakMap<ReadonlyMap<string, unknown>, Layer>()
 
 export function extraVarsOf({ options }: Run): Layer {
-  const layer = extraVars.get(options.extraVars) ?? layerOf('extra-vars', options.extraVars)
+  const layer = extraVars.get(options.extraVars) ?? extraLayer(options.extraVars)
   extraVars.set(options.extraVars, layer)
   return layer
 }

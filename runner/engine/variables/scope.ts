@@ -5,7 +5,7 @@ import type { Batch, Run } from '../context.js'
 import type { HostRun } from '../host/host.js'
 import { contextOf } from './contexts.js'
 import { type FilesOfHost, filesOfHost } from './host-vars-files.js'
-import { layerOf } from './layers.js'
+import { extraVarsOf, layerOf } from './layers.js'
 import { MagicOfPlace, type ScopeParts } from './magic.js'
 
 /** Everything that a task on a host can name. */
@@ -49,7 +49,7 @@ export function varsFilesOf(run: Run, batch: Batch, host: HostRun): FilesOfHost 
         ...run.inventory.current.layersFor(host.name),
         ...layers,
         layerOf('vars-prompt', batch.playVars),
-        layerOf('extra-vars', run.options.extraVars),
+        extraVarsOf(run),
       ],
       new MagicOfPlace(run, batch, host, {}, taskScope),
     ),

@@ -4,6 +4,7 @@ import { toPlain } from '../../syntax/read.js'
 import { parseYamlData, stringifyYaml } from '../../syntax/yaml.js'
 import { booleanOf } from '../booleans.js'
 import { EvaluationError } from '../compiled.js'
+import { hasVaultTag } from '../vault.js'
 import { text } from './argument.js'
 
 export function toJson(value: unknown, indent = 0): string {
@@ -29,6 +30,12 @@ export function fromYaml(value: unknown): unknown {
     (diagnostic) => diagnostic.severity !== 'warning' && mistakes.push(diagnostic),
   )
   if (mistakes[0]) throw new EvaluationError(`fromYaml: ${mistakes[0].message}`)
+  if (node && hasVaultTag(node))
+    throw new EvaluationError(
+      'fromYaml: the text contains a !vault value',
+      undefined,
+      'read the file with include_vars',
+    )
   return node ? toPlain(node) : null
 }
 

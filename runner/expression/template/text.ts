@@ -13,9 +13,9 @@ import { findTags } from './tags.js'
 export interface TextOptions {
   /**
    * What `{{ … }}` is in this file: a mistake whose hint is the same in JavaScript (`error`, playbooks and roles), an
-   * expression (`inventory`: inventories and files of variables), or text.
+   * expression (`inventory`: inventories and files of variables), or text. With `data`, `<% … %>` is text too.
    */
-  readonly jinja?: 'error' | 'inventory' | 'text' | undefined
+  readonly jinja?: 'error' | 'inventory' | 'text' | 'data' | undefined
 }
 
 /**
@@ -81,7 +81,7 @@ function refuseJinja(text: string, span: Span, report: Report): undefined {
   const translated = found?.translation ?? 'JavaScript between <%= and %>'
   report({
     code: 'template',
-    message: 'Jinja is not interpreted in playbooks and roles',
+    message: 'this playbook or role mixes two languages: {{ … }} is Jinja, other parts are JavaScript',
     span: place,
     hint: `write: ${translated}   (literal braces: <%= '{{' %>)`,
   })

@@ -7,7 +7,7 @@ import { seal } from '../data.js'
 import { Float } from '../float.js'
 import { isJinja } from '../language.js'
 import { omit } from '../omit.js'
-import { compileMarked } from '../vault.js'
+import { compileMarked, markedInJson } from '../vault.js'
 import { compileText, type TextOptions } from './text.js'
 
 /**
@@ -16,7 +16,7 @@ import { compileText, type TextOptions } from './text.js'
  */
 export function compileNode(node: Node, report: Report, options: TextOptions = {}): Compiled {
   // Plain data costs less to look at than to remember.
-  if (node.kind === 'scalar' && (node.mark === 'unsafe' || !mayHoldTemplate(node.value)))
+  if (node.kind === 'scalar' && (node.mark || options.jinja === 'data' || !mayHoldTemplate(node.value)))
     return node.mark ? compileMarked(node) : constant(scalarValue(node, options), node.span)
   return compiled[options.jinja ?? 'error'](node, report, (each) => compileOnce(node, each, options))
 }
@@ -36,11 +36,14 @@ const fileOf = (node: Node) => node.span.file
 const compiled = {
   error: reportingMemo<Node, Compiled>(fileOf),
   inventory: reportingMemo<Node, Compiled>(fileOf),
+  data: reportingMemo<Node, Compiled>(fileOf),
   text: reportingMemo<Node, Compiled>(fileOf),
 } satisfies Record<NonNullable<TextOptions['jinja']>, unknown>
 
 function compileOnce(node: Node, report: Report, options: TextOptions): Compiled {
   if (node.kind === 'scalar') return compileScalar(node, report, options)
+  const marked = markedInJson(node)
+  if (marked) return compileMarked(marked)
   return node.kind === 'sequence'
     ? compileItems(node, report, options)
     : compileEntries(node, report, options)
@@ -59,7 +62,7 @@ function compileItems(node: Node & { kind: 'sequence' }, report: Report, options
 }
 
 function compileEntries(node: Node & { kind: 'mapping' }, report: Report, options: TextOptions): Compiled {
-  for (const entry of node.entries) checkKey(entry, report)
+  if (options.jinja !== 'data') for (const entry of node.entries) checkKey(entry, report)
   const entries = node.entries.map(({ key, value }) => [key, compileNode(value, report, options)] as const)
   const build = (scope: Scope) =>
     Object.fromEntries(

@@ -2,6 +2,7 @@ import { basename, dirname, isAbsolute, resolve } from 'node:path'
 import type { Compiled } from '../../expression/compiled.js'
 import { type IncludeVarsArgs, includeVarsModule } from '../../modules/control/include-vars.js'
 import { readIncludedVars } from '../../vars/include.js'
+import { namesOnly } from '../../vars/load.js'
 import type { Action, Task } from '../plays.js'
 import type { Reader } from './context.js'
 import { searchFolders } from './search.js'
@@ -28,7 +29,7 @@ export function includedNames(
   const args = parsed.data as IncludeVarsArgs
   const isMade = [args.file, args.dir].some((path) => path && isAbsolute(path) && !exists(path, reader))
   const report: Reader['report'] = (diagnostic) => reader.report({ span: where?.span, ...diagnostic })
-  const vars = isMade ? undefined : readIncludedVars(args, folders, reader.files, report).vars
+  const vars = isMade ? undefined : readIncludedVars(args, folders, namesOnly(reader.files), report).vars
   return args.name === undefined ? [...(vars?.keys() ?? [])] : [args.name]
 }
 
@@ -54,7 +55,7 @@ function guessedNames(where: Compiled | undefined, folders: readonly string[], r
     ...readIncludedVars(
       anyFile(path, isOwn ? 0 : 1),
       folders,
-      { ...reader.files, read },
+      { ...namesOnly(reader.files), read },
       () => undefined,
     ).vars.keys(),
   ])

@@ -1,15 +1,6 @@
-import { constant } from '../../expression/compiled.js'
 import type { Inventory } from '../../inventory/inventory.js'
 import type { Layer } from '../../vars/layers.js'
 import { createScope, type HostScope } from '../../vars/scope.js'
-
-/** `-e` as a layer. */
-export function extraLayer(values: ReadonlyMap<string, unknown>): Layer {
-  const vars = [...values].map(
-    ([name, value]) => [name, { value: constant(value), origin: { layer: 'extra-vars' } }] as const,
-  )
-  return { name: 'extra-vars', vars: new Map(vars) }
-}
 
 /** A host's variables outside of any run: what only a run knows, such as facts, is missing. */
 export function staticScope(inventory: Inventory, host: string, layers: readonly Layer[]): HostScope {

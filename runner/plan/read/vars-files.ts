@@ -1,13 +1,12 @@
+import { homedir } from 'node:os'
 import { basename, dirname, resolve } from 'node:path'
 import type { Report } from '../../errors.js'
 import { type Compiled, EvaluationError } from '../../expression/compiled.js'
 import type { Files } from '../../syntax/files.js'
 import type { Node } from '../../syntax/node.js'
-import { asMapping } from '../../syntax/read.js'
-import { type SourceFile, withholdValues } from '../../syntax/source.js'
-import { parseYaml } from '../../syntax/yaml.js'
+import type { SourceFile } from '../../syntax/source.js'
 import { isSameList, type Layer } from '../../vars/layers.js'
-import { variablesFromNode } from '../../vars/variables.js'
+import { loadVariables, namesOnly } from '../../vars/load.js'
 import type { HostVarsFile, Play } from '../plays.js'
 import { type Reader, readValue } from './context.js'
 import { expectList, expectText, isTemplate } from './structure.js'
@@ -43,13 +42,14 @@ function readItem(item: Node, dir: string, reader: Reader): Layer | HostVarsFile
 function readOfHosts(item: Node, nodes: readonly Node[], dir: string, reader: Reader): HostVarsFile {
   const { files } = reader
   const names = nodes.map((node) => readValue(node, reader))
+  const possible = new Map<string, Layer>()
   const layers = new Map<string, Layer>()
   for (const path of names.flatMap((name) => possiblePaths(name, dir, files))) {
     // The playbook's folder holds much else: what is wrong there is another's business.
-    const layer = readLayer(path, files, dirname(path) === dir ? () => undefined : reader.report)
-    if (layer) layers.set(path, layer)
+    const layer = readLayer(path, namesOnly(files), dirname(path) === dir ? () => undefined : reader.report)
+    if (layer) possible.set(path, layer)
   }
-  if (layers.size === 0)
+  if (possible.size === 0)
     reader.report({
       code: 'missing-file',
       message: `no variables file matches ${names.map(writtenIn).join(', ')}`,
@@ -59,7 +59,7 @@ function readOfHosts(item: Node, nodes: readonly Node[], dir: string, reader: Re
   return {
     place: { name: 'vars-files', vars: new Map() },
     names,
-    possible: [...layers.values()],
+    possible: [...possible.values()],
     read(texts, current = files) {
       const path = firstThere(texts, dir, current)
       if (path === undefined)
@@ -79,6 +79,7 @@ const refuse: Report = ({ message, span, hint, severity }) => {
 
 /** Ansible's search: `vars/` beside the playbook, then the playbook's folder. */
 function places(name: string, dir: string): string[] {
+  if (name.startsWith('~/')) return [resolve(homedir(), name.slice(2))]
   return [resolve(dir, 'vars', name), resolve(dir, name)]
 }
 
@@ -132,10 +133,6 @@ export function withCurrentVars(play: Play, files: Files): Play {
 
 /** Nothing where the file is no mapping. */
 function readLayer(path: string, files: Files, report: Report): Layer | undefined {
-  const file = withholdValues(files.read(path))
-  const node = file && parseYaml(file, report)
-  const mapping = node && asMapping(node, 'a file of variables', report)
-  const options = { jinja: 'inventory', note: path } as const
-  const vars = mapping && variablesFromNode(mapping, 'vars-files', report, options)
+  const vars = loadVariables(path, 'vars-files', files, report)
   return vars && withSource({ name: 'vars-files', vars }, path, files)
 }

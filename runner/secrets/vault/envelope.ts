@@ -9,11 +9,12 @@ export interface Envelope {
 
 const header = /^\$ANSIBLE_VAULT;(1\.[12]);AES256(?:;([^\s;]+))?\s*$/
 
-export const isVaulted = (text: string): boolean => text.startsWith('$ANSIBLE_VAULT;')
+/** White space and a byte order mark may precede the header. */
+export const isVaulted = (text: string): boolean => /^\s*\$ANSIBLE_VAULT;/.test(text)
 
 /** @throws Error that says what is wrong with it */
 export function readEnvelope(text: string): Envelope {
-  const [first = '', ...lines] = text.trim().split(/\r?\n/)
+  const [first = '', ...lines] = text.trim().split(/\r\n?|\n/)
   const [, version, id] = header.exec(first) ?? []
   if (version === undefined)
     throw new Error(`'${first.slice(0, 60)}' is not a vault format that tsplay reads (1.1 or 1.2, AES256)`)

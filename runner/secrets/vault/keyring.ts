@@ -14,11 +14,17 @@ export interface Revealed {
   readonly isFile: boolean
 }
 
+/** Decrypted content, and the key that decrypted it. */
+export interface Unlocked {
+  readonly content: Buffer
+  readonly key: VaultKey
+}
+
 /** The vault passwords of a run, and who must know what they open. */
 export class Keyring {
   private readonly revealed: Revealed[] = []
   private listener: ((revealed: Revealed) => void) | undefined
-  private readonly known = new Map<string, Buffer>()
+  private readonly known = new Map<string, Unlocked>()
 
   constructor(readonly keys: VaultKey[]) {}
 
@@ -26,16 +32,16 @@ export class Keyring {
    * The password with the text's own label is tried first, then all others.
    * @throws Error that says what is missing
    */
-  open(text: string): Buffer {
+  unlock(text: string): Unlocked {
     const known = this.known.get(text)
     if (known) return known
     const envelope = readEnvelope(text)
     const sorted = [...this.keys].sort((a, b) => Number(b.id === envelope.id) - Number(a.id === envelope.id))
-    for (const { password } of sorted) {
-      const content = decrypt(envelope, password.reveal())
+    for (const key of sorted) {
+      const content = decrypt(envelope, key.password.reveal())
       if (!content) continue
-      this.known.set(text, content)
-      return content
+      this.known.set(text, { content, key })
+      return { content, key }
     }
     const label = envelope.id === undefined ? '' : ` with the label '${envelope.id}'`
     throw new Error(
@@ -43,6 +49,10 @@ export class Keyring {
         ? `this text is encrypted${label}, but no vault password is given`
         : `none of the vault passwords decrypts this text${label}`,
     )
+  }
+
+  open(text: string): Buffer {
+    return this.unlock(text).content
   }
 
   reveal(revealed: Revealed): void {

@@ -1,8 +1,12 @@
 import { describe, expect, it } from 'vitest'
+import { withExtraVars } from '../../../runner/cli/extra-vars.js'
 import { helpPage } from '../../../runner/cli/help.js'
-import { optionTable, parseOptions } from '../../../runner/cli/options.js'
+import { optionTable, parseOptions as parse } from '../../../runner/cli/options.js'
 import { InputError } from '../../../runner/errors.js'
+import { diskFiles } from '../../../runner/syntax/files.js'
 import { temporaryFolder } from '../../support/playbook.js'
+
+const parseOptions = (argv: readonly string[]) => withExtraVars(parse(argv), diskFiles())
 
 describe('options', () => {
   it('reads extra variables: text for key=value, types for YAML and JSON', () => {

@@ -42,7 +42,7 @@ describe('variables of a mapping', () => {
   it('report mistakes in values', () => {
     expect(variables('a: <%= 1 + %>\nb: "{{ x }}"\n').messages).toEqual([
       expect.stringMatching(/^1:\d+ Unexpected token/),
-      '2:5 Jinja is not interpreted in playbooks and roles',
+      '2:5 this playbook or role mixes two languages: {{ … }} is Jinja, other parts are JavaScript',
     ])
   })
 })

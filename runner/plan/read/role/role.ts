@@ -7,7 +7,7 @@ import { asBoolean, asMapping } from '../../../syntax/read.js'
 import type { Span } from '../../../syntax/source.js'
 import { parseYaml } from '../../../syntax/yaml.js'
 import type { Layer, Variable } from '../../../vars/layers.js'
-import { variablesFromNode } from '../../../vars/variables.js'
+import { loadVariables } from '../../../vars/load.js'
 import type { Reader } from '../context.js'
 import { decideRole } from '../language.js'
 import { checkFields, expectList, nodeOf } from '../structure.js'
@@ -146,8 +146,7 @@ function variableFiles(
 function layerOf(paths: readonly string[], layer: 'role-defaults' | 'role-vars', reader: Reader): Layer {
   const vars = new Map<string, Variable>()
   for (const path of paths) {
-    const mapping = mappingIn(path, reader)
-    for (const [name, value] of mapping ? variablesFromNode(mapping, layer, reader.report) : [])
+    for (const [name, value] of loadVariables(path, layer, reader.files, reader.report) ?? [])
       vars.set(name, value)
   }
   return { name: layer, vars }

@@ -49,6 +49,20 @@ function playbook(tasks: readonly string[], more = ''): string {
 const handlers = `  handlers: [${note('restart')}]\n`
 
 describe('--resume', () => {
+  it('reports the task that needs a secret of the earlier run', async () => {
+    const ground = playground()
+    const site = playbook([
+      '{ command: echo example-secret, no_log: true, register: made }',
+      '{ name: keep, set_fact: { token: <%= made.stdout %> } }',
+      gate,
+    ])
+    await ground.run(site)
+    const { events, stdout } = await ground.resume(site, '--limit', 'h1')
+    const types = events.filter((event) => 'task' in event && event.task?.name === 'keep').map(({ type }) => type)
+    expect(types).toEqual(['task_started', 'host_finished', 'task_finished'])
+    expect(stdout).toContain("the value of 'made' is not in the journal")
+  })
+
   it('continues at the task that failed, with results, variables and handlers', async () => {
     const ground = playground()
     const site = playbook(

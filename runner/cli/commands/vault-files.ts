@@ -1,0 +1,108 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import {
+  chmodSync,
+  chownSync,
+  lstatSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import { basename, dirname, join } from 'node:path'
+import { InputError } from '../../errors.js'
+import { exitCodes } from '../../exit-codes.js'
+import { encrypt } from '../../secrets/vault/cipher.js'
+import { isVaulted, readEnvelope, writeEnvelope } from '../../secrets/vault/envelope.js'
+import type { Keyring, Unlocked, VaultKey } from '../../secrets/vault/keyring.js'
+import { usage } from '../arguments.js'
+
+export const vaulted = (content: Buffer, { id, password }: VaultKey): string =>
+  writeEnvelope(encrypt(content, password.reveal(), id))
+
+function read(path: string): Buffer {
+  try {
+    return readFileSync(path)
+  } catch (error) {
+    throw usage(`${path} cannot be read (${(error as NodeJS.ErrnoException).code})`, '')
+  }
+}
+
+/** The content of a vault file, with the password that opened it and the file's own label. */
+export function openFile(path: string, keyring: Keyring): Unlocked {
+  const text = read(path).toString('utf8')
+  if (!isVaulted(text)) throw usage(`${path} is not encrypted`, '')
+  try {
+    const { content, key } = keyring.unlock(text)
+    return { content, key: { ...key, id: readEnvelope(text).id } }
+  } catch (error) {
+    throw new InputError([{ code: 'missing-file', message: `${path}: ${(error as Error).message}` }])
+  }
+}
+
+export function encryptFiles(paths: readonly string[], key: VaultKey): void {
+  const files = paths.map((path) => ({ path, content: read(path) }))
+  for (const { path, content } of files)
+    if (isVaulted(content.toString('utf8', 0, 64)))
+      throw usage(`${path} is encrypted already`, 'rekey changes its password')
+  for (const { path, content } of files) replaceFile(path, vaulted(content, key))
+}
+
+export async function createFile(path: string, key: VaultKey): Promise<void> {
+  if (lstatSync(path, { throwIfNoEntry: false })) throw usage(`${path} exists`, 'use tsplay vault edit')
+  replaceFile(path, vaulted(await editContent(path, Buffer.alloc(0)), key))
+}
+
+/** Replaces a file atomically. Follows symbolic links, and keeps mode and owner. */
+export function replaceFile(named: string, content: string | Buffer): void {
+  const old = statSync(named, { throwIfNoEntry: false })
+  const path = old ? realpathSync(named) : named
+  const temporary = join(dirname(path), `.${basename(path)}.${process.pid}.tmp`)
+  try {
+    writeFileSync(temporary, content, { mode: 0o600, flag: 'wx' })
+    if (old) {
+      // Only root can give a file away; other users can keep a group that they are in.
+      if (process.getuid?.() === 0) chownSync(temporary, old.uid, old.gid)
+      else if (process.getgroups?.().includes(old.gid)) chownSync(temporary, -1, old.gid)
+      chmodSync(temporary, old.mode & 0o7777)
+    }
+    renameSync(temporary, path)
+  } catch (error) {
+    rmSync(temporary, { force: true })
+    throw usage(`${path} cannot be written (${(error as NodeJS.ErrnoException).code})`, '')
+  }
+}
+
+const signals = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as const
+
+/** Lets the user edit the clear text in a private directory, which is deleted afterwards, also after a signal. */
+export async function editContent(path: string, content: Buffer): Promise<Buffer> {
+  const stop = new AbortController()
+  const interrupt = (): void => stop.abort()
+  for (const signal of signals) process.on(signal, interrupt)
+  const folder = mkdtempSync(join(tmpdir(), 'tsplay-vault-'))
+  try {
+    const copy = join(folder, basename(path))
+    writeFileSync(copy, content, { mode: 0o600 })
+    const editor = process.env.EDITOR || process.env.VISUAL || 'vi'
+    const child = spawn('/bin/sh', ['-c', `exec env ${editor} "$1"`, 'sh', copy], {
+      stdio: 'inherit',
+      signal: stop.signal,
+    })
+    const [status, signal] = await once(child, 'exit').catch(() => [])
+    if (stop.signal.aborted || signal === 'SIGINT')
+      throw new InputError(
+        [{ code: 'option', message: `interrupted: ${path} was not changed` }],
+        exitCodes.interrupted,
+      )
+    if (status !== 0) throw usage(`${editor} failed: ${path} was not changed`, 'set EDITOR to your editor')
+    return read(copy)
+  } finally {
+    rmSync(folder, { recursive: true, force: true })
+    for (const signal of signals) process.off(signal, interrupt)
+  }
+}

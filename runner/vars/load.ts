@@ -1,0 +1,47 @@
+import { InputError, type Report } from '../errors.js'
+import { sopsFormat } from '../secrets/sops.js'
+import type { Files } from '../syntax/files.js'
+import { asMapping } from '../syntax/read.js'
+import { type SourceFile, withholdValues } from '../syntax/source.js'
+import { parseYaml } from '../syntax/yaml.js'
+import type { LayerName, Variable } from './layers.js'
+import { variablesFromNode } from './variables.js'
+
+/**
+ * Reads any source of variables: an inventory, a file of variables, `-e @file`. Checks size and encoding, and decrypts
+ * ansible-vault and sops.
+ * @returns `undefined` if the file does not exist
+ * @throws InputError if it cannot be read or decrypted
+ */
+export function readVariableSource(path: string, files: Files): SourceFile | undefined {
+  const file = files.read(path)
+  if (!file || !sopsFormat(file)) return file
+  if (files.openSops) return files.openSops(file)
+  throw new InputError([{ code: 'missing-file', message: `${path} is encrypted with sops` }])
+}
+
+/** For files that a run may never use: sops leaves the names of variables readable, so no key is needed to list them. */
+export const namesOnly = (files: Files): Files => ({ ...files, openSops: (file) => file })
+
+/** The variables of a YAML or JSON file; `undefined` if it is absent or empty, or after an error was reported. */
+export function loadVariables(
+  path: string,
+  layer: LayerName,
+  files: Files,
+  report: Report,
+): Map<string, Variable> | undefined {
+  // The files of a role are code in the role's language. All others may contain passwords, and either language.
+  const isRole = layer === 'role-defaults' || layer === 'role-vars'
+  try {
+    const file = readVariableSource(path, files)
+    const root = file && parseYaml(isRole ? file : withholdValues(file), report)
+    const mapping = root && asMapping(root, 'a file of variables', report)
+    return (
+      mapping && variablesFromNode(mapping, layer, report, isRole ? {} : { jinja: 'inventory', note: path })
+    )
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error
+    for (const diagnostic of error.diagnostics) report(diagnostic)
+    return undefined
+  }
+}
