@@ -1,5 +1,6 @@
 import { type Diagnostic, didYouMean, InputError } from '../errors.js'
 import { exitCodes } from '../exit-codes.js'
+import { globRegExp } from '../glob.js'
 import { isIPv6Address } from './host-key.js'
 import { type Inventory, localNames } from './inventory.js'
 
@@ -93,22 +94,11 @@ function unknownName(inventory: Inventory, name: string): Diagnostic {
 
 /** A test for names: `~` a regular expression from the start on, else shell wildcards. */
 function matcher(pattern: string, problems: Diagnostic[]): (name: string) => boolean {
-  const source = pattern.startsWith('~') ? `^(?:${pattern.slice(1)})` : wildcard(pattern)
   try {
-    const regexp = new RegExp(source, 's')
+    const regexp = pattern.startsWith('~') ? new RegExp(`^(?:${pattern.slice(1)})`, 's') : globRegExp(pattern)
     return (name) => regexp.test(name)
   } catch {
     problems.push({ code: 'pattern', message: `${pattern} is not a regular expression` })
     return () => false
   }
-}
-
-/** Python's fnmatch: `*`, `?`, `[seq]`, `[!seq]`. */
-function wildcard(pattern: string): string {
-  const source = pattern.replace(/\[(!?)(\]?[^\]]*)\]|[\s\S]/g, (each, not?: string, set?: string) => {
-    if (set) return `[${not ? '^' : ''}${set.replace(/[\\\]^]/g, '\\$&')}]`
-    if (each === '*') return '.*'
-    return each === '?' ? '.' : each.replace(/[\\^$.*+?()[\]{}|/-]/g, '\\$&')
-  })
-  return `^(?:${source})$`
 }

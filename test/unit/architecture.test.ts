@@ -31,8 +31,8 @@ function local(module: SourceModule): string[] {
 
 const folderOf = (path: string): string => (path.includes('/') ? path.split('/')[0]! : path)
 
-/** Types and constants that everything may import. */
-const vocabulary = ['diagnostic-codes.ts', 'errors.ts', 'events.ts', 'exit-codes.ts']
+/** Types, constants and helpers that everything may import. */
+const vocabulary = ['diagnostic-codes.ts', 'errors.ts', 'events.ts', 'exit-codes.ts', 'glob.ts']
 
 /** What each folder may import, besides itself and the vocabulary at the top. */
 const allowed: Readonly<Record<string, readonly string[]>> = {
@@ -120,10 +120,11 @@ describe('architecture', () => {
     const starters = modules.filter((module) => module.imports.includes('node:child_process'))
     const paths = starters.map((module) => module.path).sort()
     expect(paths).toEqual([
-      'cli/commands/vault.ts',
+      'cli/commands/vault-files.ts',
       'cli/vault-keys.ts',
       'expression/jinja/programs.ts',
       'inventory/program.ts',
+      'secrets/sops.ts',
       'transport/session/local.ts',
       'transport/ssh/config/match-exec.ts',
       // Itself, to keep connections.

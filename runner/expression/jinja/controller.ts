@@ -1,6 +1,7 @@
-import { existsSync, lstatSync, readdirSync, realpathSync, statSync } from 'node:fs'
+import { existsSync, lstatSync, realpathSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
-import { dirname, join, resolve } from 'node:path'
+import { resolve } from 'node:path'
+import { expandGlob } from '../../glob.js'
 import { markVolatile } from '../variable-cache.js'
 import type { Controller } from './library/define.js'
 
@@ -29,23 +30,6 @@ export const controller: Controller = {
   },
   glob(pattern) {
     markVolatile()
-    return matchingPaths(pattern)
+    return expandGlob(pattern).filter((path) => existsSync(path))
   },
-}
-
-/** Paths whose last part matches a pattern, sorted. */
-function matchingPaths(pattern: string): string[] {
-  const folder = dirname(pattern)
-  const source = pattern
-    .slice(pattern.lastIndexOf('/') + 1)
-    .replace(/[.+^${}()|\\]/g, '\\$&')
-    .replaceAll('*', '[^/]*')
-    .replaceAll('?', '[^/]')
-    .replaceAll('[!', '[^')
-  const rule = new RegExp(`^${source}$`)
-  if (!existsSync(folder)) return []
-  return readdirSync(folder)
-    .filter((name) => rule.test(name) && (!name.startsWith('.') || pattern.includes('/.')))
-    .sort()
-    .map((name) => join(folder, name))
 }

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { matchesGlob } from '../files/lib/glob.js'
+import { matchesGlob } from '../../glob.js'
 import { defineModule } from '../kit/module.js'
 import { path, seconds, textList } from '../kit/schema.js'
 import { factGroups, groupsOf, isSubset } from './groups.js'

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { matchesGlob } from '../../glob.js'
 import { expressionOf, posixExpression } from '../kit/expressions.js'
 import { defineModule, ModuleFailure, type ProbeHost } from '../kit/module.js'
 import { bool, int, path, text, textList } from '../kit/schema.js'
@@ -7,7 +8,6 @@ import { joinWords } from '../kit/shell-words.js'
 import { type Algorithm, sumLengths } from './lib/checksum.js'
 import { flagsOf } from './lib/flags.js'
 import { expandHome, findPath } from './lib/fragments.js'
-import { matchesGlob } from './lib/glob.js'
 import { type FileState, kindOf, Reader } from './lib/state.js'
 
 const args = z

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path'
 import { type Compiled, EvaluationError } from '../../expression/compiled.js'
 import { SequenceError, sequenceItems } from '../../expression/sequence.js'
+import { globRegExp } from '../../glob.js'
 import type { Files } from '../../syntax/files.js'
 
 /** The items that a `with_…` stands for. `folders` are where files are looked for. */
@@ -78,11 +79,7 @@ function sequence(value: unknown, at: At): unknown[] {
 function globFiles(pattern: string, { files, folders }: At): string[] {
   const cut = pattern.lastIndexOf('/')
   const name = pattern.slice(cut + 1)
-  const source = name
-    .replace(/[.+^${}()|\\]/g, '\\$&')
-    .replace(/\*/g, '[^/]*')
-    .replace(/\?/g, '[^/]')
-  const rule = new RegExp(`^${source}$`)
+  const rule = globRegExp(name)
   for (const folder of folders) {
     const dir = resolve(folder, pattern.slice(0, cut + 1))
     const found = (files.list(dir) ?? []).filter((entry) => !entry.isDirectory && rule.test(entry.name))

@@ -2,6 +2,7 @@ import { homedir } from 'node:os'
 import { basename, dirname, resolve } from 'node:path'
 import type { Report } from '../../errors.js'
 import { type Compiled, EvaluationError } from '../../expression/compiled.js'
+import { isJinja } from '../../expression/language.js'
 import type { Files } from '../../syntax/files.js'
 import type { Node } from '../../syntax/node.js'
 import type { SourceFile } from '../../syntax/source.js'
@@ -42,14 +43,20 @@ function readItem(item: Node, dir: string, reader: Reader): Layer | HostVarsFile
 function readOfHosts(item: Node, nodes: readonly Node[], dir: string, reader: Reader): HostVarsFile {
   const { files } = reader
   const names = nodes.map((node) => readValue(node, reader))
+  // In Jinja, no check needs the names in advance, so only the files that hosts use must be readable.
+  const isStrict = !isJinja(item.span.file)
   const possible = new Map<string, Layer>()
   const layers = new Map<string, Layer>()
   for (const path of names.flatMap((name) => possiblePaths(name, dir, files))) {
     // The playbook's folder holds much else: what is wrong there is another's business.
-    const layer = readLayer(path, namesOnly(files), dirname(path) === dir ? () => undefined : reader.report)
+    const layer = readLayer(
+      path,
+      namesOnly(files),
+      !isStrict || dirname(path) === dir ? () => undefined : reader.report,
+    )
     if (layer) possible.set(path, layer)
   }
-  if (possible.size === 0)
+  if (isStrict && possible.size === 0)
     reader.report({
       code: 'missing-file',
       message: `no variables file matches ${names.map(writtenIn).join(', ')}`,

@@ -1,4 +1,5 @@
 import { didYouMean, InputError } from '../../errors.js'
+import { matchesGlob } from '../../glob.js'
 import type { Plan, PlanNode, Play, Task } from '../plays.js'
 import { titleOf } from './list.js'
 
@@ -13,7 +14,7 @@ export function startAt(plan: Plan, wanted: string): Plan {
   const isIt = (task: Task): boolean => {
     const found = namesOf(task)
     names.push(...found)
-    return found.some((name) => name === wanted || globRule(wanted).test(name))
+    return found.some((name) => name === wanted || matchesGlob(wanted, name))
   }
   for (const [index, play] of plan.plays.entries()) {
     const nodes = fromTask(play.nodes, isIt)
@@ -58,18 +59,4 @@ function findIn(node: PlanNode, isIt: (task: Task) => boolean): PlanNode | undef
   if (block) return { ...node, block }
   const always = fromTask(node.always, isIt)
   return always && { ...node, block: [], rescue: [], always }
-}
-
-/** `fnmatch`: `*`, `?` and `[…]`. */
-function globRule(glob: string): RegExp {
-  const source = glob
-    .replace(/[.+^${}()|\\]/g, '\\$&')
-    .replace(/\*/g, '[\\s\\S]*')
-    .replace(/\?/g, '[\\s\\S]')
-    .replace(/\[!/g, '[^')
-  try {
-    return new RegExp(`^${source}$`)
-  } catch {
-    return /(?!)/
-  }
 }

@@ -13,7 +13,9 @@ function optionsWith(config: string | Buffer) {
 }
 
 it('reads ansible.cfg with CR line ends, and comments after numbers and flags', () => {
-  expect(optionsWith('[defaults]\rforks = 7  # note\r[privilege_escalation]\rbecome = True # note\r')).toMatchObject({ forks: 7, become: true })
+  expect(
+    optionsWith('[defaults]\rforks = 7  # note\r[privilege_escalation]\rbecome = True # note\r'),
+  ).toMatchObject({ forks: 7, become: true })
 })
 
 it.each(['\uFEFF', ''])('refuses ansible.cfg in UTF-16', (mark) => {
@@ -25,6 +27,9 @@ it('names the line of a wrong setting', () => {
 })
 
 it('drops the byte order mark of a password file', async () => {
-  const options = parseOptions(['--become-password-file', join(temporaryFolder({ pw: '\uFEFFword\n' }), 'pw')])
+  const options = parseOptions([
+    '--become-password-file',
+    join(temporaryFolder({ pw: '\uFEFFword\n' }), 'pw'),
+  ])
   expect((await readPasswords(options, async () => '')).become?.reveal()).toBe('word')
 })

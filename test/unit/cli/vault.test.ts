@@ -11,7 +11,13 @@ import { vaultText } from '../../support/vault.js'
 afterEach(() => void vi.unstubAllEnvs())
 
 function project(files: Record<string, string> = {}) {
-  const dir = temporaryFolder({ dev: 'dev', prod: 'prod', clear: 'old', secret: vaultText('old', 'prod', 'prod'), ...files })
+  const dir = temporaryFolder({
+    dev: 'dev',
+    prod: 'prod',
+    clear: 'old',
+    secret: vaultText('old', 'prod', 'prod'),
+    ...files,
+  })
   vi.stubEnv('EDITOR', 'sed -i s/old/new/')
   const text = (name: string) => readFileSync(join(dir, name), 'utf8')
   async function vault(line: string, ...answers: string[]): Promise<string> {
@@ -21,7 +27,12 @@ function project(files: Record<string, string> = {}) {
     await vaultCommand(argv, { stdout, stderr: stdout, cwd: dir, ask: async () => answers.shift()! })
     return output.join('')
   }
-  return { dir, vault, text, open: (name: string, password: string) => String(decrypt(readEnvelope(text(name)), password)) }
+  return {
+    dir,
+    vault,
+    text,
+    open: (name: string, password: string) => String(decrypt(readEnvelope(text(name)), password)),
+  }
 }
 
 it('keeps the password, label and owner of an edited file', async () => {
@@ -57,7 +68,10 @@ it('follows a symbolic link, and rekeys to the typed password despite the enviro
 })
 
 it('uses ansible.cfg, and reads a file with a byte order mark', async () => {
-  const { vault } = project({ 'ansible.cfg': '[defaults]\nvault_password_file = dev', bom: `\uFEFF${vaultText('x', 'dev')}` })
+  const { vault } = project({
+    'ansible.cfg': '[defaults]\nvault_password_file = dev',
+    bom: `\uFEFF${vaultText('x', 'dev')}`,
+  })
   expect(await vault('view bom')).toBe('x')
 })
 

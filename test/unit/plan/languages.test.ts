@@ -52,7 +52,10 @@ it('keeps what a host prints as text in both', async () => {
 
 it.each([
   ['{{ x | }}', 'play.yaml:3:35: error: expected a name, not the end of the tag'],
-  ['{{ x }} <%= x %>', 'error: this playbook or role mixes two languages: {{ … }} is Jinja, other parts are JavaScript'],
+  [
+    '{{ x }} <%= x %>',
+    'error: this playbook or role mixes two languages: {{ … }} is Jinja, other parts are JavaScript',
+  ],
 ])('reports %s before the run', async (text, message) => {
   const ran = await play(`- hosts: web\n  gather_facts: false\n  tasks: [{ debug: { msg: "${text}" } }]\n`)
   expect(ran.exitCode).toBe(1)

@@ -32,7 +32,10 @@ describe.each([
   function run(content: string | Buffer, sops?: string) {
     const { dir, args } = project({ [path]: '' }, sops)
     writeFileSync(join(dir, path), content)
-    return play(site(keywords), { dir, args: path === 'extra.yml' ? [...args, '-e', `@${dir}/${path}`] : args })
+    return play(site(keywords), {
+      dir,
+      args: path === 'extra.yml' ? [...args, '-e', `@${dir}/${path}`] : args,
+    })
   }
 
   it.each([
@@ -59,14 +62,21 @@ describe.each([
 
 it('says that sops is not installed', async () => {
   vi.stubEnv('PATH', '/nonexistent')
-  expect((await play(site(), { files: { 'inventory.yaml': sopsText } })).stderr).toContain('sops is not in PATH')
+  expect((await play(site(), { files: { 'inventory.yaml': sopsText } })).stderr).toContain(
+    'sops is not in PATH',
+  )
 })
 
 it('decrypts a vault value from an inventory program', async () => {
-  const list = { web: { hosts: ['h1'], vars: { token: { __ansible_vault: vaultText(secret) } } }, _meta: { hostvars: {} } }
+  const list = {
+    web: { hosts: ['h1'], vars: { token: { __ansible_vault: vaultText(secret) } } },
+    _meta: { hostvars: {} },
+  }
   const { dir, args } = project({ program: `#!/bin/sh\nprintf %s '${JSON.stringify(list)}'` })
   chmodSync(join(dir, 'program'), 0o755)
-  expect((await play(site(), { dir, args: [...args, '-i', join(dir, 'program')] })).messages).toEqual(['h1: *** 15'])
+  expect((await play(site(), { dir, args: [...args, '-i', join(dir, 'program')] })).messages).toEqual([
+    'h1: *** 15',
+  ])
 })
 
 it.each([
@@ -82,7 +92,11 @@ it.each([
 
 it.each([
   ['a no-break space', 'a:\u00a01\nb: 2\n', 'no-break space'],
-  ['a file that is too long', `all: &a ${'x'.repeat(10_000_000)}`, 'YAML may have 20 MB, and 10 MB with anchors'],
+  [
+    'a file that is too long',
+    `all: &a ${'x'.repeat(10_000_000)}`,
+    'YAML may have 20 MB, and 10 MB with anchors',
+  ],
 ])('explains %s', async (_, text, message) => {
   expect((await play(site(), { files: { 'inventory.yaml': text } })).stderr).toContain(message)
 })

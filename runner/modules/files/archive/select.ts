@@ -1,4 +1,4 @@
-import { matchesGlob } from '../lib/glob.js'
+import { matchesGlob } from '../../../glob.js'
 import { type Entry, type Manifest, plainPath } from './manifest.js'
 
 /** Which entries of an archive are meant, and how many folders their names lose at the front. */

@@ -1,4 +1,4 @@
-import { matchesPathGlob } from '../lib/glob.js'
+import { matchesPathGlob } from '../../../glob.js'
 
 /** The patterns of `--exclude=PATTERN`; undefined where another option is among them. */
 export function excludesOf(options: readonly string[]): readonly string[] | undefined {

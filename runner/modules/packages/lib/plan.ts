@@ -1,4 +1,4 @@
-import { matchesGlob } from '../../files/lib/glob.js'
+import { matchesGlob } from '../../../glob.js'
 import { ModuleFailure } from '../../kit/module.js'
 import { compareRpmVersions } from './rpm-version.js'
 import {

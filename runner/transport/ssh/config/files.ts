@@ -1,5 +1,6 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs'
-import { dirname, isAbsolute, join } from 'node:path'
+import { readFileSync, statSync } from 'node:fs'
+import { isAbsolute, join } from 'node:path'
+import { expandGlob } from '../../../glob.js'
 import { type ConfigLine, ConnectError } from '../../transport.js'
 import { parseConfig } from './lines.js'
 
@@ -41,51 +42,5 @@ function read(file: string): string {
     const { code } = error as NodeJS.ErrnoException
     if (code === 'ENOENT' || code === 'ENOTDIR' || code === 'EISDIR') return ''
     throw new ConnectError('config', `${file} cannot be read (${code})`, 'make it readable, or use ssh -F')
-  }
-}
-
-/** glob(7): `*`, `?` and classes in any part of the path; a leading dot must be spelled. */
-function expandGlob(path: string): string[] {
-  if (!hasGlob(path)) return [path]
-  const folders = expandGlob(dirname(path))
-  const last = path.slice(dirname(path).length).replace(/^\/+/, '')
-  return folders.flatMap((folder) => {
-    if (!hasGlob(last)) return [join(folder, last)]
-    const pattern = globPattern(last)
-    return names(folder)
-      .filter((name) => pattern.test(name) && (!name.startsWith('.') || last.startsWith('.')))
-      .sort()
-      .map((name) => join(folder, name))
-  })
-}
-
-function hasGlob(text: string): boolean {
-  return /[*?[]/.test(text)
-}
-
-/** One part of a path. Stars in a row are one, so that matching takes no long time. */
-function globPattern(glob: string): RegExp {
-  const parts = glob.match(/\*+|\?|\[!?\]?[^\]]*\]|./gs) ?? []
-  const source = parts.map((part) => {
-    if (part.startsWith('*')) return '.*'
-    if (part === '?') return '.'
-    if (part.length === 1) return part.replace(/[\\^$.*+?()[\]{}|]/, '\\$&')
-    const negated = part.startsWith('[!')
-    const members = part.slice(negated ? 2 : 1, -1).replace(/[\\\]^[]/g, '\\$&')
-    return `[${negated ? '^' : ''}${members}]`
-  })
-  try {
-    return new RegExp(`^${source.join('')}$`, 's')
-  } catch {
-    // A class such as [9-0] matches nothing.
-    return /(?!)/
-  }
-}
-
-function names(folder: string): string[] {
-  try {
-    return readdirSync(folder)
-  } catch {
-    return []
   }
 }

@@ -58,7 +58,9 @@ describe('--resume', () => {
     ])
     await ground.run(site)
     const { events, stdout } = await ground.resume(site, '--limit', 'h1')
-    const types = events.filter((event) => 'task' in event && event.task?.name === 'keep').map(({ type }) => type)
+    const types = events
+      .filter((event) => 'task' in event && event.task?.name === 'keep')
+      .map(({ type }) => type)
     expect(types).toEqual(['task_started', 'host_finished', 'task_finished'])
     expect(stdout).toContain("the value of 'made' is not in the journal")
   })

@@ -91,7 +91,9 @@ describe('Jinja', () => {
     ['{{ x | to_nice_yaml }}', '<%= toYaml(x) %>'],
   ])('%s is an error with a translation', (jinja, translation) => {
     const { found, messages } = tree(`a: "see ${jinja.replaceAll('"', '\\"')}"\n`)
-    expect(messages).toEqual(['1:9 this playbook or role mixes two languages: {{ … }} is Jinja, other parts are JavaScript'])
+    expect(messages).toEqual([
+      '1:9 this playbook or role mixes two languages: {{ … }} is Jinja, other parts are JavaScript',
+    ])
     expect(found[0]!.hint).toContain(translation)
   })
 
