@@ -4,7 +4,7 @@ import { LongestFirst } from './test/lab/sequence.js'
 import { processTests } from './test/processes.js'
 
 /** What tests run leaves no journal and no connection behind, and prints the same wherever it runs. */
-const env = { TSPLAY_JOURNAL: 'none', TSPLAY_KEEP_CONNECTIONS: '0', GITHUB_ACTIONS: '' }
+const env = { TSPLAY_JOURNAL: 'none', TSPLAY_KEEP_CONNECTIONS: '', GITHUB_ACTIONS: '' }
 
 /** What `expect.poll` may wait for: its own bound of a second is too short for a busy machine. */
 const patient = { poll: { timeout: 20_000 } }

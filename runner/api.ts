@@ -83,6 +83,8 @@ async function runQuietly(options: RunOptions): Promise<RunResult> {
       ...commandLine(options),
       playbooks,
       inventories,
+      // A program that uses the API leaves no process behind, whatever the environment says.
+      keepConnectionsSeconds: undefined,
       extraVars: new Map(Object.entries(options.extraVars ?? {})),
     },
     {
@@ -117,8 +119,6 @@ function commandLine(options: RunOptions): CliOptions {
     'private-key': rest.privateKey,
     become: become === undefined ? undefined : Boolean(become),
     'become-user': typeof become === 'string' ? become : undefined,
-    // A program that uses the API leaves no process behind.
-    'keep-connections': '0',
   }
   const said = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined))
   return readOptions(said as Parameters<typeof readOptions>[0], [])

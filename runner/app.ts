@@ -1,31 +1,28 @@
 import { setMaxListeners } from 'node:events'
-import { setImmediate as nextTurn } from 'node:timers/promises'
 import { usage } from './cli/arguments.js'
+import { connectionsFor } from './cli/connect.js'
 import { createRun } from './cli/create-run.js'
 import { withExtraVars } from './cli/extra-vars.js'
-import type { PlanMemory } from './cli/keeper/plan-memory.js'
 import { nextCommand } from './cli/next-command.js'
 import type { CliOptions } from './cli/options.js'
 import { createReporter, journalOf, openRecord, openReports } from './cli/outputs.js'
 import { readPasswords } from './cli/passwords.js'
 import type { ProcessContext } from './cli/process-context.js'
 import { askTerminal, askWithin } from './cli/prompt.js'
-import { createReach, noPasswords, type Reach } from './cli/reach.js'
 import { whatResumes } from './cli/resume/find.js'
 import { prepareResume } from './cli/resume/record.js'
 import { type WatchedFiles, watchFiles } from './cli/resume/watch-files.js'
 import { readKeyring } from './cli/vault-keys.js'
-import { createQueryHost } from './engine/host/batched-queries.js'
 import { createConnections } from './engine/host/connections.js'
 import { playHosts } from './engine/play/play.js'
 import { executeRun } from './engine/run.js'
 import { type Diagnostic, formatDiagnostic, InputError } from './errors.js'
 import type { Emit } from './events.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
+import { forgetPasswordHashes } from './expression/jinja/library/password-hash.js'
 import { vaultedFiles } from './expression/vault.js'
 import { loadLibrary } from './library/load.js'
-import { beginRun } from './modules/kit/after-runs.js'
-import { areShipped, type LoadedPlan, loadWithPauses, type PlanOptions, shippedFolder } from './plan/load.js'
+import { loadPlan, shippedFolder } from './plan/load.js'
 import type { Plan, Play } from './plan/plays.js'
 import { listPlan } from './plan/select/list.js'
 import { startAt } from './plan/select/start-at.js'
@@ -34,7 +31,7 @@ import { createJournal } from './report/journal.js'
 import { createJsonlReporter, diagnosticEvent } from './report/jsonl.js'
 import { createRedactingEmit } from './report/redact-events.js'
 import { createRedactor } from './secrets/redact.js'
-import { Keyring } from './secrets/vault/keyring.js'
+import type { Keyring } from './secrets/vault/keyring.js'
 import { diskFiles, type Files } from './syntax/files.js'
 import { createTransport } from './transport/index.js'
 
@@ -73,92 +70,28 @@ async function loadAndRun(given: CliOptions, context: ProcessContext): Promise<E
   const keyring = await readKeyring(given.vault ?? {}, context.ask ?? askTerminal)
   const { files, watch } = watchFiles(vaultedFiles(context.files ?? diskFiles(), keyring))
   const options = withExtraVars(given, files)
-  await loadLibrary(options.playbooks, context.cwd, files)
-  const hosts = createReach(options, context)
-  try {
-    const { plan: whole, warnings } = await readPlan(options, context, files, hosts)
-    const warn = context.warn ?? ((warning) => context.stderr.write(`${formatDiagnostic(warning)}\n`))
-    const allWarnings = [...options.warnings, ...warnings]
-    for (const warning of allWarnings) warn(warning)
-    tellPrograms(allWarnings, options, context)
-    const plan = select(whole, options)
-    if (options.syntaxCheck) return exitCodes.ok
-    if (options.listHosts || options.listTasks || options.listTags) {
-      context.stdout.write(listing(plan, options, context))
-      return exitCodes.ok
-    }
-    return await execute(plan, { files, watch, keyring, hosts }, options, context)
-  } catch (error) {
-    await hosts.giveUp()
-    throw error
-  }
-}
-
-/** Reads and checks the plan; meanwhile hosts answer. */
-async function readPlan(
-  options: CliOptions,
-  context: ProcessContext,
-  files: Files,
-  { early }: Reach,
-): Promise<LoadedPlan> {
-  const request = planRequest(options, context.cwd, files)
-  const known = context.plans?.recall(request)
-  if (known) return known
-  const record = context.plans?.record(files)
-  const reading = loadWithPauses({ ...request, files: record?.files ?? files })
-  for (;;) {
-    const { done, value } = reading.next()
-    if (done) {
-      record?.keep(request, value)
-      return value
-    }
-    if (!early) continue
-    const { inventory, begun, finished } = value
-    if (begun) early.begun(inventory, begun)
-    if (finished) early.finished(finished)
-    await nextTurn()
-  }
-}
-
-function planRequest(options: CliOptions, cwd: string, files: Files): PlanOptions {
-  return {
+  const { plan: whole, warnings } = loadPlan({
     inventories: options.inventories,
     playbooks: options.playbooks,
     extraVars: options.extraVars,
     files,
-    cwd,
+    cwd: context.cwd,
+    customModules: await loadLibrary(options.playbooks, context.cwd, files),
     rolePaths: options.ansible?.rolePaths ?? [],
     collectionPaths: options.ansible?.collectionPaths ?? [],
     defers: !looksAtAll(options),
-  }
-}
-
-/**
- * Reads a plan in advance, while `goesOn` returns true. Only for playbooks that ship, because they consist of many files. Never starts a
- * program, such as a dynamic inventory.
- */
-export async function readAhead(
-  options: CliOptions,
-  cwd: string,
-  plans: PlanMemory,
-  goesOn: () => boolean,
-): Promise<void> {
-  const disk = vaultedFiles(diskFiles(), new Keyring([]))
-  const request = planRequest(options, cwd, {
-    ...disk,
-    isExecutable(path) {
-      if (disk.isExecutable?.(path)) throw new Error(`${path} is a program`)
-      return false
-    },
   })
-  if (!request.defers || !areShipped(request)) return
-  const { files, keep } = plans.record(request.files)
-  const reading = loadWithPauses({ ...request, files })
-  while (goesOn()) {
-    const { done, value } = reading.next()
-    if (done) return keep(request, value)
-    await nextTurn()
+  const warn = context.warn ?? ((warning) => context.stderr.write(`${formatDiagnostic(warning)}\n`))
+  const allWarnings = [...options.warnings, ...warnings]
+  for (const warning of allWarnings) warn(warning)
+  tellPrograms(allWarnings, options, context)
+  const plan = select(whole, options)
+  if (options.syntaxCheck) return exitCodes.ok
+  if (options.listHosts || options.listTasks || options.listTags) {
+    context.stdout.write(listing(plan, options, context))
+    return exitCodes.ok
   }
+  return execute(plan, { files, watch, keyring }, options, context)
 }
 
 /** Lists, checks and choices need every task. */
@@ -176,7 +109,7 @@ function select(plan: Plan, options: CliOptions): Plan {
 
 async function execute(
   plan: Plan,
-  { files, watch, keyring, hosts }: WatchedFiles & { readonly keyring: Keyring; readonly hosts: Reach },
+  { files, watch, keyring }: WatchedFiles & { readonly keyring: Keyring },
   options: CliOptions,
   context: ProcessContext,
 ): Promise<ExitCode> {
@@ -213,22 +146,21 @@ async function execute(
           }
         : event,
     )
-  hosts.show({ ask, warn: (text) => emit({ type: 'message', level: 'warning', text }) })
-  const { connections, queryHost } = hosts
+  const warn = (text: string): void => emit({ type: 'message', level: 'warning', text })
+  const connections = await connectionsFor(options, { ask, warn }, context.abort)
   const run = createRun(plan, { ...options, limit }, context, {
     ask,
     redactor,
     emit,
     connections,
-    queryHost,
     passwords,
   })
   if (past) emit({ type: 'message', ...whatResumes(past) })
-  const end = beginRun()
   try {
     return await executeRun(record ? { ...run, progress: record.progress } : run, files)
   } finally {
-    end()
+    run.store.close()
+    forgetPasswordHashes()
     await connections.close()
     await reporter.close?.()
     for (const report of reports) await report.close?.()
@@ -249,8 +181,7 @@ function listing(plan: Plan, options: CliOptions, context: ProcessContext): stri
     redactor: createRedactor(),
     emit: () => undefined,
     connections: createConnections(createTransport(), context.abort),
-    queryHost: createQueryHost(),
-    passwords: noPasswords,
+    passwords: { connection: undefined, become: undefined },
   })
   const hosts = options.listHosts ? (play: Play) => playHosts(run, play) : undefined
   return listPlan(plan, { hosts, tasks: options.listTasks, tags: options.listTags })

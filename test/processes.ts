@@ -13,7 +13,6 @@ export const processTests = [
   'engine/play/resume.test.ts',
   'engine/task/async.test.ts',
   'expression/jinja/library.test.ts',
-  'expression/javascript/precompiled.test.ts',
   'expression/untrusted.test.ts',
   'lab-k3s/build.test.ts',
   'limits.test.ts',

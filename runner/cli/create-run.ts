@@ -1,13 +1,15 @@
 import { setMaxListeners } from 'node:events'
 import type { Run } from '../engine/context.js'
 import { createCustomStats } from '../engine/custom-stats.js'
-import type { QueryHost } from '../engine/host/batched-queries.js'
+import { createQueryHost } from '../engine/host/batched-queries.js'
+import { withKnownAnswers } from '../engine/host/known-answers.js'
 import { createLimit } from '../engine/limits.js'
 import { createHosts } from '../engine/play/play.js'
 import { createStepGate } from '../engine/play/step-gate.js'
 import { createLiveInventory } from '../engine/run-inventory.js'
 import { createAppliers } from '../engine/task/applier.js'
 import type { Emit } from '../events.js'
+import { RunStore } from '../modules/kit/run-store.js'
 import type { Plan } from '../plan/plays.js'
 import type { Redactor } from '../secrets/redact.js'
 import type { Ask } from '../transport/transport.js'
@@ -22,7 +24,6 @@ export interface RunParts {
   readonly redactor: Redactor
   readonly emit: Emit
   readonly connections: Run['connections']
-  readonly queryHost: QueryHost
   readonly passwords: Passwords
 }
 
@@ -72,7 +73,8 @@ export function createRun(plan: Plan, options: CliOptions, context: ProcessConte
     inventory: createLiveInventory(plan.inventory, hosts),
     customStats: createCustomStats(),
     connections: parts.connections,
-    queryHost: parts.queryHost,
+    queryHost: withKnownAnswers(createQueryHost()),
+    store: new RunStore(),
     appliers: createAppliers(),
     forks: createLimit(options.forks),
     gate: options.step ? createStepGate(parts.ask) : undefined,

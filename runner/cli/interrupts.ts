@@ -18,30 +18,14 @@ const termGraceMs = 5000
 const abortGraceMs = 12_000
 
 /** Signals that interrupt a run. */
-export const interrupting = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
-export type InterruptingSignal = (typeof interrupting)[number]
-
-/** Where signals come from, and how the process ends at once. */
-export interface SignalSource {
-  onSignal(listener: (signal: InterruptingSignal) => void): void
-  exit(code: number): void
-}
-
-const ownSignals: SignalSource = {
-  onSignal(listener) {
-    for (const signal of interrupting) process.on(signal, () => listener(signal))
-  },
-  exit: (code) => process.exit(code),
-}
+const interrupting = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
+type InterruptingSignal = (typeof interrupting)[number]
 
 /**
  * The first signal lets running tasks finish and `always` sections run; after SIGTERM the tasks have a few seconds for it. The
  * second one kills what runs, the third one ends the process at once. A closed terminal (SIGHUP) counts as a first signal.
  */
-export function listenForInterrupts(
-  warn: (text: string) => void,
-  { onSignal, exit }: SignalSource = ownSignals,
-): Interrupts {
+export function listenForInterrupts(warn: (text: string) => void): Interrupts {
   const [stop, kill, abort] = [new AbortController(), new AbortController(), new AbortController()]
   let count = 0
   const interrupt = (signal: InterruptingSignal = 'SIGINT'): void => {
@@ -54,10 +38,10 @@ export function listenForInterrupts(
       if (signal === 'SIGTERM') setTimeout(() => kill.abort(), termGraceMs).unref()
     } else if (count === 2) {
       abort.abort()
-      setTimeout(() => exit(exitCodes.interrupted), abortGraceMs).unref()
-    } else exit(exitCodes.interrupted)
+      setTimeout(() => process.exit(exitCodes.interrupted), abortGraceMs).unref()
+    } else process.exit(exitCodes.interrupted)
   }
-  onSignal(interrupt)
+  for (const signal of interrupting) process.on(signal, () => interrupt(signal))
   return { interrupt: () => interrupt(), stop: stop.signal, kill: kill.signal, abort: abort.signal }
 }
 

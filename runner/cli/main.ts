@@ -4,20 +4,13 @@ import type { Files } from '../syntax/files.js'
 import { readVersion } from '../version.js'
 import { wantsColour } from './colour.js'
 import { runCommand } from './commands/index.js'
-import type { SignalSource } from './interrupts.js'
 import { journalFolder } from './journal-folder.js'
 import type { CliOptions } from './options.js'
-import type { ProcessContext } from './process-context.js'
 
-/** argv in, exit code out. */
-export function main(argv: readonly string[]): Promise<number> {
-  return exitCodeOf(() => command(argv))
-}
-
-/** Prints an error on stderr and returns its exit code. Only bugs get a stack trace. */
-export async function exitCodeOf<T>(work: () => Promise<T>): Promise<T | number> {
+/** argv in, exit code out. Errors go to stderr; only bugs get a stack trace. */
+export async function main(argv: readonly string[]): Promise<number> {
   try {
-    return await work()
+    return await command(argv)
   } catch (error) {
     if (error instanceof InputError) {
       process.stderr.write(`${error.message}\n`)
@@ -28,7 +21,7 @@ export async function exitCodeOf<T>(work: () => Promise<T>): Promise<T | number>
   }
 }
 
-export function bugText(error: unknown): string {
+function bugText(error: unknown): string {
   const text = error instanceof Error ? (error.stack ?? error.message) : String(error)
   return `this is a bug in tsplay, please report it:\n${text}\n`
 }
@@ -49,15 +42,9 @@ async function command(argv: readonly string[]): Promise<number> {
   return startRun({ options, files }, argv)
 }
 
-/** @param own replaces parts of the context, for a run of another process */
-export async function startRun(
-  { options, files }: RunRequest,
-  argv: readonly string[],
-  own: Pick<ProcessContext, 'ask' | 'holder' | 'plans'> & { readonly signals?: SignalSource } = {},
-): Promise<number> {
+async function startRun({ options, files }: RunRequest, argv: readonly string[]): Promise<number> {
   const { runApp } = await import('../app.js')
   const { listenForInterrupts } = await import('./interrupts.js')
-  const { signals, ...parts } = own
   return runApp(options, {
     stdout: process.stdout,
     stderr: process.stderr,
@@ -66,8 +53,7 @@ export async function startRun(
     files,
     argv,
     journal: journalFolder(),
-    ...parts,
-    ...listenForInterrupts((text) => process.stderr.write(text), signals),
+    ...listenForInterrupts((text) => process.stderr.write(text)),
   })
 }
 
@@ -79,7 +65,7 @@ interface RunRequest {
   readonly help?: (() => string) | undefined
 }
 
-export async function readRun(argv: readonly string[]): Promise<RunRequest> {
+async function readRun(argv: readonly string[]): Promise<RunRequest> {
   if (argv[0] === 'unlock')
     return { options: (await import('./commands/unlock.js')).unlockOptions(argv.slice(1)) }
   if (argv[0] === 'adhoc') return (await import('./commands/adhoc.js')).adhocRun(argv.slice(1), process.cwd())

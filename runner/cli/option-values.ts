@@ -20,7 +20,8 @@ export const seconds: ReadText<number | undefined> = (given, name, problems) => 
 
 /** How long connections stay open after the run. `TSPLAY_KEEP_CONNECTIONS` says it for all runs. */
 export const keptSeconds: ReadText<number | undefined> = (given, name, problems) => {
-  const text = given ?? (process.env.TSPLAY_KEEP_CONNECTIONS || '60')
+  const text = given ?? (process.env.TSPLAY_KEEP_CONNECTIONS || undefined)
+  if (text === undefined) return undefined
   if (/^\d{1,5}$/.test(text)) return Number(text)
   const source = given === undefined ? 'TSPLAY_KEEP_CONNECTIONS' : name
   problems.push({ code: 'option', message: `${source} must be a number of seconds, not '${text}'` })

@@ -151,7 +151,7 @@ const connecting = {
   'keep-connections': {
     type: 'string',
     value: 'SECONDS',
-    help: 'keep connections open for the next run (60); 0: log in again, and close them',
+    help: 'keep connections open for the next run; 0: close those that are kept',
     as: 'keepConnectionsSeconds',
     read: keptSeconds,
   },

@@ -1,9 +1,7 @@
 import type { Diagnostic } from '../errors.js'
 import type { Reporter } from '../events.js'
 import type { Files } from '../syntax/files.js'
-import type { Holder } from '../transport/ssh/kept/holder.js'
 import type { Ask } from '../transport/transport.js'
-import type { PlanMemory } from './keeper/plan-memory.js'
 
 /** What the process gives a run: streams, and the two stages of an interruption. */
 export interface ProcessContext {
@@ -23,10 +21,6 @@ export interface ProcessContext {
   readonly warn?: ((warning: Diagnostic) => void) | undefined
   /** How a person is asked; the terminal unless given. */
   readonly ask?: Ask | undefined
-  /** Given where this process itself holds connections between runs. */
-  readonly holder?: Holder | undefined
-  /** Plans of earlier runs, where this process has had some. */
-  readonly plans?: PlanMemory | undefined
   /** What Ctrl-C does: called where it was the answer to a question. */
   readonly interrupt: () => void
   /** First interrupt: start nothing new but `always` sections. */

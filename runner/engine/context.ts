@@ -1,4 +1,5 @@
 import type { Emit } from '../events.js'
+import type { RunStore } from '../modules/kit/run-store.js'
 import type { Plan, Play } from '../plan/plays.js'
 import type { Redactor } from '../secrets/redact.js'
 import type { Secret } from '../secrets/secret.js'
@@ -77,6 +78,7 @@ export interface Run {
   readonly customStats: CustomStats
   readonly connections: Connections
   readonly queryHost: QueryHost
+  readonly store: RunStore
   readonly appliers: Appliers
   readonly forks: Limit
   /** `--step`: asks whether a task is to run; absent, all do. */

@@ -80,10 +80,6 @@ const nothing = Symbol('nothing')
 export const noLooks: readonly Look[] = []
 
 let watch: Watch | undefined
-let volatile = 0
-
-/** How often something was asked for that may be different each time. */
-export const countVolatile = (): number => volatile
 
 /**
  * The value that `compute` gives, remembered from an earlier scope if everything that it was computed from is the same in this
@@ -159,7 +155,6 @@ export function lookedForElsewhere(host: string, name: string, was: boolean): vo
 
 /** What may be different each time was asked for: the time, a file, which names there are; or there was no telling. */
 export function markVolatile(): void {
-  volatile++
   if (watch) watch.isWhole = false
 }
 

@@ -5,7 +5,7 @@ import type { BuildFailure, Message } from 'esbuild'
 import { type Diagnostic, InputError } from '../errors.js'
 import { findControl } from '../modules/control/index.js'
 import type { AnyModule } from '../modules/kit/module.js'
-import { findModule, useModules } from '../modules/registry.js'
+import { type CustomModules, findModule } from '../modules/registry.js'
 import type { Files } from '../syntax/files.js'
 import type { SourceFile, Span } from '../syntax/source.js'
 import * as api from './api.js'
@@ -13,14 +13,17 @@ import { findLibrary, type LibraryFile } from './find.js'
 import { problemsOf } from './verify.js'
 
 /**
- * Reads the modules in the `library/` folders and makes them known, before anything is planned. Without such a folder it
+ * Reads the modules in the `library/` folders. Without such a folder it
  * costs a look at the disk.
  * @throws InputError with every mistake in them
  */
-export async function loadLibrary(playbooks: readonly string[], cwd: string, files: Files): Promise<void> {
-  useModules([])
+export async function loadLibrary(
+  playbooks: readonly string[],
+  cwd: string,
+  files: Files,
+): Promise<CustomModules> {
   const found = findLibrary(playbooks, cwd, files)
-  if (found.length === 0) return
+  if (found.length === 0) return new Map()
   const problems = clashes(found)
   const codes = await compile(found, files)
   const modules = found.flatMap((file) => {
@@ -37,7 +40,7 @@ export async function loadLibrary(playbooks: readonly string[], cwd: string, fil
     }
   })
   if (problems.length > 0) throw new InputError(problems)
-  useModules(modules)
+  return new Map(modules.map((module) => [module.name, module]))
 }
 
 /** A name means one thing: neither tsplay's own modules nor those of other folders are hidden by one. */

@@ -207,15 +207,8 @@ export const moduleAliases: Readonly<Record<string, string>> = {
   dnf5: 'dnf',
 }
 
-let custom: ReadonlyMap<string, AnyModule> = new Map()
-
-/** Makes known the modules of the `library/` folders, in the place of those of an earlier run. */
-export function useModules(found: readonly AnyModule[]): void {
-  custom = new Map(found.map((module) => [module.name, module]))
-}
-
-/** The modules of the `library/` folders. */
-export const customModules = (): ReadonlyMap<string, AnyModule> => custom
+/** The modules of a run's `library/` folders, by name. */
+export type CustomModules = ReadonlyMap<string, AnyModule>
 
 const collections =
   /^(ansible\.(builtin|legacy|posix)|community\.(general|crypto|mysql|postgresql)|ansible\.mysql|kubernetes\.core)\./

@@ -3,18 +3,21 @@ import { fileURLToPath } from 'node:url'
 import { type Diagnostic, InputError } from '../errors.js'
 import { exitCodes } from '../exit-codes.js'
 import { isJinja } from '../expression/index.js'
-import { type LoadedInventory, loadInventory } from '../inventory/index.js'
+import { loadInventory } from '../inventory/index.js'
+import type { CustomModules } from '../modules/registry.js'
 import type { Files } from '../syntax/files.js'
 import type { SourceFile } from '../syntax/source.js'
 import { extraLayer } from '../vars/extra.js'
 import type { Layer } from '../vars/layers.js'
 import { checkPlan } from './check/index.js'
 import { inventoryLayers } from './check/inventory.js'
-import type { Plan, Play } from './plays.js'
+import type { Plan } from './plays.js'
 import type { Deferral, Reader } from './read/context.js'
 import { readDirective } from './read/include.js'
-import { type ReadingPause, readPlaybook, untilEnd } from './read/playbook.js'
+import { readPlaybook } from './read/playbook.js'
 import { playbookFiles } from './read/role/find.js'
+import { shippedDigest } from './read/shipped-digest.js'
+import { summarized } from './read/shipped-includes.js'
 
 export interface PlanOptions {
   /** Paths of inventories, or `host,` lists. */
@@ -24,6 +27,7 @@ export interface PlanOptions {
   readonly files: Files
   /** The folder that relative names start from. */
   readonly cwd: string
+  readonly customModules?: CustomModules | undefined
   /** Folders of roles and of collections, from Ansible's settings. */
   readonly rolePaths?: readonly string[]
   readonly collectionPaths?: readonly string[]
@@ -92,42 +96,35 @@ export interface LoadedPlan {
   readonly warnings: readonly Diagnostic[]
 }
 
-/** A pause, and the inventory that was read before. */
-export interface LoadingPause extends ReadingPause {
-  readonly inventory: LoadedInventory
-}
-
 /**
  * Reads and checks everything that a run needs.
  * @throws InputError with every mistake that was found
  */
 export function loadPlan(options: PlanOptions): LoadedPlan {
-  return untilEnd(loadWithPauses(options))
+  if (!options.defers || !areShipped(options)) return loadWhole(options)
+  const root = `${dirname(shippedFolder('playbooks', options.files))}/`
+  // The summaries of the build do not describe roles that were edited since.
+  if (shippedDigest(root) !== summarized.digest) return loadWhole(options)
+  try {
+    const loaded = loadWhole(options, root)
+    if (!loaded.warnings.some(({ code }) => code === 'unused-variable')) return loaded
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error
+  }
+  // What was not read may be what is missing: only the whole tells.
+  return loadWhole(options)
 }
 
 /** Whether all playbooks are those that ship. */
-export function areShipped(options: PlanOptions): boolean {
+function areShipped(options: PlanOptions): boolean {
   const folder = shippedFolder('playbooks', options.files)
   return options.playbooks.every((name) =>
     findPlaybook(name, options, () => undefined).startsWith(`${folder}/`),
   )
 }
 
-/** The same in steps of some milliseconds. */
-export function* loadWithPauses(options: PlanOptions): Generator<LoadingPause, LoadedPlan> {
-  if (!options.defers || !areShipped(options)) return yield* loadWhole(options)
-  try {
-    const loaded = yield* loadWhole(options, `${dirname(shippedFolder('playbooks', options.files))}/`)
-    if (!loaded.warnings.some(({ code }) => code === 'unused-variable')) return loaded
-  } catch (error) {
-    if (!(error instanceof InputError)) throw error
-  }
-  // What was not read may be what is missing: only the whole tells.
-  return yield* loadWhole(options)
-}
-
 /** @param root the folder of the package, where its includes may be read later */
-function* loadWhole(options: PlanOptions, root?: string): Generator<LoadingPause, LoadedPlan> {
+function loadWhole(options: PlanOptions, root?: string): LoadedPlan {
   const found: Diagnostic[] = []
   const known = new Set<string>()
   const report = (diagnostic: Diagnostic): void => {
@@ -148,6 +145,7 @@ function* loadWhole(options: PlanOptions, root?: string): Generator<LoadingPause
       shippedFolder('roles', options.files),
     ],
     collectionPaths: [...(options.collectionPaths ?? []), resolve(options.cwd, 'collections')],
+    customModules: options.customModules ?? new Map(),
     roles: new Map(),
     readDirective,
     nextId: () => ++id,
@@ -165,19 +163,11 @@ function* loadWhole(options: PlanOptions, root?: string): Generator<LoadingPause
     },
     playbookDir: playbooks[0] && dirname(playbooks[0].path),
   })
-  const plays: Play[] = []
   const isNeeded = neededBy(() => [extraVars, ...inventoryLayers(inventory)])
   const deferral: Deferral | undefined = root === undefined ? undefined : { root, isNeeded }
-  for (const { name, path } of playbooks) {
-    const reading = readPlaybook(path, { ...reader, deferral })
-    for (let step = reading.next(); ; step = reading.next()) {
-      if (step.done) {
-        plays.push(...step.value.map((play) => ({ ...play, playbook: name })))
-        break
-      }
-      yield { ...step.value, inventory }
-    }
-  }
+  const plays = playbooks.flatMap(({ name, path }) =>
+    readPlaybook(path, { ...reader, deferral }).map((play) => ({ ...play, playbook: name })),
+  )
   const plan: Plan = { plays, inventory, playbooks: options.playbooks }
   const hasInventory = options.inventories.length > 0
   // What could not be read may define what all the others need: telling that it is missing would only hide the cause.

@@ -149,8 +149,6 @@ export interface IncludeSummary {
   readonly task: Task
   /** As those of `Included`. */
   readonly secrets: readonly string[]
-  /** Its tasks only read. */
-  readonly changesNothing: boolean
 }
 
 /** A file of tasks or a role whose `when` and `loop` are evaluated once, where it is included. */

@@ -1,5 +1,5 @@
 import { argumentTypes } from '../modules/control/validate-argument-spec.js'
-import { moduleAliases } from '../modules/registry.js'
+import { type CustomModules, moduleAliases } from '../modules/registry.js'
 import { type Place, supported } from '../plan/read/keywords.js'
 import { optionFields } from '../plan/read/role/options.js'
 import { metaFields } from '../plan/read/role/role.js'
@@ -11,8 +11,8 @@ export const schemaNames = ['playbook', 'tasks', 'inventory', 'meta'] as const
 export type SchemaName = (typeof schemaNames)[number]
 
 /** The JSON Schema (draft 7) of a kind of file, made from what the planner checks. */
-export function jsonSchema(name: SchemaName): Schema {
-  const { title, definitions, ...schema } = makers[name]()
+export function jsonSchema(name: SchemaName, custom: CustomModules = new Map()): Schema {
+  const { title, definitions, ...schema } = makers[name](custom)
   return {
     $schema: 'http://json-schema.org/draft-07/schema#',
     title: `tsplay: ${title}`,
@@ -21,8 +21,8 @@ export function jsonSchema(name: SchemaName): Schema {
   }
 }
 
-const makers: Readonly<Record<SchemaName, () => Schema>> = {
-  playbook: () => ({
+const makers: Readonly<Record<SchemaName, (custom: CustomModules) => Schema>> = {
+  playbook: (custom) => ({
     title: 'playbook',
     type: 'array',
     items: {
@@ -37,12 +37,12 @@ const makers: Readonly<Record<SchemaName, () => Schema>> = {
         },
       ],
     },
-    definitions: taskDefinitions(),
+    definitions: taskDefinitions(custom),
   }),
-  tasks: () => ({
+  tasks: (custom) => ({
     title: 'file of tasks or handlers',
     anyOf: [{ $ref: '#/definitions/handlers' }],
-    definitions: taskDefinitions(),
+    definitions: taskDefinitions(custom),
   }),
   inventory: () => ({
     title: 'inventory',
@@ -88,8 +88,8 @@ function object(place: Place, more: Readonly<Record<string, Schema>> = {}): Sche
 }
 
 /** The names that a module has in Ansible's collections, and its aliases. */
-function taskDefinitions(): Schema {
-  const own = moduleSchemas()
+function taskDefinitions(custom: CustomModules): Schema {
+  const own = moduleSchemas(custom)
   const definitions = Object.fromEntries(
     Object.entries(own).map(([name, schema]) => [`module_${name}`, schema]),
   )

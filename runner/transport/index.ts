@@ -3,8 +3,6 @@ import { type ConnectionOptions, HostConnection } from './session/connection.js'
 import { localRemote } from './session/local.js'
 import { configFiles } from './ssh/config/files.js'
 import { matchCommands } from './ssh/config/match-exec.js'
-import type { KeepOptions } from './ssh/kept/connections.js'
-import { knownHostsCache } from './ssh/known-hosts/file.js'
 import type { SshTransport } from './ssh/transport.js'
 import type { Ask, Connection, Target, Transport } from './transport.js'
 
@@ -17,8 +15,8 @@ export interface TransportOptions extends ConnectionOptions {
   /** A link that answers nothing for `keepaliveCount` times this long counts as cut. Default 15 s, 3 times. */
   readonly keepaliveMs?: number
   readonly keepaliveCount?: number
-  /** How connections stay open for the next run; without it they are closed. */
-  readonly keep?: KeepOptions | undefined
+  /** How long connections stay open for the next run. By default they are closed. */
+  readonly keepMs?: number | undefined
   /** Whose ~/.ssh is read. */
   readonly home?: string
 }
@@ -38,11 +36,10 @@ export function createTransport(options: TransportOptions = {}): Transport {
       // Loaded here, so that a program that does not connect does not pay for it.
       ssh ??= import('./ssh/transport.js').then(({ sshTransport }) =>
         sshTransport({
-          keep: options.keep,
+          keepMs: options.keepMs,
           ask: options.ask,
           keepaliveMs: options.keepaliveMs,
           keepaliveCount: options.keepaliveCount,
-          knownHosts: knownHostsCache(),
           context: {
             files: configFiles(),
             home: options.home ?? homedir(),
@@ -58,9 +55,12 @@ export function createTransport(options: TransportOptions = {}): Transport {
       const another = async (closed: AbortSignal) => (await way.connect(target, closed)).remote
       return new HostConnection(remote, user, { ...session, onUnlocked }, another)
     },
-    loaded: async () => ssh,
-    async handOver() {
-      await (await ssh)?.handOver()
+    async closeKept(host) {
+      const { closeKeptConnections } = await import('./ssh/keeper/control.js')
+      await closeKeptConnections(host, warn)
+    },
+    async close() {
+      await (await ssh)?.close()
     },
   }
 }

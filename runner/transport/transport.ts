@@ -132,10 +132,10 @@ export interface Connection {
 export interface Transport {
   /** @throws ConnectError */
   connect(target: Target, signal?: AbortSignal): Promise<Connection>
-  /** After the last connection was left or closed: those that were left go to the next run. */
-  handOver?(): Promise<void>
-  /** Resolves when nothing of the program is being loaded any more: connecting may have been broken off meanwhile. */
-  loaded?(): Promise<unknown>
+  /** Closes the connections that earlier runs have kept open: those to one host, or all. */
+  closeKept?(host?: string): Promise<void>
+  /** Call it after the last connection was left or closed. */
+  close?(): Promise<void>
 }
 
 /** Asks the user at the terminal, until the signal at most. @throws Error with the reason if there is no terminal */

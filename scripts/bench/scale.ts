@@ -1,15 +1,12 @@
 import type { Bench } from './bench.js'
-import { runWithKeeper } from './keeper.js'
 import { withManyHosts } from './many-hosts.js'
 import { type MixTask, mixFolder, renderPlaybook } from './mix-tasks.js'
 import { table } from './page.js'
-import { measureTsplay, runBefore, runTsplay } from './process.js'
+import { measureTsplay, runTsplay } from './process.js'
 import { checkRecap } from './recap.js'
-import { median, type Point, slope, withTarget } from './statistics.js'
+import { type Point, slope, withTarget } from './statistics.js'
 
 const counts = [100, 250, 1000, 5000]
-/** Of 256 connections that stay open. */
-const most = 250
 
 interface Measured {
   readonly hosts: number
@@ -36,24 +33,9 @@ export const scale: Bench = {
           measured.push({ hosts, seconds, ...usage })
           console.log(`${hosts} hosts: ${seconds.toFixed(2)} s`)
         }
-        return `${describe(measured)}\n${await nextRuns(inventoryOf(most), playbook)}`
+        return describe(measured)
       }),
   },
-}
-
-/** The CPU of runs in the process that the first one leaves. */
-async function nextRuns(inventory: string, playbook: string): Promise<string> {
-  const args = ['-i', inventory, playbook, '--output', 'plain']
-  await runBefore(args)
-  const perHost: number[] = []
-  for (let run = 0; run < 7; run++) {
-    const { cpuSeconds, stdout } = await runWithKeeper(args)
-    checkRecap(stdout, most, 0)
-    perHost.push((cpuSeconds / most) * 1000)
-    console.log(`${most} hosts, over open connections: ${perHost.at(-1)!.toFixed(1)} ms of CPU a host`)
-  }
-  const cpu = withTarget('CPU of a next run a host, ms', median(perHost), '≤', 10, 1)
-  return `Next runs on ${most} hosts: ${cpu} ms of CPU a host (median of ${perHost.length}).`
 }
 
 function scaleTasks(): MixTask[] {

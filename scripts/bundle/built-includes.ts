@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { parse } from 'yaml'
-import { changesNothing } from '../../runner/engine/early-facts.js'
 import { changesInventory } from '../../runner/engine/run.js'
 import { namesSetBy, namesUsedBy, tasksOf } from '../../runner/plan/check/index.js'
 import type { Include, PlanNode, Play, Task } from '../../runner/plan/plays.js'
 import { splitNames } from '../../runner/plan/read/deferred.js'
+import { shippedDigest } from '../../runner/plan/read/shipped-digest.js'
 import type { ShippedInclude, ShippedRole } from '../../runner/plan/read/shipped-includes.js'
 import { diskFiles } from '../../runner/syntax/files.js'
 import type { Layer } from '../../runner/vars/layers.js'
@@ -13,13 +13,15 @@ import { shippedPlans } from './shipped-plans.js'
 
 /** What stands in the place of runner/plan/read/shipped-includes.ts in the bundle. */
 export function builtIncludes(root: string): string {
-  const { includes, roles } = summarizeIncludes(root)
+  const { includes, roles, digest } = summarizeIncludes(root)
   return `export const shippedIncludes = new Map(${JSON.stringify([...includes])})
 export const shippedRoles = new Map(${JSON.stringify([...roles])})
+export const summarized = ${JSON.stringify({ digest })}
 `
 }
 
 export interface Summaries {
+  readonly digest: string
   readonly includes: ReadonlyMap<string, ShippedInclude>
   readonly roles: ReadonlyMap<string, ShippedRole>
 }
@@ -43,7 +45,11 @@ export function summarizeIncludes(root: string): Summaries {
       }
     }
   const names = new Set([...includes.values()].flatMap(({ roles }) => splitNames(roles)))
-  return { includes, roles: new Map([...names].map((name) => [name, summarizeRole(name, layers, root)])) }
+  return {
+    digest: shippedDigest(root),
+    includes,
+    roles: new Map([...names].map((name) => [name, summarizeRole(name, layers, root)])),
+  }
 }
 
 function includesOf(node: PlanNode): Include[] {
@@ -82,7 +88,6 @@ function summarize(include: Include, play: Play, root: string): ShippedInclude {
       ...inner.flatMap((layer) => roleOf(layer, root) ?? []),
       ...rolesAt(tasks, include, root),
     ]),
-    changesNothing: include.children.every(changesNothing),
   }
 }
 
@@ -109,13 +114,11 @@ const joinNames = (names: Iterable<string>): string => [...new Set(names)].sort(
 function joined(one: ShippedInclude, other = one): ShippedInclude {
   const both = (key: 'sets' | 'defines' | 'uses' | 'roles') =>
     joinNames([one[key], other[key]].flatMap(splitNames))
-  const changesNothing = one.changesNothing && other.changesNothing
   return {
     sets: both('sets'),
     defines: both('defines'),
     uses: both('uses'),
     roles: both('roles'),
-    changesNothing,
   }
 }
 

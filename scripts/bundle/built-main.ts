@@ -1,5 +1,4 @@
 import { fileURLToPath } from 'node:url'
-import { runByKeeper } from '../../runner/cli/keeper/client.js'
 import { type BuiltProgram, optimizeAsUsual, optimizeIfLong, readProgram } from './built-program.js'
 
 /** bundle.ts puts it here. */
@@ -14,8 +13,6 @@ const built = (): BuiltProgram => {
 
 /** Stands in for runner/cli/main.ts in what is built. */
 export const main: BuiltProgram['program']['main'] = async (argv) => {
-  const code = await runByKeeper(argv)
-  if (code !== undefined) return code
   const { program, keepCode } = built()
   optimizeIfLong()
   const exitCode = await program.main(argv)

@@ -85,24 +85,5 @@ function readBoth(
   }
   // All of it is ASCII (bundle.ts): as such it is read three times as fast.
   const text = read(path, sizes[0]!).toString('latin1')
-  return { text, cachedData: sizes[1] ? withOwnFlags(read(codePath, sizes[1])) : undefined }
-}
-
-const heapSize = /^--(?:max|min)[-_](?:semi|old)[-_]space[-_]size=/
-/** Where V8's code has a hash of the flags that it was made under. */
-const flagsHash = [12, 16] as const
-
-/**
- * V8 refuses code that was made under other flags, even if they only set the size of the heap, as those of the process that keeps
- * connections do, and often NODE_OPTIONS. Such code gets the hash of the flags of this process.
- */
-export function withOwnFlags(code: Buffer, flags = flagsOfProcess()): Buffer {
-  if (flags.length > 0 && flags.every((flag) => heapSize.test(flag)))
-    new Script('').createCachedData().copy(code, flagsHash[0], ...flagsHash)
-  return code
-}
-
-function flagsOfProcess(): string[] {
-  const { execArgv, env } = process
-  return [...execArgv, ...(env.NODE_OPTIONS ?? '').split(/\s+/)].filter((flag) => flag !== '')
+  return { text, cachedData: sizes[1] ? read(codePath, sizes[1]) : undefined }
 }

@@ -3,11 +3,8 @@ import { createHash } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { type BuildOptions, build, type Plugin } from 'esbuild'
-import { builtExpressions } from './built-expressions.js'
 import { builtIncludes } from './built-includes.js'
-import { knownEd25519, lazyAssert, lazyImports, lazyRegistry, lazyZlib } from './lazy-modules.js'
-import { changedCiphers } from './ssh2-ciphers.js'
-import { stableSpreads } from './stable-spreads.js'
+import { lazyRegistry } from './lazy-modules.js'
 
 /**
  * Bundles the program into one file, program.cjs, with the code that V8 makes of it beside it (see built-program.ts): reading
@@ -44,16 +41,6 @@ const withoutHttp: Plugin = {
   },
 }
 
-/** The expressions of what ships are in the program, read and compiled. */
-const withExpressions: Plugin = {
-  name: 'with-expressions',
-  setup({ onLoad }) {
-    onLoad({ filter: /\/runner\/expression\/javascript\/precompiled\.ts$/ }, () => ({
-      contents: builtExpressions(root),
-    }))
-  },
-}
-
 /** Includes of what ships are known before they are read. */
 const withIncludes: Plugin = {
   name: 'with-includes',
@@ -72,33 +59,6 @@ const withLazyModules: Plugin = {
       contents: lazyRegistry(readFileSync(path, 'utf8')),
       loader: 'ts',
       resolveDir: dirname(path),
-    }))
-  },
-}
-
-/** Packages that a run may do without are loaded when they are first used. */
-const withLazyImports: Plugin = {
-  name: 'with-lazy-imports',
-  setup({ onLoad }) {
-    const change = (filter: RegExp, changed: (source: string) => string): void =>
-      onLoad({ filter }, ({ path }) => ({
-        contents: changed(readFileSync(path, 'utf8')),
-        loader: path.endsWith('.ts') ? 'ts' : 'js',
-        resolveDir: dirname(path),
-      }))
-    change(/\/runner\/.*\.ts$|\/ssh2\/lib\/(?:agent|client)\.js$/, lazyImports)
-    change(/\/ssh2\/lib\/protocol\/node-fs-compat\.js$|\/asn1\/lib\/ber\/\w+\.js$/, lazyAssert)
-    change(/\/ssh2\/lib\/protocol\/zlib\.js$/, lazyZlib)
-    change(/\/ssh2\/lib\/protocol\/constants\.js$/, knownEd25519)
-  },
-}
-
-/** Connections can be handed on, and packets cost less. */
-const withCiphers: Plugin = {
-  name: 'with-ciphers',
-  setup({ onLoad }) {
-    onLoad({ filter: /\/ssh2\/lib\/protocol\/crypto\.js$/ }, ({ path }) => ({
-      contents: changedCiphers(readFileSync(path, 'utf8')),
     }))
   },
 }
@@ -140,17 +100,8 @@ await build({
   minifyWhitespace: true,
   lineLimit: 160,
   external: ['esbuild', 'cpu-features'],
-  plugins: [
-    englishOnly,
-    builtBySsh2,
-    withoutHttp,
-    withExpressions,
-    withIncludes,
-    withLazyModules,
-    withLazyImports,
-    withCiphers,
-  ],
-  // A script that V8's code is kept of can require, but not import.
+  plugins: [englishOnly, builtBySsh2, withoutHttp, withIncludes, withLazyModules],
+  // A script with a code cache can require, but not import.
   supported: { 'dynamic-import': false },
 })
 const digest = finish(join(out, 'program.cjs'))
@@ -170,10 +121,18 @@ await build({
 writeFileSync(join(out, 'cli.js'), "#!/usr/bin/env node\nimport './cli.cjs'\n")
 await build({
   ...common,
-  entryPoints: { main: 'scripts/bundle/built-main.ts', keeper: 'scripts/bundle/built-keeper.ts' },
+  entryPoints: { main: 'scripts/bundle/built-main.ts' },
   outdir: out,
   format: 'esm',
   define: withDigest,
+})
+await build({
+  ...common,
+  entryPoints: ['runner/transport/ssh/keeper/main.ts'],
+  outfile: join(out, 'keeper.cjs'),
+  format: 'cjs',
+  external: ['cpu-features'],
+  plugins: [builtBySsh2, withoutHttp],
 })
 const keep = spawnSync(
   process.execPath,
@@ -190,7 +149,7 @@ writeFileSync(join(out, 'index.js'), index)
  */
 function finish(path: string): string {
   const escaped = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`
-  const text = stableSpreads(readFileSync(path, 'utf8')).replace(/[^\0-\x7f]/g, escaped)
+  const text = readFileSync(path, 'utf8').replace(/[^\0-\x7f]/g, escaped)
   const program = `(function (exports, require, module, __filename, __dirname) {${text}\n})`
   writeFileSync(path, program)
   return createHash('sha256').update(program).digest('hex').slice(0, 32)

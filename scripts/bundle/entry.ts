@@ -1,4 +1,3 @@
-/** What program.cjs gives: the command, runs for other processes, and the public API for those who import the package. */
+/** What program.cjs gives: the command, and the public API for those who import the package. */
 export { main } from '../../runner/cli/main.js'
 export const api = () => import('../../runner/index.js')
-export const server = () => import('../../runner/cli/keeper/server.js')

@@ -12,6 +12,7 @@ import { openWarmUpHost } from './warm-up-host.js'
 const path = resolve(process.argv[2]!)
 // V8 would use the code of an earlier build if the program's length is the same.
 rmSync(`${path}.${codeName}`, { force: true })
+delete process.env.TSPLAY_KEEP_CONNECTIONS
 const folder = mkdtempSync(join(tmpdir(), 'tsplay-warm-up-'))
 const host = await openWarmUpHost(folder)
 const write = process.stdout.write.bind(process.stdout)
@@ -40,9 +41,8 @@ try {
       if (tries === 3) throw new Error(`${args.join(' ')} ended with ${code}:\n${printed}`)
     }
   }
-  await run('-i', inventory, join(folder, 'warm-up.yaml'), '--output', 'plain', '--keep-connections', '2')
-  // Goes on with the connection of the run before.
-  await run('adhoc', 'there', '-i', inventory, '-m', 'ping', '--keep-connections', '1')
+  await run('-i', inventory, join(folder, 'warm-up.yaml'), '--output', 'plain')
+  await run('adhoc', 'there', '-i', inventory, '-m', 'ping')
   await run('-i', 'inventories/ha.yaml', 'playbooks/cluster.yaml', '--syntax-check')
   writeFileSync(`${path}.${codeName}`, script.createCachedData())
   write(Object.keys(await program.api()).join(', '))

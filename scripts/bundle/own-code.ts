@@ -3,7 +3,7 @@ import { homedir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { getHeapCodeStatistics } from 'node:v8'
 import type { Script } from 'node:vm'
-import { isOwnFolder } from '../../runner/transport/ssh/kept/folder.js'
+import { isOwnFolder } from '../../runner/transport/ssh/keeper/folder.js'
 
 /** V8 can use only code that the same version of it has made. */
 export const codeName = `${process.versions.v8}.code`

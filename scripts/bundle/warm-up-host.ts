@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { userInfo } from 'node:os'
 import { join } from 'node:path'
 import ssh2 from 'ssh2'
-import { sshKeyPair } from './ssh-key-pair.js'
+import { isAuthorized, sshKeyPair } from './ssh-key-pair.js'
 
 /** A host for the time of the warm-up: an SSH server of this process, whose programs are this user's own. */
 export interface WarmUpHost {
@@ -20,7 +20,7 @@ export async function openWarmUpHost(folder: string): Promise<WarmUpHost> {
   const login = sshKeyPair()
   const server = new ssh2.Server({ hostKeys: [own.private] }, (client) => {
     client.on('authentication', (context) =>
-      context.method === 'publickey' ? context.accept() : context.reject(['publickey']),
+      isAuthorized(context, login.public) ? context.accept() : context.reject(['publickey']),
     )
     client.on('session', (accept) => {
       accept().on('exec', (acceptExec, _, { command }) => {

@@ -3,6 +3,7 @@ import {
   type ShippedRole,
   shippedIncludes,
   shippedRoles,
+  summarized,
 } from '../../runner/plan/read/shipped-includes.js'
 import type { Summaries } from '../../scripts/bundle/built-includes.js'
 
@@ -12,7 +13,8 @@ const built = {
 }
 
 /** Lets these sources read includes as late as the program that is built of them. */
-export function deferIncludes({ includes, roles }: Summaries): void {
+export function deferIncludes({ includes, roles, digest }: Summaries): void {
+  summarized.digest = digest
   for (const [key, include] of includes) built.includes.set(key, include)
   for (const [name, role] of roles) built.roles.set(name, role)
 }

@@ -128,7 +128,7 @@ describe('architecture', () => {
       'transport/session/local.ts',
       'transport/ssh/config/match-exec.ts',
       // Itself, to keep connections.
-      'transport/ssh/kept/connections.ts',
+      'transport/ssh/keeper/start.ts',
       'transport/ssh/proxy-command.ts',
     ])
   })

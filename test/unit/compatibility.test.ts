@@ -1,12 +1,11 @@
 import { cpSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { afterEach, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { withExtraVars } from '../../runner/cli/extra-vars.js'
 import { parseOptions } from '../../runner/cli/options.js'
 import { type CliOptions, exitCodes, run } from '../../runner/index.js'
 import { type ArgumentOption, checkOption } from '../../runner/modules/control/validate-argument-spec.js'
-import { useModules } from '../../runner/modules/registry.js'
 import { diskFiles } from '../../runner/syntax/files.js'
 import { optionsOf } from '../../scripts/docs/roles.js'
 import { play, temporaryFolder } from '../support/playbook.js'
@@ -67,8 +66,6 @@ const firstOptions: CliOptions = {
   help: false,
   warnings: [],
 }
-
-afterEach(() => useModules([]))
 
 describe('what was made for the first release works', () => {
   it('a playbook with a role and a custom module', async () => {

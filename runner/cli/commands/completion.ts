@@ -122,7 +122,7 @@ const choices: Readonly<Record<string, readonly string[]>> = {
 function valuesOf(option: string, words: readonly string[], world: CommandWorld): Candidate[] {
   if (option === 'limit') return [...hosts(words, world), ['@failed', 'hosts that failed last']]
   if (option === 'tags' || option === 'skip-tags') return tags(words, world)
-  if (option === 'module-name') return actionNames.names.map((name) => [name] as const)
+  if (option === 'module-name') return actionNames().names.map((name) => [name] as const)
   return (choices[option] ?? []).map((word) => [word] as const)
 }
 
@@ -135,7 +135,7 @@ function operands(words: readonly string[], world: CommandWorld): Candidate[] {
     ]
   const list = (names: readonly string[]) => names.map((name) => [name] as const)
   if (command === 'adhoc' || command === 'unlock' || command === 'explain') return hosts(words, world)
-  if (command === 'doc') return list(actionNames.names)
+  if (command === 'doc') return list(actionNames().names)
   if (command === 'schema') return list(schemaNames)
   if (command === 'completion') return list(Object.keys(scripts))
   if (command === 'vault') return words.length === 2 ? list(commandTable.vault[0].split(' | ')) : []

@@ -4,7 +4,7 @@ import { loadLibrary } from '../../library/load.js'
 import { controlModules } from '../../modules/control/index.js'
 import { docText } from '../../modules/kit/doc.js'
 import type { AnyModule } from '../../modules/kit/module.js'
-import { customModules, findModule, modules } from '../../modules/registry.js'
+import { type CustomModules, findModule, modules } from '../../modules/registry.js'
 import { directiveDocs } from '../../plan/read/directives.js'
 import { diskFiles } from '../../syntax/files.js'
 
@@ -18,8 +18,7 @@ export async function runDoc(
   write: (text: string) => void,
   cwd = process.cwd(),
 ): Promise<number> {
-  await loadLibrary([], cwd, diskFiles())
-  const all = allModules()
+  const all = allModules(await loadLibrary([], cwd, diskFiles()))
   if (names.includes('--help') || names.includes('-h')) {
     write('usage: tsplay doc [MODULE...]\n')
     return exitCodes.ok
@@ -31,10 +30,10 @@ export async function runDoc(
 
 type Documented = Pick<AnyModule, 'name' | 'doc' | 'args' | 'freeForm'>
 
-function allModules(): ReadonlyMap<string, Documented> {
+function allModules(custom: CustomModules): ReadonlyMap<string, Documented> {
   const pairs = [
     ...Object.values(modules),
-    ...customModules().values(),
+    ...custom.values(),
     ...Object.values(controlModules),
     ...directiveDocs,
   ].map((one) => [one.name, one as Documented] as const)

@@ -28,7 +28,7 @@ export async function schemaCommand(
     stdout.write(page)
     return values.help ? exitCodes.ok : exitCodes.badInput
   }
-  await loadLibrary([], cwd, diskFiles())
+  const custom = await loadLibrary([], cwd, diskFiles())
   const [wanted, ...others] = positionals
   if (others.length > 0) throw usage(`unexpected arguments: ${others.join(' ')}`, `tsplay schema ${wanted}`)
   const name = schemaNames.find((each) => each === wanted)
@@ -39,11 +39,14 @@ export async function schemaCommand(
       meant ? `did you mean ${meant}?` : `there are ${schemaNames.join(', ')}`,
     )
   }
-  if (name) stdout.write(`${JSON.stringify(jsonSchema(name), null, 1)}\n`)
+  if (name) stdout.write(`${JSON.stringify(jsonSchema(name, custom), null, 1)}\n`)
   if (values.write === undefined) return exitCodes.ok
   const folder = resolve(cwd, values.write)
   makeDirectory(folder, 0o777)
   for (const each of schemaNames)
-    writeFileSync(join(folder, `${each}.schema.json`), `${JSON.stringify(jsonSchema(each), null, 1)}\n`)
+    writeFileSync(
+      join(folder, `${each}.schema.json`),
+      `${JSON.stringify(jsonSchema(each, custom), null, 1)}\n`,
+    )
   return exitCodes.ok
 }

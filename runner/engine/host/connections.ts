@@ -96,13 +96,13 @@ export function createConnections(transport: Transport, abort: AbortSignal): Con
     async closeHost(name) {
       for (const [key, entry] of current) if (entry.name === name) current.delete(key)
       await Promise.all([...owned].filter((entry) => entry.name === name).map((entry) => close(entry)))
+      await transport.closeKept?.(name)
     },
     async close() {
       const isRegular = !abort.aborted
       closed.abort()
       await Promise.all([...owned].map((entry) => close(entry, isRegular)))
-      if (isRegular) await transport.handOver?.()
-      await transport.loaded?.()
+      await transport.close?.()
     },
   }
 }

@@ -23,6 +23,7 @@ export interface RemoteOptions {
   readonly exclusive?: boolean
   /** Opens a connection in place of one that was lost, or a first one; within so many ms. @throws ConnectError */
   readonly connect: (lost: Connection | undefined, withinMs: number | undefined) => Promise<Connection>
+  readonly store?: ApplyHost['store']
   readonly ask: QueryHost
   /** Whole lines of output, as they come. */
   readonly onOutput?: ((stream: 'stdout' | 'stderr', text: string) => void) | undefined
@@ -56,6 +57,7 @@ export function createRemote(first: Connection | undefined, options: RemoteOptio
   }
   return {
     name: options.name,
+    store: options.store,
     user: options.become?.user ?? options.user,
     run: (script) => run({ ...script, exclusive: options.exclusive ?? false }),
     async query(script) {

@@ -164,7 +164,7 @@ async function runBatch(run: Run, batch: Batch, controllers: ControllerFactory):
 }
 
 /** The task that gathers facts first: on hosts whose facts this run does not know yet, or on all if asked to. */
-export function gathering(run: Run, batch: Batch): Task | undefined {
+function gathering(run: Run, batch: Batch): Task | undefined {
   const { play } = batch
   const wanted = play.gatherFacts
   if (wanted === false) return undefined

@@ -271,7 +271,7 @@ function variablesSetBy({ action, register }: Task, isLeftOut = false): readonly
 }
 
 /** What a module on the controller sets; undefined for one that does more. */
-export function factsSetBy(action: Task['action']): readonly string[] | undefined {
+function factsSetBy(action: Task['action']): readonly string[] | undefined {
   if (action.kind !== 'control') return undefined
   const { readOnly, sets = readOnly && [] } = action.module
   const names = sets === 'arguments' ? action.argumentNames : sets

@@ -16,7 +16,7 @@ import type { TaskRun } from './task-run.js'
  * @throws ConnectError
  */
 export async function openHost(
-  context: Pick<TaskRun, 'run' | 'batch' | 'host' | 'task' | 'stop' | 'kill' | 'onOutput'>,
+  context: TaskRun,
   scope: Scope,
   effective: Effective,
   quiet = false,
@@ -46,6 +46,7 @@ export async function openHost(
     timeoutMs: effective.timeoutMs,
     signal: context.kill,
     stop: context.stop,
+    store: run.store,
     ask: run.queryHost,
     connect: (lost, withinMs) => run.connections.again(within(target, withinMs), lost),
     exclusive: !readsOnly(task),

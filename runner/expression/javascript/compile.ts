@@ -8,8 +8,6 @@ import { callable, readsOf } from '../functions.js'
 import { type Locate, locator } from '../locate.js'
 import { type Analysis, analyse } from './analyse.js'
 import { allowedGlobals, refusedName, varsName } from './names.js'
-import { plainNames } from './plain-names.js'
-import { type BuiltExpression, builtExpressions } from './precompiled.js'
 import { explainError, lazyCode, resolveName } from './run.js'
 
 /**
@@ -31,7 +29,7 @@ export function compileAt(text: string, span: Span, locate: Locate, report: Repo
 }
 
 /** What an expression without mistakes says of itself. */
-export interface ReadExpression {
+interface ReadExpression {
   /** The offset of each free name where it stands first. */
   readonly starts: ReadonlyMap<string, number>
   /** Is the whole expression one name? */
@@ -49,14 +47,7 @@ interface Code extends ReadExpression {
 /** Expressions without mistakes by their text: a playbook has few that are different. */
 const codes = new Map<string, Code>()
 
-/** All expressions without mistakes that were read until now, by their text. */
-export function readExpressions(): ReadonlyMap<string, ReadExpression> {
-  return codes
-}
-
 function readCode(text: string, span: Span, locate: Locate, report: Report): Code | undefined {
-  const built = builtExpressions.get(text)
-  if (built) return builtCode(text, built, span)
   const read = readNames(text, locate, report)
   if (!read) return undefined
   const { starts, bare } = read
@@ -78,20 +69,12 @@ function readCode(text: string, span: Span, locate: Locate, report: Report): Cod
   }
 }
 
-function builtCode(text: string, { starts, bare, code }: BuiltExpression, span: Span): Code {
-  const params = paramsOf(starts.map(([name]) => name))
-  const run = lazyCode(text, params, span.file.path, code)
-  return { starts: new Map(starts), bare, params, names: variableNames(params), run }
-}
-
 /** What an expression says of itself, mistakes included. */
 interface Read extends Pick<Code, 'starts' | 'bare'> {
   readonly findings: Analysis['findings']
 }
 
 function readNames(text: string, locate: Locate, report: Report): Read | undefined {
-  const plain = plainNames(text)
-  if (plain) return { starts: plain, bare: plain.has(text.trim()), findings: [] }
   const tree = parse(text, locate, report)
   if (!tree) return undefined
   const { free, findings } = analyse(tree)

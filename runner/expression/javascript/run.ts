@@ -6,22 +6,15 @@ import { isLazy, reveal, seal } from '../data.js'
 import { callable } from '../functions.js'
 import { markVolatile } from '../variable-cache.js'
 import { varsName } from './names.js'
-import type { BuiltExpression } from './precompiled.js'
 
 type Code = (...values: unknown[]) => unknown
 
 /**
  * JavaScript as a function of its free names, compiled when it is first needed: most of a large playbook's
  * expressions are checked and never run.
- * @param built what was compiled already
  */
-export function lazyCode(
-  body: string,
-  names: readonly string[],
-  filename: string,
-  built?: BuiltExpression['code'],
-): () => Code {
-  let code = built as Code | undefined
+export function lazyCode(body: string, names: readonly string[], filename: string): () => Code {
+  let code: Code | undefined
   const isFickle = /\b(?:Date|random)\b/.test(body)
   return () => {
     if (isFickle) markVolatile()

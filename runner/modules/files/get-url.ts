@@ -161,7 +161,7 @@ export const getUrl = defineModule({
     return missingOwners(host, args)
   },
   async apply(host, args, { data, summary }) {
-    const fields = await applyFile(host, await atHand(args, data))
+    const fields = await applyFile(host, await atHand(host, args, data))
     // Fetched again by `force`, and the same.
     const isSame =
       data.kind === 'write' && data.spec.before.sha256 === fields.checksum && summary.length === 1
@@ -199,9 +199,9 @@ function downloadOf(args: Args, url: string, sum: Checksum | undefined, kept?: s
 }
 
 /** What the controller shall fetch is fetched now, when it is known that the host wants it. */
-async function atHand({ via }: Args, work: FileChanges): Promise<FileChanges> {
+async function atHand(host: ProbeHost, { via }: Args, work: FileChanges): Promise<FileChanges> {
   if (via === 'host' || work.kind !== 'write' || !('url' in work.spec.content)) return work
-  return { ...work, spec: { ...work.spec, content: await downloadHere(work.spec.content) } }
+  return { ...work, spec: { ...work.spec, content: await downloadHere(work.spec.content, host.store) } }
 }
 
 /** The wanted sum, undefined for none. Its file of checksums names the file, or holds one sum alone. */
@@ -217,7 +217,7 @@ async function wantedSum(host: ProbeHost, args: Args): Promise<Checksum | undefi
 }
 
 async function sumsOf(host: ProbeHost, { via }: Args, spec: Download): Promise<string> {
-  if (via === 'controller') return readText((await downloadHere(spec)).stream())
+  if (via === 'controller') return readText((await downloadHere(spec, host.store)).stream())
   const { url, timeout } = spec
   const script = sumsScript({ url, timeout: `${Math.ceil(timeout)}`, ...webOptions(spec) })
   return (await host.query(script)).stdout.toString('utf8')

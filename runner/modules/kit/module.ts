@@ -2,6 +2,7 @@ import type { Readable } from 'node:stream'
 import type { z } from 'zod'
 import type { Output, Script } from '../../transport/transport.js'
 import type { Query } from './batched-query.js'
+import type { RunStore } from './run-store.js'
 
 /** What a script printed, with its exit code. */
 export interface Completed extends Output {
@@ -13,6 +14,8 @@ export interface ProbeHost {
   readonly name: string
   /** The user that scripts run as, after becoming. */
   readonly user: string
+  /** Absent outside of a run. */
+  readonly store?: RunStore | undefined
   /**
    * Run a script and take any exit code.
    * @throws HostError when there is no exit code: killed by a signal, timed out, connection lost

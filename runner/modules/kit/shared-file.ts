@@ -5,7 +5,8 @@ import { FileChanged } from './outcome.js'
 const mostAttempts = 100
 
 /** The last edit that is under way, by host and file. */
-const edits = new Map<string, Promise<unknown>>()
+type Edits = Map<string, Promise<unknown>>
+const createEdits = (): Edits => new Map()
 
 /**
  * For modules that change a part of a file. Several hosts may do so on one host, by `delegate_to`, and all of them look at it
@@ -34,14 +35,15 @@ export function editsSharedFile<A, S, C>(module: Module<A, S, C>): Module<A, S, 
     ...module,
     apply(host, args, change) {
       const file = change.provides?.find((resource) => resource.startsWith('file:')) ?? module.name
-      return inTurn(`${host.name} ${file}`, (waited) =>
+      const edits = host.store?.get(createEdits) ?? createEdits()
+      return inTurn(edits, `${host.name} ${file}`, (waited) =>
         waited ? applyAgain(host, args, 1) : attempted(host, args, change),
       )
     },
   }
 }
 
-async function inTurn<T>(key: string, work: (waited: boolean) => Promise<T>): Promise<T> {
+async function inTurn<T>(edits: Edits, key: string, work: (waited: boolean) => Promise<T>): Promise<T> {
   const before = edits.get(key)
   const own = before ? before.then(() => work(true)) : work(false)
   const over = own.then(

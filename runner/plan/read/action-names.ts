@@ -1,7 +1,7 @@
 import type { ControlModule } from '../../modules/control/control.js'
 import { controlModules, findControl } from '../../modules/control/index.js'
 import type { AnyModule } from '../../modules/kit/module.js'
-import { customModules, findModule, modules } from '../../modules/registry.js'
+import { type CustomModules, findModule, modules } from '../../modules/registry.js'
 import { directiveDocs } from './directives.js'
 
 /** Words that stand in a module's place and that the planner itself understands. */
@@ -23,27 +23,24 @@ export type FoundModule =
   | { readonly kind: 'module'; readonly module: AnyModule }
   | { readonly kind: 'control'; readonly module: ControlModule }
 
-const byKey = new Map<string, FoundModule | undefined>()
-
 /** The module that a task's key names. */
-export function lookUpModule(key: string): FoundModule | undefined {
-  if (!byKey.has(key)) byKey.set(key, findByName(plainName(key)))
-  // A module of a library/ folder is that of one run: it is not kept.
-  const custom = customModules().get(key)
-  return byKey.get(key) ?? (custom && { kind: 'module', module: custom })
-}
-
-function findByName(name: string): FoundModule | undefined {
+export function lookUpModule(key: string, custom: CustomModules): FoundModule | undefined {
+  const name = plainName(key)
   const control = findControl(name)
   if (control) return { kind: 'control', module: control }
-  const module = findModule(name)
+  const module = findModule(name) ?? custom.get(key)
   return module && { kind: 'module', module }
 }
 
-/** What may stand where a module's name is expected, for "did you mean". */
-export const actionNames = {
-  has: (key: string) => directives.has(plainName(key)) || lookUpModule(key) !== undefined,
-  get names() {
-    return [...directives, ...Object.keys(controlModules), ...Object.keys(modules), ...customModules().keys()]
-  },
+interface ActionNames {
+  has(key: string): boolean
+  readonly names: readonly string[]
 }
+
+/** The names of all modules and directives. */
+export const actionNames = (custom: CustomModules = new Map()): ActionNames => ({
+  has: (key) => directives.has(plainName(key)) || lookUpModule(key, custom) !== undefined,
+  get names() {
+    return [...directives, ...Object.keys(controlModules), ...Object.keys(modules), ...custom.keys()]
+  },
+})

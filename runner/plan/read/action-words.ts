@@ -18,8 +18,8 @@ export function spelledOut(
 ): { action: MappingEntry | undefined; mapping: MappingNode } {
   if (!isAction(entry.key)) return { action: entry, mapping }
   const action = moduleEntry(entry, reader)
-  if (action && !actionNames.has(action.key)) {
-    const guess = didYouMean(action.key, actionNames.names)
+  if (action && !actionNames(reader.customModules).has(action.key)) {
+    const guess = didYouMean(action.key, actionNames(reader.customModules).names)
     reader.report({
       code: 'unknown-module',
       message: `'${action.key}' is not a module`,

@@ -1,6 +1,7 @@
 import type { Report } from '../../errors.js'
 import type { Compiled } from '../../expression/compiled.js'
 import { compileExpression, compileJinjaExpression, compileNode, isJinja } from '../../expression/index.js'
+import type { CustomModules } from '../../modules/registry.js'
 import type { Files } from '../../syntax/files.js'
 import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
 import { isNull } from '../../syntax/read.js'
@@ -22,6 +23,7 @@ export interface Reader {
   readonly report: Report
   /** `-e`. */
   readonly extraVars: Layer
+  readonly customModules: CustomModules
   /** Folders that roles are looked for in, after those beside the playbook. */
   readonly rolePaths: readonly string[]
   /** Folders that hold collections, after the one beside the playbook. */

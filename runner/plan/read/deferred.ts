@@ -36,7 +36,6 @@ export function findSummary(
   return {
     task: summaryTask(task, names),
     secrets: ofRoles('secrets'),
-    changesNothing: known.changesNothing,
   }
 }
 

@@ -29,7 +29,7 @@ export function withPlainLoops(task: MappingNode): MappingNode {
 export function deferMissing(task: MappingNode, context: ParseContext, reader: Reader): MappingNode {
   if (!isJinja(task.span.file) || !isConditional(task, context)) return task
   const action = task.entries.find(({ key }) => !supported.handler.has(key) && !isLoop(key))
-  const problem = action && missingIn(action, task)
+  const problem = action && missingIn(action, task, reader)
   if (!problem) return task
   reader.report({
     code: 'unsupported-key',
@@ -61,7 +61,7 @@ const isConditional = (task: MappingNode, context: ParseContext): boolean =>
   task.entries.some(({ key }) => key === 'when' || isLoop(key))
 
 /** What tsplay lacks for a task; nothing where it has all of it, or where the name is probably misspelt. */
-function missingIn(action: MappingEntry, task: MappingNode): string | undefined {
+function missingIn(action: MappingEntry, task: MappingNode, reader: Reader): string | undefined {
   const name = plainName(action.key)
   if (name.startsWith('include_') && directives.has(name)) {
     const refused = task.entries.find(
@@ -70,12 +70,12 @@ function missingIn(action: MappingEntry, task: MappingNode): string | undefined 
     return refused && `'${refused.key}' cannot be used with '${name}'`
   }
   if (directives.has(name) || name === 'meta' || name === 'block') return undefined
-  const found = lookUpModule(action.key)
+  const found = lookUpModule(action.key, reader.customModules)
   if (!found) {
     const isMisspelt =
       !action.key.includes('.') &&
       !isOtherModule(action.key) &&
-      didYouMean(action.key, actionNames.names) !== undefined
+      didYouMean(action.key, actionNames(reader.customModules).names) !== undefined
     return isMisspelt ? undefined : `there is no module ${action.key}`
   }
   const unknown = givenArguments(found, action, task).find((key) => isUnknown(found, key))

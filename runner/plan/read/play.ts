@@ -16,7 +16,7 @@ import {
 } from '../plays.js'
 import { readAction } from './action.js'
 import { type ParseContext, type PlayParts, type Reader, readValue } from './context.js'
-import { addRoleHandlers, onlyHandlers, type ReadRole, readRoleEntry } from './imports.js'
+import { addRoleHandlers, onlyHandlers, readRoleEntry } from './imports.js'
 import { extendContext, inheritKeywords } from './inherit.js'
 import { readPrompts } from './prompts.js'
 import type { Role } from './role/types.js'
@@ -34,12 +34,12 @@ export interface Imported {
 export type ReadPlay = Omit<Play, 'playbook'>
 
 /** One play of a playbook in `dir`, everything that it imports included. Pauses between its roles. */
-export function* readPlay(
+export function readPlay(
   mapping: MappingNode,
   dir: string,
   outer: Imported,
   reader: Reader,
-): Generator<object, ReadPlay | undefined> {
+): ReadPlay | undefined {
   checkKeys(mapping, 'play', reader)
   const hosts = nodeOf(mapping, 'hosts')
   if (!hosts) {
@@ -68,7 +68,7 @@ export function* readPlay(
     handler: false,
     play: parts,
   }
-  const { nodes, roles, roleNames } = yield* readSections(mapping, context, reader)
+  const { nodes, roles, roleNames } = readSections(mapping, context, reader)
   for (const role of roles) addRoleHandlers(role, mapping.span, parts, reader)
   const handlers = readTasks(nodeOf(mapping, 'handlers'), extendContext(context, { handler: true }), reader)
   parts.handlers.push(...onlyHandlers(handlers, reader))
@@ -100,14 +100,8 @@ export function* readPlay(
   }
 }
 
-const sections = ['pre_tasks', 'roles', 'tasks', 'post_tasks', 'handlers']
-
-export function withoutTasks(play: MappingNode): MappingNode {
-  return { ...play, entries: play.entries.filter(({ key }) => !sections.includes(key)) }
-}
-
 /** pre_tasks, flush, roles, tasks, flush, post_tasks, flush: Ansible's order. */
-function* readSections(mapping: MappingNode, context: ParseContext, reader: Reader) {
+function readSections(mapping: MappingNode, context: ParseContext, reader: Reader) {
   const flush = (): Meta => ({
     kind: 'meta',
     order: reader.nextId(),
@@ -120,12 +114,9 @@ function* readSections(mapping: MappingNode, context: ParseContext, reader: Read
   })
   const section = (key: string): PlanNode[] => readTasks(nodeOf(mapping, key), context, reader)
   const before = [...section('pre_tasks'), flush()]
-  const roles: ReadRole[] = []
-  for (const node of expectList(nodeOf(mapping, 'roles'), "'roles'", reader)) {
-    yield {}
-    roles.push(readRoleEntry(node, context, reader))
-  }
-  yield {}
+  const roles = expectList(nodeOf(mapping, 'roles'), "'roles'", reader).map((node) =>
+    readRoleEntry(node, context, reader),
+  )
   const main = [...roles.flatMap((role) => role.nodes), ...section('tasks'), flush()]
   const after = [...section('post_tasks'), flush()]
   const names = (pick: (found: readonly Role[]) => readonly Role[]): string[] =>

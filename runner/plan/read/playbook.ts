@@ -6,27 +6,20 @@ import { plainName } from './action-names.js'
 import type { Reader } from './context.js'
 import { inheritKeywords, noKeywords } from './inherit.js'
 import { decideFile } from './language.js'
-import { type Imported, playVars, type ReadPlay, readPlay, withoutTasks } from './play.js'
+import { type Imported, playVars, type ReadPlay, readPlay } from './play.js'
 import { playbookFiles } from './role/find.js'
 import { staticText } from './static-text.js'
 import { checkKeys, expectList, nodeOf } from './structure.js'
 
 const notImported: Imported = { keywords: noKeywords, layers: [] }
 
-/** A pause in the reading of a playbook, for those who have something else to do meanwhile. */
-export interface ReadingPause {
-  /** A play whose tasks are read next. Gives what is written beside them; undefined where that has a mistake. */
-  readonly begun?: () => ReadPlay | undefined
-  readonly finished?: ReadPlay
-}
-
 /** A playbook's plays, those of the playbooks that it imports in their places. */
-export function* readPlaybook(
+export function readPlaybook(
   path: string,
   reader: Reader,
   chain: readonly string[] = [],
   outer: Imported = notImported,
-): Generator<ReadingPause, ReadPlay[]> {
+): ReadPlay[] {
   const file = reader.files.read(path)
   if (!file) {
     reader.report({ code: 'missing-file', message: `the playbook does not exist: ${path}` })
@@ -51,34 +44,13 @@ export function* readPlaybook(
     const imported = nodeOf(mapping, 'import_playbook')
     if (imported) {
       const handed = handedDown(mapping, outer, reader)
-      plays.push(...(yield* readImportedPlaybook(imported, path, reader, [...chain, path], handed)))
+      plays.push(...readImportedPlaybook(imported, path, reader, [...chain, path], handed))
       continue
     }
-    yield { begun: () => readHead(mapping, dirname(path), outer, reader) }
-    const play = yield* readPlay(mapping, dirname(path), outer, reader)
-    if (!play) continue
-    plays.push(play)
-    yield { finished: play }
+    const play = readPlay(mapping, dirname(path), outer, reader)
+    if (play) plays.push(play)
   }
   return plays
-}
-
-/** A play without its tasks. Its mistakes are reported when it is read as a whole. */
-function readHead(mapping: MappingNode, dir: string, outer: Imported, reader: Reader): ReadPlay | undefined {
-  let isWrong = false
-  const report: Reader['report'] = ({ severity }) => {
-    isWrong ||= severity !== 'warning'
-  }
-  const head = untilEnd(readPlay(withoutTasks(mapping), dir, outer, { ...reader, report }))
-  return isWrong ? undefined : head
-}
-
-/** Reads without a pause. */
-export function untilEnd<T>(reading: Generator<ReadingPause, T>): T {
-  for (;;) {
-    const { done, value } = reading.next()
-    if (done) return value
-  }
 }
 
 /** `ansible.builtin.import_playbook`, as `import_playbook`, and `user`, the old name of `remote_user`. */
@@ -107,13 +79,13 @@ function importedPath(name: string, dir: string, { files, collectionPaths: folde
   return found ?? resolve(dir, name)
 }
 
-function* readImportedPlaybook(
+function readImportedPlaybook(
   node: Node,
   from: string,
   reader: Reader,
   chain: readonly string[],
   outer: Imported,
-): Generator<ReadingPause, ReadPlay[]> {
+): ReadPlay[] {
   const name = staticText(
     node,
     "'import_playbook'",
@@ -130,5 +102,5 @@ function* readImportedPlaybook(
     })
     return []
   }
-  return yield* readPlaybook(path, reader, chain, outer)
+  return readPlaybook(path, reader, chain, outer)
 }

@@ -11,8 +11,6 @@ export interface ShippedInclude extends VariableNames {
   readonly sets: string
   /** The roles that it runs: their own variables are not among the names above. */
   readonly roles: string
-  /** Its tasks only read. */
-  readonly changesNothing: boolean
 }
 
 /** The same of the variables of a role that ships. */
@@ -29,3 +27,5 @@ export interface ShippedRole extends VariableNames {
  */
 export const shippedIncludes: ReadonlyMap<string, ShippedInclude> = new Map()
 export const shippedRoles: ReadonlyMap<string, ShippedRole> = new Map()
+/** `shippedDigest` of the files that the build has summarized. */
+export const summarized = { digest: '' }

@@ -66,9 +66,9 @@ function readTaskOrBlock(written: MappingNode, context: ParseContext, reader: Re
   const mapping = deferMissing(withPlainLoops(written), context, reader)
   const place = context.handler ? 'handler' : 'task'
   const problems = mapping.entries.filter(
-    ({ key }) => !supported[place].has(key) && !actionNames.has(key),
+    ({ key }) => !supported[place].has(key) && !actionNames(reader.customModules).has(key),
   ).length
-  checkKeys(mapping, place, reader, actionNames)
+  checkKeys(mapping, place, reader, actionNames(reader.customModules))
   const found = actionEntry(mapping, problems > 0, reader)
   if (!found) return []
   const { action, mapping: task } = spelledOut(found, mapping, reader)
@@ -83,7 +83,7 @@ function readTaskOrBlock(written: MappingNode, context: ParseContext, reader: Re
 /** The one key that names a module. */
 function actionEntry(mapping: MappingNode, quiet: boolean, reader: Reader): MappingEntry | undefined {
   const found = mapping.entries.filter(
-    ({ key }) => isAction(key) || (actionNames.has(key) && !supported.task.has(key)),
+    ({ key }) => isAction(key) || (actionNames(reader.customModules).has(key) && !supported.task.has(key)),
   )
   const [first, second] = found
   if (second)
@@ -149,7 +149,7 @@ function readTask(
   context: ParseContext,
   reader: Reader,
 ): Task | undefined {
-  const found = lookUpModule(entry.key)
+  const found = lookUpModule(entry.key, reader.customModules)
   const frame = found && taskFrame(mapping, context, reader)
   const late = lateReader(mapping, context, reader)
   const action = frame && actionOf(found, entry, mapping, frame.keywords.module_defaults, late)

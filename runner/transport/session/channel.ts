@@ -31,8 +31,8 @@ export interface Remote {
   close(): Promise<void>
   /** How many kept shells of one user there may be; absent: a few, since sshd limits the sessions of a connection. */
   readonly mostShells?: number | undefined
-  /** Leaves it open for the next run, when nothing runs on it any more. False where that cannot be. */
-  leave?(): Promise<boolean>
+  /** Leaves it open for the next run, when nothing runs on it any more. */
+  leave?(): Promise<void>
   /** After how many seconds without a sign of life the connection is given up here for certain; absent: never. */
   readonly deadAfterSeconds?: number | undefined
 }

@@ -172,7 +172,7 @@ export class HostConnection implements Connection {
   async leave(): Promise<void> {
     const stays = this.#remote.leave && this.isOpen && (await this.#hasItsGroups())
     this.#end()
-    if (!stays || !(await this.#remote.leave!())) await this.#remote.close()
+    await (stays ? this.#remote.leave!() : this.#remote.close())
   }
 
   #end(): void {

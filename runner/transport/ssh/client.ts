@@ -4,7 +4,6 @@ import { onAbort } from '../session/on-abort.js'
 import { ConnectError } from '../transport.js'
 import { applyList, knownFirst, supported } from './algorithms.js'
 import { authentication } from './authentication.js'
-import type { ConfigContext } from './config/state.js'
 import { authError, connectError, type RawError } from './errors.js'
 import { certificateAlgorithm } from './keys/certificate.js'
 import type { Identities } from './keys/identities.js'
@@ -12,15 +11,14 @@ import type { HostKeyCheck } from './known-hosts/host-key.js'
 import { takeHostCertificates } from './patches/host-certificates.js'
 import { skipHostKeyProofs } from './patches/host-keys.js'
 import { hookLogin, type LoginHooks } from './patches/login.js'
-import { answers, resume, type SshState } from './patches/resume.js'
 import { sendWholePackets } from './patches/whole-packets.js'
 import type { Settings } from './settings.js'
 
 export interface HandshakeOptions {
   readonly check: HostKeyCheck
-  readonly context: ConfigContext
-  readonly keepaliveMs: number | undefined
-  readonly keepaliveCount: number | undefined
+  readonly warn: (text: string) => void
+  readonly keepaliveMs?: number | undefined
+  readonly keepaliveCount?: number | undefined
   readonly timeoutMs: number
   readonly signal: AbortSignal | undefined
 }
@@ -81,52 +79,13 @@ export function handshake(
         return refused === undefined
       },
       authHandler: auth.handler,
-      algorithms: algorithmsFor(settings, check.knownTypes, options.context.warn),
+      algorithms: algorithmsFor(settings, check.knownTypes, options.warn),
     } as unknown as ConnectConfig)
     sendWholePackets(client, way.stream)
     skipHostKeyProofs(client)
     if (check.hasAuthority) takeHostCertificates(client, certificatesFor(settings))
     hooks = hookLogin(client, (begins) => (begins ? timer.stop() : timer.start()))
   })
-}
-
-/** How long a host whose connection an earlier run left may take to answer, before there is a new login. */
-const signOfLifeMs = 2000
-
-/**
- * Goes on with a connection that is logged in.
- * @param waits until the host answers; undefined where it does not any more. Else the connection closes then: what was asked of it
- *   until then is asked again on another one
- */
-export async function goOn(
-  { stream, state }: { readonly stream: Duplex; readonly state: SshState },
-  settings: Settings,
-  options: Pick<HandshakeOptions, 'keepaliveMs' | 'keepaliveCount' | 'context'>,
-  waits: boolean,
-): Promise<Client | undefined> {
-  const client = new ssh2.Client()
-  client.setMaxListeners(0)
-  const ignore = (): void => undefined
-  client.on('error', ignore)
-  client.connect({
-    ...connectionOf(stream, settings, options),
-    // Keys are exchanged anew behind the old ones, which nobody but the host has.
-    hostVerifier: () => true,
-    authHandler: [],
-    algorithms: algorithmsFor(settings, [], options.context.warn),
-  } as unknown as ConnectConfig)
-  sendWholePackets(client, stream)
-  skipHostKeyProofs(client)
-  resume(client, state)
-  const isAlive = answers(client, Math.min(settings.connectTimeoutMs, signOfLifeMs)).then((answered) => {
-    client.removeListener('error', ignore)
-    if (!answered) {
-      client.on('error', ignore).destroy()
-      stream.destroy()
-    }
-    return answered
-  })
-  return !waits || (await isAlive) ? client : undefined
 }
 
 /** What every connection has in common. */

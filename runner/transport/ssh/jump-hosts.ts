@@ -14,14 +14,12 @@ export interface Hop {
 /** Opens each jump host once for all the hosts behind it, and closes it after the last. */
 export interface Hops {
   /** @throws ConnectError of the jump host */
-  to(target: Target, open: () => Promise<OpenHop>): Promise<Hop>
+  to(key: string, open: () => Promise<OpenHop>): Promise<Hop>
 }
 
 export interface OpenHop {
   readonly client: Client
   readonly settings: Settings
-  /** Ends the connection. */
-  close(): void
 }
 
 interface Shared {
@@ -32,8 +30,7 @@ interface Shared {
 export function hops(): Hops {
   const open = new Map<string, Shared>()
   return {
-    async to(target, connect) {
-      const key = JSON.stringify(target)
+    async to(key, connect) {
       const shared = open.get(key) ?? { opened: connect(), users: 0 }
       open.set(key, shared)
       shared.users++
@@ -49,7 +46,7 @@ export function hops(): Hops {
           given = false
           if (--shared.users > 0) return
           forget()
-          hop.close()
+          hop.client.end()
         }
         return { client: hop.client, settings: hop.settings, release }
       } catch (error) {

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSy
 import { join } from 'node:path'
 import { Script } from 'node:vm'
 import { expect, it } from 'vitest'
-import { optimizingFlags, withOwnFlags } from '../../../scripts/bundle/built-program.js'
+import { optimizingFlags } from '../../../scripts/bundle/built-program.js'
 import { codeKeeper, ownCodePath } from '../../../scripts/bundle/own-code.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
@@ -39,17 +39,4 @@ it('uses no folder for code that others can enter, and none that cannot be made'
   mkdirSync(join(home, 'tsplay'), { mode: 0o755 })
   expect(ownCodePath('digest', { XDG_CACHE_HOME: home })).toBeUndefined()
   expect(ownCodePath('digest', { XDG_CACHE_HOME: join(home, 'file') })).toBeUndefined()
-})
-
-it('uses code that was made under another heap size, and no other flags', () => {
-  const file = join(temporaryFolder({ code: '' }), 'code')
-  const isRejected = (...flags: string[]): boolean => {
-    // Each time another text: V8 does not look at the code of one that it has compiled before.
-    const text = `(() => ${JSON.stringify(flags)})`
-    const make = `require('fs').writeFileSync(process.argv[1], new (require('vm').Script)(${JSON.stringify(text)}).createCachedData())`
-    expect(spawnSync(process.execPath, [...flags, '-e', make, file]).status).toBe(0)
-    return new Script(text, { cachedData: withOwnFlags(readFileSync(file), flags) }).cachedDataRejected!
-  }
-  expect(isRejected('--max-semi-space-size=64', '--max-old-space-size=4096')).toBe(false)
-  expect(isRejected('--max-old-space-size=4096', '--no-flush-bytecode')).toBe(true)
 })

@@ -1,16 +1,13 @@
 import { readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { afterEach, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { runDoc } from '../../../runner/cli/commands/doc.js'
-import { useModules } from '../../../runner/modules/registry.js'
 import { play, temporaryFolder } from '../../support/playbook.js'
 
 const page = readFileSync(resolve(import.meta.dirname, '../../../docs/custom-modules.md'), 'utf8')
 const written = (language: string) => new RegExp(`\`\`\`${language}\\n([\\s\\S]*?)\`\`\``).exec(page)![1]!
 const example = written('ts')
 const playbook = written('yaml')
-
-afterEach(() => useModules([]))
 
 test('the example of the page changes what it says, once, and nothing in check mode', async () => {
   const dir = temporaryFolder({ k3s: 'A=1\nOPTIONS="-q"\n', 'library/default_value.ts': example })

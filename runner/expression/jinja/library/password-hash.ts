@@ -7,6 +7,9 @@ const usualRounds: Readonly<Record<ShaCryptKind, number>> = { sha256: 535_000, s
 /** Each takes a second: a template may ask for one again and again. */
 const known = new Map<string, string>()
 
+/** Call it at the end of a run: the keys of the cache contain passwords. */
+export const forgetPasswordHashes = (): void => known.clear()
+
 /** Ansible's names for the kinds, and those of passlib. */
 const kinds: Readonly<Record<string, ShaCryptKind>> = {
   sha256: 'sha256',

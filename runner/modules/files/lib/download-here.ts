@@ -4,34 +4,33 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Readable, Transform } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
-import { afterRuns } from '../../kit/after-runs.js'
 import { ModuleFailure } from '../../kit/module.js'
+import { RunStore } from '../../kit/run-store.js'
 import { reveal } from '../../kit/schema.js'
 import type { Checksum } from './checksum.js'
 import type { Content } from './content.js'
 import { basicAuth, type Download } from './download.js'
 
-const fetched = new Map<string, Promise<Content>>()
-let folder: string | undefined
+const createDownloads = (): Map<string, Promise<Content>> => new Map()
 
 /**
  * Fetches a file on the controller, once a run for the same request however many hosts want it.
  * @throws ModuleFailure with the server's or the system's reason, or where its SHA-256 is another
  */
-export function downloadHere(spec: Download): Promise<Content> {
+export function downloadHere(spec: Download, store = new RunStore()): Promise<Content> {
+  const fetched = store.get(createDownloads)
   const { url, sha256, sum, headers, user } = spec
   const told = Object.entries(headers).map(([name, value]) => [name, reveal(value)])
   const key = JSON.stringify([url, sha256, sum, told, reveal(user ?? '')])
   const known = fetched.get(key)
   if (known) return known
-  const content = request(spec)
+  const content = request(spec, store.get(temporaryFolder))
   fetched.set(key, content)
   content.catch(() => fetched.delete(key))
   return content
 }
 
-async function request(spec: Download): Promise<Content> {
-  folder ??= temporaryFolder()
+async function request(spec: Download, folder: string): Promise<Content> {
   const path = join(folder, randomUUID())
   const hash = createHash('sha256')
   const own = createHash(spec.sum?.algorithm ?? 'sha256')
@@ -86,15 +85,13 @@ function failure({ url }: Download, error: unknown): ModuleFailure {
   return new ModuleFailure(`could not fetch ${url} on the controller: ${cause.message || String(cause)}`)
 }
 
-function temporaryFolder(): string {
+function temporaryFolder(store: RunStore): string {
   const path = mkdtempSync(join(tmpdir(), 'tsplay-fetched-'))
   const remove = (): void => {
     rmSync(path, { recursive: true, force: true })
-    fetched.clear()
-    folder = undefined
     process.removeListener('exit', remove)
   }
   process.once('exit', remove)
-  afterRuns(remove)
+  store.onClose(remove)
   return path
 }

@@ -1,10 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, expect, it } from 'vitest'
-import { useModules } from '../../../../runner/modules/registry.js'
+import { expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../../support/playbook.js'
-
-afterEach(() => useModules([]))
 
 /** A module that seems to write a file, and writes down on the host when it is asked, and when it is applied. */
 const write = `const { defineModule, z } = require('tsplay')

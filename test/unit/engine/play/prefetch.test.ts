@@ -1,16 +1,13 @@
 import { readFileSync } from 'node:fs'
 import { userInfo } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { createHostRun } from '../../../../runner/engine/host/host.js'
 import { createPrefetcher } from '../../../../runner/engine/play/prefetch.js'
 import type { Step } from '../../../../runner/engine/play/walk.js'
 import { stat } from '../../../../runner/modules/files/stat.js'
-import { useModules } from '../../../../runner/modules/registry.js'
 import type { Task } from '../../../../runner/plan/plays.js'
 import { play, temporaryFolder } from '../../../support/playbook.js'
-
-afterEach(() => useModules([]))
 
 /** A module that writes down on the host when it is asked, and when it changes something. */
 const note = `const { defineModule, z } = require('tsplay')

@@ -2,7 +2,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, statSync, symlinkSync } from
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { socketFolder } from '../../../../../runner/transport/ssh/kept/folder.js'
+import { socketFolder } from '../../../../../runner/transport/ssh/keeper/folder.js'
 
 const base = mkdtempSync(join(tmpdir(), 'tsplay-kept-'))
 afterAll(() => rmSync(base, { recursive: true, force: true }))

@@ -1,15 +1,25 @@
-import { chmodSync, lstatSync, mkdirSync, statSync } from 'node:fs'
+import { chmodSync, existsSync, lstatSync, mkdirSync, readdirSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 
-/** The program of the process that keeps connections between runs. Only what is built has it. */
-export const keeperProgram = fileURLToPath(new URL('./keeper.js', import.meta.url))
+export const socketPrefix = 'keeper-'
 
-/** Identifies the build, because connections and runs are shared only within one. Undefined if run from source. */
-export function buildName(): string | undefined {
-  const file = statSync(keeperProgram, { throwIfNoEntry: false })
-  return file && `${file.ino.toString(36)}-${Math.round(file.ctimeMs).toString(36)}`
+function candidateFolders(env: NodeJS.ProcessEnv, user: number): string[] {
+  const fallback = join(tmpdir(), `tsplay-${user}`)
+  return env.XDG_RUNTIME_DIR ? [join(env.XDG_RUNTIME_DIR, 'tsplay'), fallback] : [fallback]
+}
+
+/** The sockets of this user's keepers: each build of tsplay has its own. Creates no folder. */
+export function keeperSockets(): string[] {
+  const user = process.getuid?.()
+  if (user === undefined) return []
+  const folder = candidateFolders(process.env, user).find(
+    (each) => existsSync(each) && isOwnFolder(each, user),
+  )
+  if (folder === undefined) return []
+  return readdirSync(folder)
+    .filter((name) => name.startsWith(socketPrefix))
+    .map((name) => join(folder, name))
 }
 
 /**
@@ -19,11 +29,7 @@ export function buildName(): string | undefined {
 export function socketFolder(env: NodeJS.ProcessEnv = process.env): string | undefined {
   const user = process.getuid?.()
   if (user === undefined) return undefined
-  const places = [
-    env.XDG_RUNTIME_DIR && join(env.XDG_RUNTIME_DIR, 'tsplay'),
-    join(tmpdir(), `tsplay-${user}`),
-  ]
-  return places.find((place) => place && isOwnFolder(place, user)) || undefined
+  return candidateFolders(env, user).find((folder) => isOwnFolder(folder, user))
 }
 
 /** Creates the folder if it does not exist. False if it belongs to another user, or others can enter it. */

@@ -1,0 +1,20 @@
+/** State that modules share among the hosts of one run, such as downloaded files. */
+export class RunStore {
+  readonly #values = new Map<unknown, unknown>()
+  readonly #cleanUps: (() => void)[] = []
+
+  /** The result of `create`, which is called once per run. The function itself is the key. */
+  get<T>(create: (store: RunStore) => T): T {
+    if (!this.#values.has(create)) this.#values.set(create, create(this))
+    return this.#values.get(create) as T
+  }
+
+  onClose(cleanUp: () => void): void {
+    this.#cleanUps.push(cleanUp)
+  }
+
+  close(): void {
+    for (const cleanUp of this.#cleanUps.splice(0)) cleanUp()
+    this.#values.clear()
+  }
+}

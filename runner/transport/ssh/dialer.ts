@@ -1,0 +1,159 @@
+import type { Duplex } from 'node:stream'
+import { setTimeout as sleep } from 'node:timers/promises'
+import ssh2, { type Client } from 'ssh2'
+import { abortable } from '../abortable.js'
+import type { Remote } from '../session/channel.js'
+import { type Ask, ConnectError } from '../transport.js'
+import { sshRemote } from './channels.js'
+import { handshake, keepaliveOf } from './client.js'
+import { mayRetry } from './errors.js'
+import { forward, type Hop, hops } from './jump-hosts.js'
+import { type Identities, loadIdentities } from './keys/identities.js'
+import { keyFileReader, type ParseKey, type ReadKeyFile } from './keys/key-files.js'
+import { passphrases } from './keys/passphrases.js'
+import { type KnownHostsCache, knownHostsCache } from './known-hosts/file.js'
+import { hostKeyCheck } from './known-hosts/host-key.js'
+import { startProxyCommand } from './proxy-command.js'
+import type { Route } from './route.js'
+import type { Settings } from './settings.js'
+import { openTcp } from './tcp.js'
+
+export interface DialerOptions {
+  readonly ask: Ask | undefined
+  readonly warn: (text: string) => void
+  readonly keepaliveMs?: number | undefined
+  readonly keepaliveCount?: number | undefined
+}
+
+/** An authenticated connection. */
+export interface Login {
+  readonly client: Client
+  readonly remote: Remote
+}
+
+/** @throws ConnectError */
+export type Dialer = (route: Route, signal?: AbortSignal) => Promise<Login>
+
+/** MaxStartups hangs up on new connections by chance: there more tries are worth while. */
+const triesAfter = (error: ConnectError): number => (error.code === 'closed' ? 5 : 3)
+
+/** Logs in to hosts. The logins of one dialer share key files, passphrases, known_hosts files and jump hosts. */
+export function createDialer(given: DialerOptions): Dialer {
+  const options = { ...given, knownHosts: knownHostsCache() }
+  const unlocked = passphrases(options.ask, parseKey)
+  const unasked = passphrases(undefined, parseKey)
+  const readKeyFile = keyFileReader(parseKey)
+  const shared = hops()
+
+  const enter = async ({ settings, via }: Route, signal?: AbortSignal): Promise<Client> => {
+    const loaded = await loadCredentials(settings, settings.batchMode ? unasked : unlocked, readKeyFile)
+    const hop = via && (await abortable(through(via), signal, (late) => late.release()))
+    try {
+      const client = await tryToEnter(settings, loaded, options, hop, signal)
+      client.once('close', () => hop?.release())
+      return client
+    } catch (error) {
+      hop?.release()
+      throw error
+    }
+  }
+
+  /** A jump host is shared, so the interruption of one host must not abort its login. */
+  const through = (route: Route): Promise<Hop> =>
+    shared.to(JSON.stringify(route), async () => {
+      const { settings } = route
+      try {
+        const client = await enter(route)
+        client.on('error', () => {})
+        return { client, settings }
+      } catch (error) {
+        if (!(error instanceof ConnectError)) throw error
+        throw new ConnectError(error.code, `jump host ${settings.name}: ${error.message}`, error.hint)
+      }
+    })
+
+  return async (route, signal) => {
+    const client = await enter(route, signal)
+    const { intervalMs, count } = keepaliveOf(route.settings, options)
+    // With a margin, and time to connect again.
+    const deadAfter = Math.ceil((intervalMs * (count + 1)) / 1000) + 60
+    return { client, remote: sshRemote(client, route.settings.forwardAgent !== undefined, deadAfter) }
+  }
+}
+
+/** @throws ConnectError 'key-file' or 'auth' when there is nothing to log in with */
+async function loadCredentials(
+  settings: Settings,
+  unlocked: ReturnType<typeof passphrases>,
+  readKeyFile: ReadKeyFile,
+): Promise<Identities> {
+  const loaded = await loadIdentities(settings, unlocked, readKeyFile)
+  const { identities, problems } = loaded
+  if (identities.length > 0 || settings.password !== undefined) return loaded
+  if (problems.length > 0) throw new ConnectError('key-file', problems.join('; '), keyHint(problems))
+  throw new ConnectError(
+    'auth',
+    `no key, agent or password available for ${settings.name}`,
+    'set a key (ansible_ssh_private_key_file), an agent (SSH_AUTH_SOCK) or a password (ansible_password)',
+  )
+}
+
+function keyHint(problems: readonly string[]): string {
+  return problems.some((problem) => problem.includes('encrypted'))
+    ? 'eval "$(ssh-agent)"; ssh-add FILE'
+    : 'check ansible_ssh_private_key_file'
+}
+
+/**
+ * A host that refuses, resets or hangs up before authentication (MaxStartups, booting) is tried again, within the
+ * connect timeout and as often as ConnectionAttempts says.
+ */
+async function tryToEnter(
+  settings: Settings,
+  loaded: Identities,
+  options: DialerOptions & { readonly knownHosts: KnownHostsCache },
+  hop: Hop | undefined,
+  signal?: AbortSignal,
+): Promise<Client> {
+  const deadline = Date.now() + settings.connectTimeoutMs
+  for (let tried = 1; ; tried++) {
+    try {
+      const left = (): number => deadline - Date.now()
+      const check = await hostKeyCheck(settings, options.knownHosts)
+      // Nothing may be awaited between the two: a stream that closes meanwhile would not be noticed.
+      const way = await openWay(settings, hop, left(), signal)
+      return await handshake(settings, loaded, way, { ...options, check, timeoutMs: left(), signal })
+    } catch (error) {
+      // The jitter keeps hosts behind one bastion from coming back all at once.
+      const pause = 200 * 2 ** Math.min(tried - 1, 4) * (0.5 + Math.random())
+      const again = error instanceof ConnectError && mayRetry(error) && !signal?.aborted
+      if (
+        !again ||
+        tried >= (settings.connectionAttempts ?? triesAfter(error)) ||
+        Date.now() + pause >= deadline
+      )
+        throw error
+      await sleep(pause, undefined, { signal }).catch(() => undefined)
+      if (signal?.aborted) throw error
+    }
+  }
+}
+
+/** The underlying stream, and the error output of a ProxyCommand. */
+export interface Way {
+  readonly stream: Duplex
+  readonly stderrText?: () => Promise<string>
+}
+
+async function openWay(
+  settings: Settings,
+  hop: Hop | undefined,
+  timeoutMs: number,
+  signal?: AbortSignal,
+): Promise<Way> {
+  if (hop) return { stream: await forward(hop, settings, timeoutMs) }
+  if (settings.proxyCommand !== undefined) return startProxyCommand(settings.proxyCommand)
+  return { stream: await openTcp(settings, timeoutMs, signal) }
+}
+
+const parseKey: ParseKey = (data, passphrase) => ssh2.utils.parseKey(data, passphrase)

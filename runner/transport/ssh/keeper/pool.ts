@@ -1,0 +1,77 @@
+import type { Login } from '../dialer.js'
+import type { LeaseRequest } from './protocol.js'
+
+interface Entry {
+  readonly host: string
+  readonly destination: string
+  readonly fingerprint: string
+  /** Set while no run leases the connection. */
+  idleTimer?: NodeJS.Timeout | undefined
+}
+
+/** How long the host of an idle connection may take to answer, before there is a new login. */
+const answerMs = 2000
+
+/** The keeper's connections. Each is idle, or leased by one run. */
+export class Pool {
+  readonly #entries = new Map<Login, Entry>()
+
+  constructor(private readonly onShrink: () => void) {}
+
+  get size(): number {
+    return this.#entries.size
+  }
+
+  /** An idle connection with the same fingerprint that still answers, or a new login. @throws ConnectError */
+  async acquire({ route, fingerprint }: LeaseRequest, logIn: () => Promise<Login>): Promise<Login> {
+    const { name: host, user, address, port } = route.settings
+    const destination = JSON.stringify([host, user, address, port])
+    for (const [login, entry] of this.#entries) {
+      if (!entry.idleTimer || entry.destination !== destination) continue
+      clearTimeout(entry.idleTimer)
+      entry.idleTimer = undefined
+      if (entry.fingerprint === fingerprint && (await answers(login))) return login
+      void this.close(login)
+    }
+    const login = await logIn()
+    this.#entries.set(login, { host, destination, fingerprint })
+    login.client.once('close', () => {
+      this.#remove(login)
+      this.onShrink()
+    })
+    return login
+  }
+
+  /** Keeps a connection for the next run, unless it was evicted meanwhile. */
+  async release(login: Login, idleMs: number): Promise<void> {
+    const entry = this.#entries.get(login)
+    if (entry) entry.idleTimer = setTimeout(() => void this.close(login), idleMs)
+    else await this.close(login)
+  }
+
+  close(login: Login): Promise<void> {
+    this.#remove(login)
+    return login.remote.close()
+  }
+
+  /** Closes the idle connections to one host, or all. Leased ones close when they are released. */
+  async evict(host: string | undefined): Promise<void> {
+    const matching = [...this.#entries].filter(([, entry]) => host === undefined || entry.host === host)
+    await Promise.all(
+      matching.map(([login, { idleTimer }]) => (idleTimer ? this.close(login) : this.#remove(login))),
+    )
+  }
+
+  #remove(login: Login): void {
+    clearTimeout(this.#entries.get(login)?.idleTimer)
+    this.#entries.delete(login)
+  }
+}
+
+/** ssh2 has no ping. A request to cancel a forwarding that does not exist has no effect, and every server replies to it. */
+function answers({ client, remote }: Login): Promise<boolean> {
+  return new Promise<boolean>((resolve) => {
+    setTimeout(resolve, answerMs, false).unref()
+    client.unforwardIn('127.0.0.1', 1, () => setImmediate(() => resolve(remote.lostReason() === undefined)))
+  }).catch(() => false)
+}
