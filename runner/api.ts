@@ -26,6 +26,8 @@ export interface RunOptions {
   readonly diff?: boolean
   /** Number of hosts that run at the same time (50). */
   readonly forks?: number
+  /** `false` reads nothing from a host before the turn of its task, as `--no-prefetch`. */
+  readonly prefetch?: boolean
   /** User to log in as. */
   readonly user?: string
   /** File of the key to log in with. */
@@ -113,6 +115,7 @@ function commandLine(options: RunOptions): CliOptions {
     tags: tags && [...tags],
     'skip-tags': skipTags && [...skipTags],
     check: rest.check,
+    'no-prefetch': rest.prefetch === false,
     diff: rest.diff,
     forks: forks === undefined ? undefined : String(forks),
     user: rest.user,

@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events'
 import type { Run } from '../engine/context.js'
 import { createCustomStats } from '../engine/custom-stats.js'
-import { createQueryHost } from '../engine/host/batched-queries.js'
+import { createQueryHost, queryDirectly } from '../engine/host/batched-queries.js'
 import { withKnownAnswers } from '../engine/host/known-answers.js'
 import { createLimit } from '../engine/limits.js'
 import { createHosts } from '../engine/play/play.js'
@@ -9,6 +9,7 @@ import { createStepGate } from '../engine/play/step-gate.js'
 import { createLiveInventory } from '../engine/run-inventory.js'
 import { createAppliers } from '../engine/task/applier.js'
 import type { Emit } from '../events.js'
+import { AllowedEffects } from '../expression/effects.js'
 import { RunStore } from '../modules/kit/run-store.js'
 import type { Plan } from '../plan/plays.js'
 import type { Redactor } from '../secrets/redact.js'
@@ -46,6 +47,7 @@ export function createRun(plan: Plan, options: CliOptions, context: ProcessConte
       tags: options.tags,
       skipTags: options.skipTags,
       forceHandlers: options.forceHandlers,
+      prefetch: !options.noPrefetch,
       verbosity: options.verbosity,
       extraVars: options.extraVars,
       connection: {
@@ -68,12 +70,14 @@ export function createRun(plan: Plan, options: CliOptions, context: ProcessConte
     },
     emit: parts.emit,
     redactor: parts.redactor,
+    secretNames: new Set(),
+    effects: new AllowedEffects(),
     ask: parts.ask,
     hosts,
     inventory: createLiveInventory(plan.inventory, hosts),
     customStats: createCustomStats(),
     connections: parts.connections,
-    queryHost: withKnownAnswers(createQueryHost()),
+    queryHost: options.noPrefetch ? queryDirectly : withKnownAnswers(createQueryHost()),
     store: new RunStore(),
     appliers: createAppliers(),
     forks: createLimit(options.forks),

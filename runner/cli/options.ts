@@ -101,6 +101,7 @@ const execution = {
     read: wholeNumber(50),
   },
   step: { type: 'boolean', help: 'ask before each task' },
+  'no-prefetch': { type: 'boolean', help: 'read nothing from a host before the turn of its task' },
   'force-handlers': { type: 'boolean', help: 'run notified handlers on failed hosts, too' },
   'lock-wait': {
     type: 'string',
@@ -250,7 +251,13 @@ type Fields<T> = { readonly [K in keyof T as FieldName<K, T[K]>]: FieldValue<T[K
 
 type RunFields = Fields<typeof runOptions>
 /** Callers of the first release's API do not give these: a field that is added belongs here. */
-type LaterField = 'extraVarSources' | 'templateExtraVars' | 'reports' | 'resume' | 'keepConnectionsSeconds'
+type LaterField =
+  | 'extraVarSources'
+  | 'templateExtraVars'
+  | 'reports'
+  | 'resume'
+  | 'keepConnectionsSeconds'
+  | 'noPrefetch'
 
 /** The command line, read and checked: a field for each option, and what follows from several. */
 export interface CliOptions extends Omit<RunFields, LaterField>, Partial<Pick<RunFields, LaterField>> {

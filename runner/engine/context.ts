@@ -1,4 +1,5 @@
 import type { Emit } from '../events.js'
+import type { Effects } from '../expression/compiled.js'
 import type { RunStore } from '../modules/kit/run-store.js'
 import type { Plan, Play } from '../plan/plays.js'
 import type { Redactor } from '../secrets/redact.js'
@@ -29,6 +30,8 @@ export interface RunOptions {
   readonly skipTags: readonly string[]
   /** Handlers that were notified run on hosts that failed, unless the play says otherwise. */
   readonly forceHandlers: boolean
+  /** False turns off every shortcut: each task and item reads the host in its own turn. */
+  readonly prefetch: boolean
   readonly verbosity: number
   readonly extraVars: ReadonlyMap<string, unknown>
   readonly connection: ConnectionOptions
@@ -70,6 +73,9 @@ export interface Run {
   readonly options: RunOptions
   readonly emit: Emit
   readonly redactor: Redactor
+  /** Variables whose values are masked whenever they are computed. */
+  readonly secretNames: Set<string>
+  readonly effects: Effects
   readonly ask: Ask
   readonly hosts: Map<string, HostRun>
   /** All hosts and groups as they are by now. */

@@ -9,6 +9,7 @@ import type { Files } from '../syntax/files.js'
 import type { Run } from './context.js'
 import { createControllers } from './controller.js'
 import {
+  batchOf,
   failHosts,
   limitsOf,
   type PlayLimits,
@@ -164,18 +165,11 @@ function hostsByNow(run: Run, play: Play, known: readonly string[] | undefined):
 /** Passwords of connections, and the variables that a role calls secret, are masked wherever they appear from now on. */
 function hideSecrets(run: Run, play: Play, names: readonly string[]): void {
   for (const name of names) {
-    const batch = {
-      play,
-      playName: '',
-      playVars: new Map(),
-      allHosts: names,
-      hosts: [],
-      forceHandlers: false,
-      end: { play: false },
-      maxFailPercentage: undefined,
-    }
-    const scope = taskScope(run, batch, run.hosts.get(name)!)
-    hideVariables(run.redactor, scope, [...play.secrets, ...connectionPasswords])
+    const batch = { ...batchOf(play), allHosts: names }
+    hideVariables(run, (view) => taskScope(view, batch, run.hosts.get(name)!), [
+      ...play.secrets,
+      ...connectionPasswords,
+    ])
   }
 }
 

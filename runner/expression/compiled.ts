@@ -9,12 +9,25 @@ export interface Known {
   readonly exact?: unknown
 }
 
+/** `volatile`: the result may differ between calls. `effect`: the call may also change something. */
+export type Impurity = 'volatile' | 'effect'
+
+/** Allows or forbids the impure calls of expressions: see effects.ts. */
+export interface Effects {
+  /** @throws if the call must not happen now */
+  before(impurity: Impurity): void
+  /** The number of calls that had effects, or were forbidden. */
+  readonly count: number
+}
+
 /** Where names are looked up when an expression is evaluated. */
 export interface Scope {
   /** The value of a name, evaluated if it is a template itself; `undefined` where nothing defines it. */
   lookup(name: string): Known | undefined
   /** Every name that is defined, for `vars` and for "did you mean". */
   names(): Iterable<string>
+  /** Without it, all calls are allowed. */
+  readonly effects?: Effects | undefined
 }
 
 /**

@@ -1,4 +1,4 @@
-import { EvaluationError, type Known, knownAs, type Scope } from '../expression/compiled.js'
+import { type Effects, EvaluationError, type Known, knownAs, type Scope } from '../expression/compiled.js'
 import { hostVarsName, ownFactsName } from '../expression/javascript/names.js'
 import {
   type Finding,
@@ -52,8 +52,13 @@ export const allNames = '*'
  * the variable is. The layers are taken as they are: after `set_fact`, make a new scope.
  * @param memory values that earlier scopes of the same host have computed
  */
-export function createScope(layers: readonly Layer[], magic: Magic, memory?: Memory): HostScope {
-  return new VariableScope({ stack: stackOf(layers), magic, memory }, undefined, undefined)
+export function createScope(
+  layers: readonly Layer[],
+  magic: Magic,
+  memory?: Memory,
+  effects?: Effects,
+): HostScope {
+  return new VariableScope({ stack: stackOf(layers), magic, memory, effects }, undefined, undefined)
 }
 
 /** What a scope is made of that shares values with others of its host. */
@@ -63,6 +68,9 @@ export interface ScopeSource {
   readonly magic: Magic
   readonly memory?: Memory | undefined
   readonly onVariable?: OnVariable | undefined
+  readonly effects?: Effects | undefined
+  /** Receives the value of each variable that is a template. */
+  readonly onComputed?: ((name: string, value: unknown) => void) | undefined
   /** What tasks have set: a layer of its own, since it is another after most tasks. */
   readonly set?: Layer['vars'] | undefined
   readonly shared?: SharedValues | undefined
@@ -90,6 +98,10 @@ class VariableScope implements HostScope {
     private readonly parent: VariableScope | undefined,
     private readonly added: Stack | undefined,
   ) {}
+
+  get effects(): Effects | undefined {
+    return this.source.effects
+  }
 
   lookup(name: string): Known | undefined {
     const { onVariable } = this.source
@@ -215,6 +227,7 @@ class VariableScope implements HostScope {
     const found = constant
       ? { known: constant, looks: noLooks, isSteady: true }
       : this.guarded(name, variable)
+    if (!constant) this.source.onComputed?.(name, found.known!.value)
     const type = typeof found.known!.value === 'string' ? this.typeOf(name) : undefined
     const isSteady = found.isSteady && !isOwnFacts && !this.adds(name)
     if (!type && isSteady === found.isSteady) return found

@@ -55,8 +55,7 @@ export async function explainCommand(argv: readonly string[], world: CommandWorl
   }
   const { extraVars, warnings } = withExtraVars({ ...given, extraVars: new Map(), warnings: [] }, files)
   refuse(warnings, world)
-  if (playbook !== undefined) await loadLibrary([playbook], world.cwd, diskFiles())
-  const { inventory, plays } = load(values.inventory ?? [], playbook, extraVars, { ...world, files })
+  const { inventory, plays } = await load(values.inventory ?? [], playbook, extraVars, { ...world, files })
   const [host, ...others] = resolvePattern(inventory, pattern)
   if (host === undefined || others.length > 0)
     throw usage(`${pattern} matches ${others.length > 0 ? 'more than one host' : 'no host'}`)
@@ -131,12 +130,12 @@ function ofRole<View extends { readonly role: string | undefined }>(
 type PlayVariables = Pick<Play, 'layers' | 'secrets' | 'nodes' | 'handlers'>
 
 /** Without a playbook, as if a play had no variables of its own. */
-function load(
+async function load(
   sources: readonly string[],
   playbook: string | undefined,
   extraVars: ReadonlyMap<string, unknown>,
   world: CommandWorld & { readonly files: Files },
-): { inventory: Inventory; plays: readonly PlayVariables[] } {
+): Promise<{ inventory: Inventory; plays: readonly PlayVariables[] }> {
   if (playbook === undefined)
     return {
       inventory: readInventories(sources, world, world.files),
@@ -146,6 +145,7 @@ function load(
   const { plan } = loadPlan({
     inventories: sources,
     playbooks: [playbook],
+    customModules: await loadLibrary([playbook], world.cwd, diskFiles()),
     extraVars,
     files: world.files,
     cwd: world.cwd,

@@ -5,9 +5,12 @@ import type { Connection, Outcome, RunOptions, Script } from '../../transport/tr
 /** Asks hosts queries; those of one kind that come at the same time, in one script. */
 export type QueryHost = (connection: Connection, query: Query, options: RunOptions) => Promise<Outcome>
 
+/** Sends each query as a script of its own. */
+export const queryDirectly: QueryHost = (connection, query, options) => connection.run(query, options)
+
 type Run = (script: Script) => Promise<Outcome>
 
-/** Questions of one kind to one host, by what they ask; equal ones are text once. */
+/** Questions of one kind to one host, by what they ask; equal ones are sent once. */
 type Group = Map<string, { readonly query: Script; readonly settle: ((outcome: Promise<Outcome>) => void)[] }>
 
 /**
@@ -68,7 +71,7 @@ function runGroup(group: Group, batch: BatchedQuery, run: Run): void {
   }
 }
 
-/** Where the one script fails, each query is text separate: that tells which of them it failed for. */
+/** Where the one script fails, each query is sent separately: that tells which of them it failed for. */
 async function outcomesOf(
   queries: readonly Script[],
   batch: BatchedQuery,

@@ -1,3 +1,4 @@
+import type { Effects } from '../../expression/compiled.js'
 import type { Task } from '../../plan/plays.js'
 import { allNames } from '../../vars/scope.js'
 
@@ -31,7 +32,8 @@ export interface History {
   holds(since: Moment, dependencies: Dependencies): boolean
 }
 
-export function createHistory(): History {
+/** @param effects each call with effects, such as a `pipe` lookup, counts as a change */
+export function createHistory(effects: Effects): History {
   let changes = 0
   /** When each variable was set last, as the value that `variables` had then. */
   const setAt = new Map<string, number>()
@@ -48,7 +50,7 @@ export function createHistory(): History {
   }
   return {
     get moment() {
-      return { changes, variables, files }
+      return { changes: changes + effects.count, variables, files }
     },
     changed() {
       changes++
@@ -68,7 +70,7 @@ export function createHistory(): History {
       return read?.some((name) => (writtenAt.get(name)?.at ?? 0) > since.files) ?? true
     },
     holds(since, dependencies) {
-      const isSame = since.changes === changes && !this.isOverwritten(since, dependencies)
+      const isSame = since.changes === changes + effects.count && !this.isOverwritten(since, dependencies)
       return isSame && !isSetAnew(since, dependencies)
     },
   }

@@ -12,6 +12,7 @@ import { failedItem } from '../task/item.js'
 import { firstFalse } from '../task/keywords.js'
 import { loopItems } from '../task/loop.js'
 import { loopVariables } from '../task/loop-vars.js'
+import { hideVariables } from '../task/redact.js'
 import { layerOf } from '../variables/layers.js'
 import { taskScope } from '../variables/scope.js'
 import type { Iteration, Step, StepResult } from './walk.js'
@@ -37,9 +38,12 @@ export function performInclude(
   try {
     if (!isLeftOut) {
       const parts = { role: task.role, layers: task.layers, ofIncludes: step.layers }
-      const scope = taskScope(run, batch, host, parts)
+      const scopeIn = (view: Run): HostScope => taskScope(view, batch, host, parts)
+      const hide: HideSecrets = (names, layers) =>
+        hideVariables(run, (view) => scopeIn(view).extend(layers), names)
+      const scope = scopeIn(run)
       const condition = !task.loop && firstFalse(task.keywords.when, scope, 'when')
-      if (!condition) iterations = roundsOf(run, include, scope, host)
+      if (!condition) iterations = roundsOf(hide, include, scope, host)
     }
     if (iterations.length === 0) status = 'skipped'
   } catch (error) {
@@ -70,19 +74,22 @@ function registeredOf(
   return task.loop ? { ...flags, results: iterations.map(() => ({ changed: false })) } : flags
 }
 
-function roundsOf(run: Run, include: Include, scope: HostScope, host: HostRun): Iteration[] {
+/** Masks the values that variables have in one round of an include. */
+type HideSecrets = (names: readonly string[], layers: readonly Layer[]) => void
+
+function roundsOf(hide: HideSecrets, include: Include, scope: HostScope, host: HostRun): Iteration[] {
   const { task } = include
-  if (!task.loop) return [roundOf(run, include, scope, host, [])]
+  if (!task.loop) return [roundOf(hide, include, scope, host, [])]
   const { items } = loopItems(task, scope)
   return items.flatMap((_, index) => {
     const layers = [layerOf('include-params', loopVariables(task.loopControl, items, index, scope))]
     const inner = scope.extend(layers)
-    return firstFalse(task.keywords.when, inner, 'when') ? [] : [roundOf(run, include, inner, host, layers)]
+    return firstFalse(task.keywords.when, inner, 'when') ? [] : [roundOf(hide, include, inner, host, layers)]
   })
 }
 
 function roundOf(
-  run: Run,
+  hide: HideSecrets,
   include: Include,
   scope: HostScope,
   host: HostRun,
@@ -90,7 +97,7 @@ function roundOf(
 ): Iteration {
   const included = include.load ? loaded(include.load, scope) : include
   exposeVariables(host, included.exposes)
-  for (const secret of included.secrets) run.redactor.add(scope.lookup(secret)?.value)
+  hide(included.secrets, layers)
   return { layers, children: included.children }
 }
 

@@ -1,4 +1,5 @@
-import { type Compiled, EvaluationError } from '../../expression/compiled.js'
+import { type Effects, EvaluationError } from '../../expression/compiled.js'
+import { ForbiddenEffects } from '../../expression/effects.js'
 import { canPrefetch } from '../../modules/kit/module.js'
 import type { Include, PlanNode, Task } from '../../plan/plays.js'
 import { isSameList, type Layer } from '../../vars/layers.js'
@@ -17,7 +18,7 @@ export interface Prefetcher {
   /** The result of a step that its conditions leave out, if that was found out and nothing that they depend on has changed since. */
   takeLeftOut(step: Step, what: Task | Include, host: HostRun): ItemOutcome | undefined
   /** Begins the tasks after this one, which is under way itself, as far as they only read. */
-  start(step: Step, task: Task, host: HostRun, foresight: Foresight): void
+  start(step: Step, task: Task, host: HostRun, lookahead: Lookahead): void
   /** A task is over on a host. */
   finished(task: Task, outcome: Pick<TaskOutcome, 'result' | 'applied' | 'wrote'>): void
   /** Variables of some host have new values. */
@@ -26,21 +27,27 @@ export interface Prefetcher {
   invalidate(): void
 }
 
-/** What can be told of tasks before their turn. Whoever is asked tells `onVariable` each variable that the answer depends on. */
-export interface Foresight {
+/** Observes an evaluation before its turn: records the variables that it reads, and forbids impure calls. */
+export interface Watch {
+  readonly onVariable: OnVariable
+  readonly effects: Effects
+}
+
+/** Evaluates parts of tasks before their turn. */
+export interface Lookahead {
   /** What an include will bring in, or its result where its conditions leave it out; undefined where there is no telling. */
   included(
     include: Include,
     layers: readonly Layer[],
-    onVariable: OnVariable,
+    watch: Watch,
   ): readonly PlanNode[] | ItemOutcome | undefined
   /** The result of a task that its conditions leave out. @throws EvaluationError where they cannot be told */
-  leftOut(upcoming: UpcomingTask, onVariable: OnVariable): ItemOutcome | undefined
+  leftOut(upcoming: UpcomingTask, watch: Watch): ItemOutcome | undefined
   /** Whether its loop has no items. @throws EvaluationError where they cannot be told */
-  isEmpty(upcoming: UpcomingTask, onVariable: OnVariable): boolean
+  isEmpty(upcoming: UpcomingTask, watch: Watch): boolean
   /** Who does it: this host, another one for all, or one that is not to be asked before its turn. */
-  doneBy(upcoming: UpcomingTask, onVariable: OnVariable): 'host' | 'another' | 'unknown'
-  begin(upcoming: UpcomingTask, onVariable: OnVariable): Promise<Attempt>
+  doneBy(upcoming: UpcomingTask, watch: Watch): 'host' | 'another' | 'unknown'
+  begin(upcoming: UpcomingTask, watch: Watch): Promise<Attempt>
 }
 
 /** A task that was begun, and what its result depends on. */
@@ -53,6 +60,7 @@ interface Begun {
   readonly names: Set<string>
   /** It asked for a variable that a task before it sets. */
   blockedBy?: string
+  readonly effects: ForbiddenEffects
   isTaken?: true
   /** Its conditions leave it out: the host is not asked. */
   leftOut?: ItemOutcome
@@ -88,14 +96,19 @@ const maxSeen = 100
  * Where a condition depends on what is not known yet, the task or include is taken to be left out.
  * @param hosts how many the batch has
  */
-export function createPrefetcher(hosts: number, now: () => number = () => performance.now()): Prefetcher {
+export function createPrefetcher(
+  hosts: number,
+  effects: Effects,
+  now: () => number = () => performance.now(),
+): Prefetcher {
   const maxPerHost = Math.min(maxBatch, Math.floor(maxAttempts / hosts))
   const ahead = new Map<HostRun, HostAhead>()
-  const history = createHistory()
+  const history = createHistory(effects)
   /** How often a change made what was read worthless, or would have: the next one is likely to do so, too. */
   let changes = 0
 
-  const isFresh = (begun: Begun): boolean => now() - begun.at < freshMs && history.holds(begun.since, begun)
+  const isFresh = (begun: Begun): boolean =>
+    begun.effects.count === 0 && now() - begun.at < freshMs && history.holds(begun.since, begun)
 
   return {
     takeLeftOut({ layers }, what, host) {
@@ -115,7 +128,7 @@ export function createPrefetcher(hosts: number, now: () => number = () => perfor
       if (history.isOverwritten(begun.since, begun)) changes++
       return begun.blockedBy === undefined && isFresh(begun) ? begun.attempt : undefined
     },
-    start({ remaining }, task, host, foresight) {
+    start({ remaining }, task, host, lookahead) {
       if (!remaining || isControl(task)) return
       const before = ahead.get(host)
       const width = Math.min(maxPerHost, widthAfter(before, changes, host))
@@ -127,8 +140,9 @@ export function createPrefetcher(hosts: number, now: () => number = () => perfor
         since: history.moment,
         files: [],
         names: new Set(),
+        effects: new ForbiddenEffects(),
       })
-      if (onlyReads(task)) beginAfter(remaining, task, width, begun, foresight, newBegun)
+      if (onlyReads(task)) beginAfter(remaining, task, width, begun, lookahead, newBegun)
     },
     finished(task, { result, applied, wrote }) {
       const { status } = result
@@ -158,7 +172,7 @@ function beginAfter(
   task: Task,
   width: number,
   begun: Map<Task | Include, Begun>,
-  foresight: Foresight,
+  lookahead: Lookahead,
   newBegun: (layers: readonly Layer[]) => Begun,
 ): void {
   /** Variables that tasks will have set, by the first one that does. */
@@ -168,23 +182,26 @@ function beginAfter(
     place++
     for (const name of variablesSetBy(passed, isLeftOut)) if (!unsettled.has(name)) unsettled.set(name, place)
   }
-  const watching = (each: Begun): OnVariable => {
+  const watching = (each: Begun): Watch => {
     const own = place
-    return (name) => {
-      if (each.isTaken) return
+    const onVariable: OnVariable = (name) => {
       each.names.add(name)
       const isSet = name === allNames ? unsettled.values().next().value : unsettled.get(name)
       if (isSet === undefined || isSet > own) return
+      // A slow attempt may read its variables after it was taken. Its scope is outdated, so it must fail and begin again.
+      if (each.isTaken) each.effects.before('volatile')
       each.blockedBy ??= name
       throw notYetSet
     }
+    return { onVariable, effects: each.effects }
   }
   settle(task)
   const foresee = (include: Include, layers: readonly Layer[]) => {
     const known = begun.get(include)
     if (known && isSameList(known.layers, layers)) return known.children
     const each = newBegun(layers)
-    const children = orElse([], () => foresight.included(include, layers, watching(each)))
+    const children = orElse([], () => lookahead.included(include, layers, watching(each)))
+    if (each.effects.count > 0) return undefined
     if (children && 'status' in children) each.leftOut = children
     each.children = each.leftOut ? [] : (children as readonly PlanNode[] | undefined)
     begun.set(include, each)
@@ -200,12 +217,12 @@ function beginAfter(
     const each = isKnown ? known : newBegun(layers)
     if (!isKnown) {
       const watch = watching(each)
-      const way = orElse<Way>('nothing', () => wayOf(upcoming, foresight, watch))
-      if (way === 'stop') return
+      const way = orElse<Way>('nothing', () => wayOf(upcoming, lookahead, watch))
+      if (way === 'stop' || each.effects.count > 0) return
       if (typeof way === 'object') each.leftOut = way
       else if (way === 'begin') {
         each.files = undefined
-        each.attempt = foresight.begin(upcoming, watch)
+        each.attempt = lookahead.begin(upcoming, watch)
         // The task fails with it later, if it still applies then.
         each.attempt.then(
           (attempt) => noteFiles(each, attempt),
@@ -233,15 +250,15 @@ function noteFiles(begun: Begun, { reads, items }: Attempt): void {
 /** What is to be done with a task before its turn; the result of one that is left out. */
 type Way = ItemOutcome | 'begin' | 'nothing' | 'stop'
 
-function wayOf(upcoming: UpcomingTask, foresight: Foresight, watch: OnVariable): Way {
+function wayOf(upcoming: UpcomingTask, lookahead: Lookahead, watch: Watch): Way {
   const { task } = upcoming
   // What only looks at variables is quickly done in its turn.
   if (isControl(task) && variablesSetBy(task).length === 0) return 'nothing'
-  const leftOut = task.loop ? undefined : foresight.leftOut(upcoming, watch)
+  const leftOut = task.loop ? undefined : lookahead.leftOut(upcoming, watch)
   if (leftOut) return leftOut
   if (isControl(task)) return 'nothing'
-  if (!onlyReads(task)) return task.loop && foresight.isEmpty(upcoming, watch) ? 'nothing' : 'stop'
-  const by = foresight.doneBy(upcoming, watch)
+  if (!onlyReads(task)) return task.loop && lookahead.isEmpty(upcoming, watch) ? 'nothing' : 'stop'
+  const by = lookahead.doneBy(upcoming, watch)
   return by === 'host' ? 'begin' : by === 'another' ? 'nothing' : 'stop'
 }
 
@@ -283,18 +300,4 @@ function factsSetBy(action: Task['action']): readonly string[] | undefined {
 function onlyReads({ action, until, retries, async: background }: Task): boolean {
   const reads = action.kind === 'module' && canPrefetch(action.module)
   return reads && !until && !retries && !background
-}
-
-/** Another login or user would need a session of its own, which a host may not allow beside one that is at work. */
-export function usesSameSession({ keywords: a }: Task, { keywords: b }: Task): boolean {
-  const same = (one: Compiled | undefined, other: Compiled | undefined): boolean =>
-    one === other || (one?.constant !== undefined && one.constant.value === other?.constant?.value)
-  return (
-    same(a.become, b.become) &&
-    same(a.become_user, b.become_user) &&
-    same(a.become_method, b.become_method) &&
-    same(a.connection, b.connection) &&
-    same(a.remote_user, b.remote_user) &&
-    same(a.port, b.port)
-  )
 }

@@ -21,7 +21,7 @@ export async function runBatches(run: Run, batches: readonly Batch[], runBatch: 
   while (next < batches.length && !run.stop.aborted) {
     const first = next
     const together = batches.slice(first, first + maxAtOnce)
-    if (together.length > 1 && vainTrials < maxVainTrials) {
+    if (run.options.prefetch && together.length > 1 && vainTrials < maxVainTrials) {
       next += await finishUnchanged(run, together, (view, batch, index) => runOne(view, batch, first + index))
       vainTrials = next === first ? vainTrials + 1 : 0
       if (next === first + together.length || run.stop.aborted) continue

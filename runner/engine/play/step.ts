@@ -12,8 +12,8 @@ import { failedItem } from '../task/item.js'
 import { performMeta } from '../task/meta.js'
 import { runTask, type TaskOutcome } from '../task/task.js'
 import type { TaskRun } from '../task/task-run.js'
-import { foresightOf } from './foresight.js'
 import { performInclude } from './include.js'
+import { createLookahead } from './lookahead.js'
 import { createPrefetcher } from './prefetch.js'
 import { describeStep, titleFor } from './step-info.js'
 import { fatalOf, runsOnce, scopeOf, throttleOf } from './step-keywords.js'
@@ -65,7 +65,7 @@ function failedResult({ items }: HostTaskResult, isLoop: boolean): unknown {
 
 /** Performs steps of one batch: tasks, includes and meta actions on a host. */
 export function createStepper(run: Run, batch: Batch, controllers: ControllerFactory): Stepper {
-  const prefetcher = createPrefetcher(batch.hosts.length)
+  const prefetcher = createPrefetcher(batch.hosts.length, run.effects)
   const contextOf = (
     task: Task,
     host: HostRun,
@@ -98,13 +98,13 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
     const leftOut = prefetcher.takeLeftOut(step, task, host)
     const begun = leftOut ? undefined : prefetcher.take(step, task, host)
     const running = runTask(contextOf(task, host, info, step.always, { begun, leftOut }), step.layers)
-    if (!begun && !leftOut)
+    if (run.options.prefetch && !begun && !leftOut)
       prefetcher.start(
         step,
         task,
         host,
-        foresightOf(run, batch, task, host, ({ task: next, always, layers }, watched) => {
-          const nextInfo = describeStep(run, batch, { ...step, what: next, layers }, [host])
+        createLookahead(run, batch, task, host, ({ task: next, always, layers }, watched) => {
+          const nextInfo = describeStep(watched, batch, { ...step, what: next, layers }, [host])
           return contextOf(next, host, nextInfo, always, {}, watched)
         }),
       )

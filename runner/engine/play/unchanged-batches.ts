@@ -3,11 +3,9 @@ import type { RunEvent } from '../../events.js'
 import { isLazy } from '../../expression/data.js'
 import { hostVarsName } from '../../expression/javascript/names.js'
 import { noteAnyChange } from '../../expression/variable-changes.js'
-import type { Task } from '../../plan/plays.js'
 import type { Batch, Run } from '../context.js'
 import type { HostRun } from '../host/host.js'
 import type { Progress } from '../resume/progress.js'
-import { neverChanges } from '../task/keywords.js'
 import { taskScope } from '../variables/scope.js'
 
 /** Ends a trial: the batch would do more than read. */
@@ -108,9 +106,8 @@ function readOnlyRun(run: Run, trial: Trial, refuse: () => never, isOver: () => 
       if (isOver() || isMoreThanReading(event)) refuse()
       events.push(event)
     },
-    appliers: {
-      for: (checkMode, task) => (isReadOnly(task) ? run.appliers.for(checkMode, task) : async () => refuse()),
-    },
+    appliers: { for: () => async () => refuse() },
+    effects: { before: refuse, count: 0 },
     progress: run.progress && recordingProgress(run.progress, trial.progress),
     trial: {
       refuse,
@@ -119,11 +116,6 @@ function readOnlyRun(run: Run, trial: Trial, refuse: () => never, isOver: () => 
       },
     },
   }
-}
-
-/** What its author lets check mode run, since it changes nothing. */
-function isReadOnly(task: Task): boolean {
-  return !task.async && neverChanges(task) && task.keywords.check_mode?.constant?.value === false
 }
 
 /** A task that waits, failed or changed something may leave another state to the batches after it. */

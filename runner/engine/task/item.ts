@@ -26,6 +26,7 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
     const { action } = context.task
     const values = action.args.evaluate(scope)
     if (action.kind === 'control') return controlAttempt(context, action, values, scope, effective, label)
+    if (action.module.probeHasEffects) context.run.effects.before('effect')
     const background = backgroundOf(context.task, scope)
     const host = await openHost(context, scope, effective, background !== undefined)
     const homes = effective.delegate === undefined ? context.host.homes : new Map()
@@ -40,6 +41,16 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
     // Until here, everything only reads.
     return overAttempt({ ...failedItem(label, error), applied: false, effective }, true)
   }
+}
+
+/** The same before its turn. An item that needs an impure call counts as failed, and is begun again in its turn. */
+export async function prefetchItem(
+  context: TaskRun,
+  scope: Scope,
+  label: string | undefined,
+): Promise<Attempt> {
+  const attempt = await beginItem(context, scope, label)
+  return context.run.effects.count === 0 ? attempt : { ...attempt, failed: true }
 }
 
 // Attempts of many hosts wait in memory: each is made by a function of its own, so that it keeps nothing but what it needs.
@@ -102,8 +113,12 @@ function moduleAttempt(
     }
   }
   const reads = planned.filesRead && namesOf(planned.filesRead)
-  const writes = applier && planned.change && (() => namesWrittenBy(module, planned))
-  return { effective, reads, writes, finish: () => guarded(label, effective, finish) }
+  return {
+    effective,
+    reads,
+    waits: planned.change?.waits !== undefined,
+    finish: () => guarded(label, effective, finish),
+  }
 }
 
 /** The names of the files that applying a change writes; undefined if it may change more. */

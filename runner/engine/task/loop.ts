@@ -1,116 +1,107 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { type Compiled, EvaluationError, type Scope } from '../../expression/compiled.js'
+import { ForbiddenEffects } from '../../expression/effects.js'
 import type { Task } from '../../plan/plays.js'
 import type { HostScope } from '../../vars/scope.js'
-import { freshMs } from '../freshness.js'
 import { layerOf } from '../variables/layers.js'
-import { applyAhead, readsNoneOf } from './apply-ahead.js'
 import { withNotifications } from './handlers.js'
-import { failedItem, skippedItem } from './item.js'
+import { beginItem, failedItem, prefetchItem, skippedItem } from './item.js'
 import { conditionText, describe, firstFalse } from './keywords.js'
 import { loopVariables } from './loop-vars.js'
+import { maxWindow, PrefetchedItems } from './prefetched-items.js'
 import { withResult } from './registered.js'
 import type { Attempt, ItemOutcome, TaskRun } from './task-run.js'
 
-/** How one item is run. */
+/** The parts of running a task that a loop uses for each item. */
 interface ItemRunner {
-  begin(): Promise<Attempt>
-  applyConditions(outcome: ItemOutcome): Promise<ItemOutcome>
-  /** Set where it is tried again: such items are not begun ahead. */
-  readonly repeat?: (() => Promise<ItemOutcome>) | undefined
+  /** The task's scope in another view of the run. */
+  scopeIn(context: TaskRun): HostScope
+  applyConditions(scope: HostScope, outcome: ItemOutcome): Promise<ItemOutcome>
+  /** Runs an item of a task with `until` or `retries`. */
+  repeat(scope: HostScope, label: string): Promise<ItemOutcome>
 }
 
-export type RunnerFor = (scope: HostScope, label: string) => ItemRunner
-
-/** At most this many items are begun ahead: a bound on what waits in memory and in the session. */
-const maxWindow = 128
-
-/**
- * Runs the items in their order. Probes only read, so those of the items to come are sent ahead: a loop that finds
- * nothing to do costs one round trip. Once an item has changed anything but other files, what was read for later ones
- * may be stale and is read again: first for one item, then for twice as many each time.
- */
+/** Runs the items in order. Probes of later items are prefetched, so a loop without changes costs one round trip. */
 export async function runLoop(
   context: TaskRun,
   scope: HostScope,
-  runnerFor: RunnerFor,
+  runner: ItemRunner,
 ): Promise<ItemOutcome[]> {
-  const { task, stop } = context
+  const { run, task, stop } = context
   const { items, leftOut } = loopItems(task, scope)
   if (leftOut) return [skippedItem(undefined, conditionText(leftOut))]
   const pauseMs = Number(task.loopControl.pause?.evaluate(scope) ?? 0) * 1000
-  const outcomes: ItemOutcome[] = []
-  const alone = pauseMs > 0 || isOneByOne(task)
+  const prefetched = new PrefetchedItems(run.effects)
   // Not awaited where there are none: the scripts must leave before those of later tasks.
-  let begun = context.begun ? ((await context.begun).items ?? []) : []
-  let current = scope
-  let window = maxWindow
-  while (outcomes.length < items.length && !stop.aborted) {
-    const from = outcomes.length
-    const chunk = items
-      .slice(from, from + (alone ? 1 : window))
-      .map((_, index) => prepare(context, current, items, from + index, runnerFor))
-    const attempts = chunk.map(({ runner }, index) =>
-      runner.repeat ? undefined : begunOrNew(begun[index], runner),
+  if (context.begun)
+    prefetched.set(
+      0,
+      await context.begun.then(
+        (begun) => begun.items ?? [],
+        () => [],
+      ),
     )
-    begun = []
-    // Node.js would end the run at a rejection that nobody handles yet. The item's turn handles it.
-    for (const attempt of attempts) attempt?.catch(() => undefined)
-    window = Math.min(maxWindow, window * 2)
-    /** Files that these items have written; undefined once one of them may have changed anything. */
-    let written: Set<string> | undefined = new Set()
-    const applying = applyAhead(attempts, (index) => chunk[index]!.runner.begin(), stop)
-    const until = performance.now() + freshMs
-    for (const [index, { runner, item, vars, scope: itemScope }] of chunk.entries()) {
-      const attempt = attempts[index]
-      const isOld = stop.aborted || performance.now() > until
-      const mayBeStale = written?.size !== 0 && !applying.isBegun(index)
-      if (mayBeStale && (isOld || !written || !attempt || !readsNoneOf(await attempt, written))) {
-        window = 1
-        await Promise.allSettled(attempts.slice(index))
-        break
+
+  const runItem = async (index: number, { scope: itemScope, label }: Item): Promise<ItemOutcome> => {
+    if (task.until || task.retries) return runner.repeat(itemScope, label)
+    let attempt = prefetched.has(index) ? await prefetched.take(index) : undefined
+    if (!attempt) {
+      const begun = beginItem(context, itemScope, label)
+      if (canPrefetchItems(context) && !prefetched.has(index + 1) && index + 1 < items.length) {
+        const view = { ...context, run: { ...run, effects: new ForbiddenEffects() } }
+        prefetched.set(
+          index + 1,
+          prefetchItems(view, runner.scopeIn(view), items, index + 1, prefetched.window - 1),
+        )
       }
-      const judged = attempt
-        ? await runner.applyConditions(await applying.apply(index, written))
-        : await runner.repeat!()
-      const outcome = withNotifications(context, itemScope, judged)
-      outcomes.push({
-        ...outcome,
-        result: { ...outcome.result, item, ...Object.fromEntries(vars) },
-      })
-      if (outcome.facts) current = withFacts(current, outcome.facts)
-      if (endsLoop(outcome) || breaks(context, itemScope, outcome, outcomes)) {
-        await applying.settle()
-        return outcomes
-      }
-      if (outcome.applied && !outcome.wrote) written = undefined
-      for (const name of outcome.wrote ?? []) written?.add(name)
+      attempt = await begun
     }
-    if (pauseMs > 0 && outcomes.length < items.length)
+    const outcome = await attempt.finish()
+    prefetched.finished(attempt, outcome)
+    return runner.applyConditions(itemScope, outcome)
+  }
+
+  const outcomes: ItemOutcome[] = []
+  let current = scope
+  for (let index = 0; index < items.length && !stop.aborted; index++) {
+    const item = prepare(context, current, items, index)
+    const outcome = withNotifications(context, item.scope, item.failure ?? (await runItem(index, item)))
+    outcomes.push({
+      ...outcome,
+      result: { ...outcome.result, item: items[index], ...Object.fromEntries(item.vars) },
+    })
+    if (outcome.facts) current = withFacts(current, outcome.facts)
+    if (endsLoop(outcome) || breaks(context, item.scope, outcome, outcomes)) break
+    if (pauseMs > 0 && index + 1 < items.length)
       await delay(pauseMs, undefined, { signal: stop }).catch(() => undefined)
   }
   return outcomes
 }
 
-/** The items of a loop, begun before its turn; none of a loop whose items wait for each other. */
-export function beginItems(
-  context: TaskRun,
-  scope: HostScope,
-  runnerFor: RunnerFor,
-): readonly Promise<Attempt>[] {
-  const { task } = context
-  if (task.loopControl.pause || isOneByOne(task)) return []
-  const { items } = loopItems(task, scope)
-  const begun = items
-    .slice(0, maxWindow)
-    .map((_, index) => prepare(context, scope, items, index, runnerFor).runner.begin())
-  for (const attempt of begun) attempt.catch(() => undefined)
-  return begun
+/** The first items of a loop, begun before the task's turn. */
+export function prefetchLoop(context: TaskRun, scope: HostScope): readonly Promise<Attempt>[] {
+  if (!canPrefetchItems(context)) return []
+  return prefetchItems(context, scope, loopItems(context.task, scope).items, 0, maxWindow)
 }
 
-/** What went wrong before its turn is tried again in its turn. */
-function begunOrNew(begun: Promise<Attempt> | undefined, runner: ItemRunner): Promise<Attempt> {
-  return begun ? begun.then((attempt) => (attempt.failed ? runner.begin() : attempt)) : runner.begin()
+/** Begins up to `count` items, and stops at the first impure call. */
+function prefetchItems(
+  context: TaskRun,
+  scope: HostScope,
+  items: readonly unknown[],
+  from: number,
+  count: number,
+): Promise<Attempt>[] {
+  const attempts: Promise<Attempt>[] = []
+  for (let index = from; index < Math.min(items.length, from + count); index++) {
+    const item = prepare(context, scope, items, index)
+    if (item.failure || context.run.effects.count > 0) break
+    const attempt = prefetchItem(context, item.scope, item.label)
+    // Node.js would end the run at an unhandled rejection. The item's turn handles it.
+    attempt.catch(() => undefined)
+    attempts.push(attempt)
+  }
+  return attempts
 }
 
 /** Without its own host nothing more can be done; a delegate that is down leaves those of the other items. */
@@ -118,9 +109,10 @@ function endsLoop({ status, effective }: ItemOutcome): boolean {
   return status === 'locked' || (status === 'unreachable' && effective?.delegate === undefined)
 }
 
-/** Where an item needs what came of the one before it, none is begun ahead. */
-function isOneByOne({ loopControl, until, retries, action }: Task): boolean {
-  return [loopControl.breakWhen, until, retries].some(Boolean) || action.module.name === 'set_fact'
+/** False if an item may depend on the result of the one before it. */
+function canPrefetchItems({ run, task: { loopControl, until, retries, action } }: TaskRun): boolean {
+  const isOneByOne = loopControl.pause || loopControl.breakWhen || until || retries
+  return run.options.prefetch && action.kind === 'module' && !isOneByOne
 }
 
 /** Items see the facts that those before them have set: `all: <%= [...all, item] %>`. */
@@ -140,30 +132,29 @@ function breaks(context: TaskRun, scope: HostScope, outcome: ItemOutcome, outcom
   }
 }
 
-function prepare(
-  context: TaskRun,
-  scope: HostScope,
-  items: readonly unknown[],
-  index: number,
-  runnerFor: RunnerFor,
-): { runner: ItemRunner; item: unknown; vars: ReadonlyMap<string, unknown>; scope: HostScope } {
+interface Item {
+  readonly vars: ReadonlyMap<string, unknown>
+  readonly scope: HostScope
+  readonly label: string
+  /** Set if its variables or its label cannot be evaluated. */
+  readonly failure?: ItemOutcome
+}
+
+function prepare(context: TaskRun, scope: HostScope, items: readonly unknown[], index: number): Item {
   const { loopControl } = context.task
   const item = items[index]
   try {
     const vars = loopVariables(loopControl, items, index, scope)
     const itemScope = scope.extend([layerOf('loop-vars', vars)])
     const label = loopControl.label ? String(loopControl.label.evaluate(itemScope)) : labelOf(item)
-    return { runner: runnerFor(itemScope, label), item, vars, scope: itemScope }
+    return { label, vars, scope: itemScope }
   } catch (error) {
-    const failed = failedItem(labelOf(item), error)
+    const label = labelOf(item)
     return {
-      item,
+      label,
       vars: new Map([['ansible_loop_var', loopControl.loopVar]]),
       scope,
-      runner: {
-        begin: async () => ({ finish: async () => failed }),
-        applyConditions: async (outcome) => outcome,
-      },
+      failure: failedItem(label, error),
     }
   }
 }

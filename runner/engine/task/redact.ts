@@ -1,5 +1,7 @@
 import { EvaluationError, type Scope } from '../../expression/compiled.js'
+import { ForbiddenEffects } from '../../expression/effects.js'
 import type { Redactor } from '../../secrets/redact.js'
+import type { Run } from '../context.js'
 import type { ItemOutcome } from './task-run.js'
 
 /** Fields of results that hold what was read or printed, not how it went. */
@@ -23,11 +25,17 @@ export const connectionPasswords = [
   'ansible_doas_pass',
 ]
 
-/** Masks the values of variables. One that cannot be evaluated yet is reported by the task that needs it. */
-export function hideVariables(redactor: Redactor, scope: Scope, names: readonly string[]): void {
+/**
+ * Masks the values of variables. One whose evaluation has effects is masked when a task computes it. One that cannot be evaluated
+ * yet is reported by the task that needs it.
+ */
+export function hideVariables(run: Run, scopeIn: (run: Run) => Scope, names: readonly string[]): void {
+  if (names.length === 0) return
+  const scope = scopeIn({ ...run, effects: new ForbiddenEffects('volatile') })
   for (const name of names) {
+    run.secretNames.add(name)
     try {
-      redactor.add(scope.lookup(name)?.value)
+      run.redactor.add(scope.lookup(name)?.value)
     } catch (error) {
       if (!(error instanceof EvaluationError)) throw error
     }

@@ -45,8 +45,8 @@ export interface Attempt {
   readonly failed?: true
   /** The names of the files that it depends on, where nothing else on the host decides what it has found. */
   readonly reads?: readonly string[] | undefined
-  /** If it changes files of the host and nothing else: tells their names, before they are changed. */
-  readonly writes?: (() => readonly string[] | undefined) | undefined
+  /** Applying it only waits, and the host may change meanwhile. */
+  readonly waits?: boolean
   /** Of a loop that was begun before its turn: its items, and nothing else counts. */
   readonly items?: readonly Promise<Attempt>[]
   /** Carry it out. Never rejects: a failure is a result. */

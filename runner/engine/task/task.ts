@@ -8,9 +8,9 @@ import type { HostScope } from '../../vars/scope.js'
 import { createHostRun, type HostRun, isLost, setFacts, setVariable } from '../host/host.js'
 import { mayChange } from '../resume/rules.js'
 import { taskScope, varsFilesOf } from '../variables/scope.js'
-import { beginItem, failedItem } from './item.js'
+import { beginItem, failedItem, prefetchItem } from './item.js'
 import { asCount, type Effective, firstFalse } from './keywords.js'
-import { beginItems, type RunnerFor, runLoop } from './loop.js'
+import { prefetchLoop, runLoop } from './loop.js'
 import { hideOutcome } from './redact.js'
 import { hasChanged, registered, withResult } from './registered.js'
 import { retryReason } from './retry-reason.js'
@@ -78,25 +78,20 @@ async function allItems(context: TaskRun, includes: readonly Layer[]): Promise<I
   const scope = scopeOfTask(context, includes)
   try {
     if (!task.loop) return [await untilDone(context, scope, scope, undefined)]
-    return await runLoop(context, scope, runnerOf(context, scope))
+    return await runLoop(context, scope, {
+      scopeIn: (view) => scopeOfTask(view, includes),
+      applyConditions: (itemScope, outcome) => applyConditions(context, itemScope, outcome),
+      repeat: (itemScope, label) => untilDone(context, scope, itemScope, label),
+    })
   } catch (error) {
     return [failedItem(undefined, error)]
   }
 }
 
-function runnerOf(context: TaskRun, scope: HostScope): RunnerFor {
-  const { until, retries } = context.task
-  return (itemScope, label) => ({
-    begin: () => beginItem(context, itemScope, label),
-    applyConditions: (outcome) => applyConditions(context, itemScope, outcome),
-    repeat: until || retries ? () => untilDone(context, scope, itemScope, label) : undefined,
-  })
-}
-
 /** Begins a task before its turn, with every item of its loop. */
 export async function beginTask(context: TaskRun, scope: HostScope): Promise<Attempt> {
-  if (!context.task.loop) return beginItem(context, scope, undefined)
-  const items = beginItems(context, scope, runnerOf(context, scope))
+  if (!context.task.loop) return prefetchItem(context, scope, undefined)
+  const items = prefetchLoop(context, scope)
   return { items, finish: () => Promise.reject(new Error('a loop is finished item by item')) }
 }
 

@@ -18,6 +18,8 @@ export function taskScope(run: Run, batch: Batch, host: HostRun, parts: ScopePar
     magic: new MagicOfPlace(run, batch, host, parts, taskScope),
     memory: host.computed,
     onVariable: run.onVariable,
+    effects: run.effects,
+    onComputed: (name, value) => run.secretNames.has(name) && run.redactor.add(value),
     set: host.variables,
     shared: values,
   })

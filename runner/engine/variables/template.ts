@@ -1,6 +1,7 @@
 import { statSync } from 'node:fs'
 import { hostname } from 'node:os'
 import type { Scope } from '../../expression/compiled.js'
+import { beforeImpure } from '../../expression/purity.js'
 
 const timeOf = (date: Date): string => date.toISOString().replace('T', ' ').replace(/Z$/, '000')
 
@@ -18,7 +19,12 @@ const variables: Readonly<Record<string, (path: string) => unknown>> = {
 export function withTemplateNames(scope: Scope, path: string): Scope {
   return {
     names: () => scope.names(),
-    lookup: (name) =>
-      scope.lookup(name) ?? (Object.hasOwn(variables, name) ? { value: variables[name]!(path) } : undefined),
+    effects: scope.effects,
+    lookup(name) {
+      const found = scope.lookup(name)
+      if (found || !Object.hasOwn(variables, name)) return found
+      if (name === 'template_run_date') beforeImpure(scope, 'volatile')
+      return { value: variables[name]!(path) }
+    },
   }
 }

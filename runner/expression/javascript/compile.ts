@@ -107,7 +107,7 @@ function fromCode({ starts, bare, params, names, run }: Code, text: string, span
     const values: unknown[] = []
     for (const name of params) values.push(resolveName(name, scope, place))
     try {
-      return seal(run()(...values))
+      return seal(run(scope)(...values))
     } catch (error) {
       throw explainError(error, text, span)
     }

@@ -4,7 +4,8 @@ import type { Span } from '../../syntax/source.js'
 import { EvaluationError, type Scope } from '../compiled.js'
 import { isLazy, reveal, seal } from '../data.js'
 import { callable } from '../functions.js'
-import { markVolatile } from '../variable-cache.js'
+import { helperNames } from '../helpers.js'
+import { beforeCall, beforeImpure } from '../purity.js'
 import { varsName } from './names.js'
 
 type Code = (...values: unknown[]) => unknown
@@ -13,11 +14,11 @@ type Code = (...values: unknown[]) => unknown
  * JavaScript as a function of its free names, compiled when it is first needed: most of a large playbook's
  * expressions are checked and never run.
  */
-export function lazyCode(body: string, names: readonly string[], filename: string): () => Code {
+export function lazyCode(body: string, names: readonly string[], filename: string): (scope: Scope) => Code {
   let code: Code | undefined
-  const isFickle = /\b(?:Date|random)\b/.test(body)
-  return () => {
-    if (isFickle) markVolatile()
+  const isVolatile = /\b(?:Date|random)\b/.test(body)
+  return (scope) => {
+    if (isVolatile) beforeImpure(scope, 'volatile')
     code ??= compileFunction(`'use strict';${body}`, [...names], { filename }) as Code
     return code
   }
@@ -31,6 +32,7 @@ export function lazyCode(body: string, names: readonly string[], filename: strin
 export function resolveName(name: string, scope: Scope, place?: (name: string) => Span | undefined): unknown {
   if (name === varsName) return varsView(scope)
   const helper = callable.get(name)
+  if (helperNames.has(name)) beforeCall(scope, 'helper', name)
   if (helper) return helper
   const found = scope.lookup(name)
   if (found) return readable(found.value)

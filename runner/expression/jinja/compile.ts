@@ -5,7 +5,6 @@ import { seal } from '../data.js'
 import { varsName } from '../javascript/names.js'
 import { isJinja } from '../language.js'
 import { type Locate, locator } from '../locate.js'
-import { markVolatile } from '../variable-cache.js'
 import { type CertainUses, certainUses } from './certain.js'
 import { contextOf } from './context.js'
 import { ansibleConstant, factNameOf, isPlainFact } from './facts.js'
@@ -52,9 +51,6 @@ export function compileJinjaFile(file: SourceFile, report: Report): Compiled | u
 /** Said where the stack ends before a limit that is counted. */
 const tooDeep = 'this is nested too deeply'
 
-/** What may be different each time that it is asked for. */
-const volatileCalls = /\b(?:now|random|shuffle|lookup|query|q)\b/
-
 function compile(
   text: string,
   span: Span,
@@ -74,13 +70,11 @@ function compile(
     const template = read()
     // In playbooks a task may ask `is defined` for another: there, nothing is certain before the run.
     const { names, functions } = isJinja(span.file) ? noUses : certainUses(template.tree)
-    const isVolatile = volatileCalls.test(text)
     const place = (name: string): Span | undefined => {
       const at = names.get(name)
       return at === undefined ? undefined : locate(at, at + name.length)
     }
     const evaluate = (scope: Scope): unknown => {
-      if (isVolatile) markVolatile()
       try {
         return seal(template.render(contextOf(scope, span.file.path)))
       } catch (error) {

@@ -6,6 +6,7 @@ import { isLazy, reveal, seal } from '../data.js'
 import { fromYaml } from '../helpers/data.js'
 import { hostVarsName, ownFactsName, varsName } from '../javascript/names.js'
 import { resolveName } from '../javascript/run.js'
+import { beforeCall } from '../purity.js'
 import { controller } from './controller.js'
 import { ansibleConstant, ansibleFact, ansibleFacts, factNameOf, isPlainFact } from './facts.js'
 import { findFile, lookupOf } from './lookups.js'
@@ -21,7 +22,11 @@ export function contextOf(scope: Scope, path: string): Context {
     )
   const context: Context = {
     variable: (name) => variable(scope, name),
-    lookup: (name) => lookupOf(name, { scope, context, folders: folders() }),
+    beforeCall: (kind, name) => beforeCall(scope, kind, name),
+    lookup(name) {
+      beforeCall(scope, 'lookup', name)
+      return lookupOf(name, { scope, context, folders: folders() })
+    },
     readTemplate(name) {
       const found = findFile({ folders: folders() }, ['templates'], name)
       return found && readFileSync(found, 'utf8')

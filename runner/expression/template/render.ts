@@ -149,7 +149,7 @@ function fromSource(
     const include = (path: string, extra?: Readonly<Record<string, unknown>>) =>
       included.templates.get(path)!.evaluate(extra ? overlay(scope, extra) : scope)
     const values = params.map((name) => resolveName(name, scope, place))
-    return code()(fail, printable, include, ...values)
+    return code(scope)(fail, printable, include, ...values)
   }
   return text === ''
     ? { names, span, constant: { value: '' }, evaluate: () => '' }
@@ -185,6 +185,7 @@ function lineSpan(
 
 function overlay(scope: Scope, extra: Readonly<Record<string, unknown>>): Scope {
   return {
+    effects: scope.effects,
     lookup: (name) => (Object.hasOwn(extra, name) ? { value: extra[name] } : scope.lookup(name)),
     names: () => new Set([...Object.keys(extra), ...scope.names()]),
   }

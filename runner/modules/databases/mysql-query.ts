@@ -90,6 +90,7 @@ const newMark = () => `tsplay_${randomBytes(8).toString('hex')}`
 /** Statements of the user, for MySQL and MariaDB. */
 export const mysqlQuery = defineModule({
   name: 'mysql_query',
+  probeHasEffects: true,
   doc: {
     summary: 'Run SQL statements in MySQL and MariaDB',
     description:

@@ -105,6 +105,7 @@ function resultOf(statement: string, output: string) {
 /** Statements of the user, for PostgreSQL. */
 export const postgresqlQuery = defineModule({
   name: 'postgresql_query',
+  probeHasEffects: true,
   doc: {
     summary: 'Run SQL statements in PostgreSQL',
     description:

@@ -121,6 +121,8 @@ export interface Module<A = unknown, S = unknown, C = unknown> {
    * turn, with those of the tasks before it, and counts if none of them changed anything.
    */
   readonly canPrefetch?: true
+  /** Its probe sends a request of the user's, which may have effects: it never runs early, in loops and batches either. */
+  readonly probeHasEffects?: true
   /** @deprecated the former name of `canPrefetch`; both work */
   readonly readsAhead?: true
   /**

@@ -24,6 +24,7 @@ const sendScript = shellScript('uri-send', 'apply', ['config', 'use_proxy'], bod
 /** Asks a web server. */
 export const uri = defineModule({
   name: 'uri',
+  probeHasEffects: true,
   doc: {
     summary: 'Send an HTTP request from the host',
     description:

@@ -1,5 +1,6 @@
 import { InputError, type Report } from '../../errors.js'
 import { EvaluationError } from '../../expression/compiled.js'
+import { ForbiddenEffects } from '../../expression/effects.js'
 import { resolvePattern } from '../../inventory/index.js'
 import type { Inventory } from '../../inventory/inventory.js'
 import type { Layer } from '../../vars/layers.js'
@@ -17,7 +18,7 @@ export function hostsOf(
   report: Report,
 ): string[] {
   try {
-    const scope = staticScope(inventory, 'localhost', layers)
+    const scope = staticScope(inventory, 'localhost', layers, new ForbiddenEffects('volatile'))
     const value = play.hosts.constant ? play.hosts.constant.value : play.hosts.evaluate(scope)
     return resolvePattern(inventory, Array.isArray(value) ? value.map(String) : String(value))
   } catch (error) {

@@ -1,4 +1,5 @@
 import { didYouMean, type Report } from '../../errors.js'
+import { ForbiddenEffects } from '../../expression/effects.js'
 import type { Inventory } from '../../inventory/inventory.js'
 import type { Files } from '../../syntax/files.js'
 import { extraLayer } from '../../vars/extra.js'
@@ -94,7 +95,12 @@ function checkHosts(
   for (const name of extraVars.keys()) late.delete(name)
   // An answer may be in a name.
   if (play.prompts.length === 0)
-    checkVarsFiles(play.varsFilesOfHosts, hosts, (host) => staticScope(inventory, host, layers), report)
+    checkVarsFiles(
+      play.varsFilesOfHosts,
+      hosts,
+      (host) => staticScope(inventory, host, layers, new ForbiddenEffects('volatile')),
+      report,
+    )
   checkSpecs(play.nodes, { inventory, hosts, layers, late, report })
   checkCycles(tasks, hosts, layers, inventory, report)
 }

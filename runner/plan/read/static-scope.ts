@@ -1,16 +1,22 @@
+import type { Effects } from '../../expression/compiled.js'
 import type { Inventory } from '../../inventory/inventory.js'
 import type { Layer } from '../../vars/layers.js'
 import { createScope, type HostScope } from '../../vars/scope.js'
 
 /** A host's variables outside of any run: what only a run knows, such as facts, is missing. */
-export function staticScope(inventory: Inventory, host: string, layers: readonly Layer[]): HostScope {
+export function staticScope(
+  inventory: Inventory,
+  host: string,
+  layers: readonly Layer[],
+  effects?: Effects,
+): HostScope {
   const groups = () =>
     Object.fromEntries([...inventory.groups.keys()].map((name) => [name, inventory.hostsOf(name)]))
   const views = new Map<string, object>()
   const view = (other: string): object => {
     const known = views.get(other)
     if (known) return known
-    const scope = staticScope(inventory, other, layers)
+    const scope = staticScope(inventory, other, layers, effects)
     const made = new Proxy(Object.create(null) as object, {
       get: (_, key) => (typeof key === 'string' ? scope.lookup(key)?.value : undefined),
       has: (_, key) => typeof key === 'string' && scope.lookup(key) !== undefined,
@@ -33,5 +39,5 @@ export function staticScope(inventory: Inventory, host: string, layers: readonly
     ['hostvars', hostvars],
     ['inventory_dir', () => inventory.dir],
   ])
-  return createScope([...inventory.layersFor(host), ...layers], magic)
+  return createScope([...inventory.layersFor(host), ...layers], magic, undefined, effects)
 }

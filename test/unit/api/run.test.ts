@@ -90,3 +90,23 @@ it('keeps the signature with the options of the command line', async () => {
     .map((line) => JSON.parse(line) as RunEvent)
   expect(events.at(-1)?.type).toBe('run_finished')
 })
+
+it('gives concurrent runs their own custom modules', async () => {
+  const project = (name: string) =>
+    temporaryFolder({
+      'library/who.js': `import { defineModule, z } from 'tsplay'
+export default defineModule({ name: 'who', doc: { summary: 'Name the project', examples: [] }, args: z.object({}),
+  probe: async () => null, diff: () => undefined, apply: async () => ({}), result: () => ({ project: '${name}' }) })`,
+      'a.yaml': `[{ who: {}, register: answer }, { assert: { that: "answer.project === '${name}'" } }]`,
+      'play.yaml':
+        '[{ hosts: a, tasks: [{ pause: { prompt: wait } }, { include_tasks: "<%= inventory_hostname %>.yaml" }] }]',
+    })
+  // The second run loads its modules while the first one waits for an answer.
+  const ask = async () => {
+    expect(
+      (await run({ cwd: project('two'), playbook: 'play.yaml', inventory, ask: async () => '' })).exitCode,
+    ).toBe(0)
+    return ''
+  }
+  expect((await run({ cwd: project('one'), playbook: 'play.yaml', inventory, ask })).exitCode).toBe(0)
+})

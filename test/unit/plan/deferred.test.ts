@@ -5,6 +5,8 @@ import { fingerprintOf } from '../../../runner/engine/resume/fingerprint.js'
 import { type Diagnostic, InputError } from '../../../runner/errors.js'
 import { loadPlan } from '../../../runner/plan/load.js'
 import type { Include, PlanNode, Play } from '../../../runner/plan/plays.js'
+import { shippedDigest } from '../../../runner/plan/read/shipped-digest.js'
+import { summarized } from '../../../runner/plan/read/shipped-includes.js'
 import { summarizeIncludes } from '../../../scripts/bundle/built-includes.js'
 import { deferIncludes, readAllAtOnce } from '../../support/deferred-includes.js'
 import { temporaryFolder } from '../../support/playbook.js'
@@ -62,6 +64,18 @@ describe('includes that wait until a host comes to them', () => {
   it('are most of those of a cluster', () => {
     const { plays } = load('cluster.yaml', true).plan
     expect(waiting(plays.flatMap(({ nodes }) => nodes)).length).toBeGreaterThan(30)
+  })
+
+  it('are read at once if a role was edited after the build', () => {
+    const [before, after] = ['a', 'b'].map((text) =>
+      shippedDigest(temporaryFolder({ 'roles/x/tasks/main.yaml': text })),
+    )
+    expect(after).not.toBe(before)
+    const { digest } = summarized
+    summarized.digest = before!
+    const { plays } = load('cluster.yaml', true).plan
+    summarized.digest = digest
+    expect(waiting(plays.flatMap(({ nodes }) => nodes))).toEqual([])
   })
 
   it('are read at once in the playbooks of others', () => {

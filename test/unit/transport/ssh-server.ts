@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import ssh2, { type Connection, type ServerChannel } from 'ssh2'
 import type { Target } from '../../../runner/transport/transport.js'
-import { sshKeyPair } from '../../../scripts/bundle/ssh-key-pair.js'
+import { isAuthorized, sshKeyPair } from '../../../scripts/bundle/ssh-key-pair.js'
 
 /** Faults that a real sshd does not produce on demand. */
 export interface Faults {
@@ -50,8 +50,13 @@ export async function testServer(faults: Faults = {}): Promise<TestServer> {
   const children = new Set<ChildProcess>()
   const server = new ssh2.Server({ hostKeys: [hostKey] }, (client) => {
     client.on('error', () => {})
+    // Tests of logins use any credential. Programs run only for the server's own key, so that other local users get no shell.
+    let hasKey = false
+    client.on('authentication', (context) => {
+      hasKey = isAuthorized(context, identityKey)
+    })
+    client.once('ready', () => hasKey && serve(client, faults, executed, children))
     authenticate(client, faults, attempts)
-    serve(client, faults, executed, children)
   })
   await listening(server as unknown as Server)
   const proxy = await faultyProxy((server.address() as AddressInfo).port, faults)

@@ -51,13 +51,15 @@ function call(
   positional: readonly unknown[],
   named: Options,
 ): unknown {
-  const definition = table.get(name) ?? table.get(shortName(name))
+  const short = table.has(name) ? name : shortName(name)
+  const definition = table.get(short)
   if (!definition) throw missingFunction(kind, name)
   if (!definition.takesUndefined) {
     // An error only where it is used: `ternary` may drop it.
     if (kind === 'filter' && value instanceof Undefined && !(value instanceof Missing)) return value
     defined(value)
   }
+  frame.context.beforeCall?.(kind, short)
   return definition.call(value, positional, named, new FrameHost(frame), name)
 }
 

@@ -1,3 +1,4 @@
+import type { CallKind } from '../../purity.js'
 import type { Controller } from '../library/define.js'
 import { ValueError } from '../values/values.js'
 
@@ -9,6 +10,8 @@ export type Lookup = (terms: readonly unknown[], options: Options) => readonly u
 /** Where a template's names come from, and what it may ask the controller for. */
 export interface Context {
   variable(name: string): { readonly value: unknown } | undefined
+  /** @throws if the function must not run now */
+  beforeCall?(kind: CallKind, name: string): void
   lookup?(name: string): Lookup | undefined
   /** The text of a template that is included or imported. */
   readTemplate?(name: string): string | undefined

@@ -51,7 +51,9 @@ function lookupFunction(frame: Frame, isQuery: boolean): Callable {
 export function globalOf(frame: Frame, name: string): unknown {
   if (name === 'lookup') return lookupFunction(frame, false)
   if (name === 'query' || name === 'q') return lookupFunction(frame, true)
-  return Object.hasOwn(functions, name) ? functions[name] : undefined
+  if (!Object.hasOwn(functions, name)) return undefined
+  frame.context.beforeCall?.('global', name)
+  return functions[name]
 }
 
 export const globalNames: ReadonlySet<string> = new Set([...Object.keys(functions), 'lookup', 'query', 'q'])

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { createHostRun } from '../../../../runner/engine/host/host.js'
 import { createPrefetcher } from '../../../../runner/engine/play/prefetch.js'
 import type { Step } from '../../../../runner/engine/play/walk.js'
+import { AllowedEffects } from '../../../../runner/expression/effects.js'
 import { stat } from '../../../../runner/modules/files/stat.js'
 import type { Task } from '../../../../runner/plan/plays.js'
 import { play, temporaryFolder } from '../../../support/playbook.js'
@@ -358,7 +359,7 @@ describe('what was read', () => {
       forced: false,
       remaining: { nodes, from: at + 1, always: false, layers },
     })
-    const prefetcher = createPrefetcher(hosts, () => clock.now)
+    const prefetcher = createPrefetcher(hosts, new AllowedEffects(), () => clock.now)
     const host = createHostRun('h')
     const read = (at: number): number[] => {
       const begun: number[] = []
@@ -367,7 +368,7 @@ describe('what was read', () => {
         leftOut: () => undefined,
         isEmpty: () => false,
         doneBy: () => 'host',
-        async begin({ task: { id } }, onVariable) {
+        async begin({ task: { id } }, { onVariable }) {
           begun.push(id)
           onVariable(`asked${id}`)
           return { finish: async () => undefined as never }

@@ -17,15 +17,14 @@ async function roll(tasks: string, more: { hosts?: number; args?: readonly strin
 
 /** Passes only where all three hosts are at it at the same time. */
 const meet = `- name: Meet
-  shell: |
-    touch <%= dir %>/here-<%= own %>
-    for try in $(seq 100); do
-      [ -e <%= dir %>/here-1 ] && [ -e <%= dir %>/here-2 ] && [ -e <%= dir %>/here-3 ] && exit 0
-      sleep 0.1
-    done
-    exit 1
-  check_mode: false
-  changed_when: false
+  inspect:
+    script: |
+      touch <%= dir %>/here-<%= own %>
+      for try in $(seq 100); do
+        [ -e <%= dir %>/here-1 ] && [ -e <%= dir %>/here-2 ] && [ -e <%= dir %>/here-3 ] && exit 0
+        sleep 0.1
+      done
+      exit 1
 `
 
 describe('a play in batches', () => {

@@ -1,0 +1,54 @@
+import type { Effects } from '../../expression/compiled.js'
+import { freshMs } from '../freshness.js'
+import type { Attempt, ItemOutcome } from './task-run.js'
+
+/** At most this many items are begun at once: a bound on memory and on the session's queue. */
+export const maxWindow = 128
+
+/** The items of a loop that were begun before their turn, and whether their probes are still valid. */
+export class PrefetchedItems {
+  /** How many items to begin at once: one after a change that made probes stale, then twice as many each time. */
+  window = maxWindow
+  #attempts = new Map<number, Promise<Attempt>>()
+  #written = new Set<string>()
+  #effectCount = 0
+  #expires = 0
+
+  constructor(private readonly effects: Effects) {}
+
+  set(from: number, attempts: readonly Promise<Attempt>[]): void {
+    this.#attempts = new Map(attempts.map((attempt, offset) => [from + offset, attempt]))
+    this.#written = new Set()
+    this.#effectCount = this.effects.count
+    this.#expires = performance.now() + freshMs
+    this.window = Math.min(maxWindow, this.window * 2)
+  }
+
+  has(index: number): boolean {
+    return this.#attempts.has(index)
+  }
+
+  /** Undefined if the item must be begun again. */
+  async take(index: number): Promise<Attempt | undefined> {
+    const attempt = await this.#attempts.get(index)
+    if (attempt && this.#isValid(attempt)) return attempt.failed ? undefined : attempt
+    this.#discard()
+    return undefined
+  }
+
+  finished({ waits }: Attempt, { applied, wrote }: ItemOutcome): void {
+    if (waits || (applied && !wrote)) this.#discard()
+    for (const name of wrote ?? []) this.#written.add(name)
+  }
+
+  #isValid({ reads }: Attempt): boolean {
+    if (this.effects.count !== this.#effectCount) return false
+    if (this.#written.size === 0) return true
+    return performance.now() < this.#expires && (reads?.every((name) => !this.#written.has(name)) ?? false)
+  }
+
+  #discard(): void {
+    this.#attempts.clear()
+    this.window = 1
+  }
+}

@@ -1,0 +1,23 @@
+import { type Effects, EvaluationError, type Impurity } from './compiled.js'
+
+/** For tasks in their turn. */
+export class AllowedEffects implements Effects {
+  count = 0
+
+  before(impurity: Impurity): void {
+    if (impurity === 'effect') this.count++
+  }
+}
+
+/** For evaluation before a task's turn. An expression may catch the error: discard its result unless `count` is 0. */
+export class ForbiddenEffects implements Effects {
+  count = 0
+
+  constructor(private readonly allowed?: 'volatile') {}
+
+  before(impurity: Impurity): void {
+    if (impurity === this.allowed) return
+    this.count++
+    throw new EvaluationError('this value can be computed only when its task runs')
+  }
+}

@@ -1,0 +1,132 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { play, temporaryFolder } from '../../../support/playbook.js'
+
+/** `DIR` in the tasks is a new folder. */
+async function runTasks(tasks: object[], head = {}, options = {}) {
+  const dir = temporaryFolder({ 'next.j2': next })
+  const playbook = JSON.stringify([{ hosts: 'web', gather_facts: false, ...head, tasks }])
+  const ran = await play(playbook.replaceAll('DIR', dir), { dir, ...options })
+  const read = (name: string) =>
+    existsSync(join(dir, name)) ? readFileSync(join(dir, name), 'utf8') : undefined
+  return { ...ran, read }
+}
+
+const password = "{{ lookup('password', 'DIR/password') }}"
+const counter = 'echo >>calls; wc -l <calls'
+const next = `{{ lookup('pipe', '${counter}') }}`
+const stat = { stat: { path: 'DIR/password' }, register: 'found' }
+const guard = { assert: { that: 'found.stat.exists' } }
+const write = (content: string, name = 'out') => ({ copy: { content, dest: `DIR/${name}` } })
+
+describe('a password lookup', () => {
+  it.each([{}, { vars: { ansible_become_password: password } }])(
+    'reads the file that an earlier task restores: %j',
+    async (head) => {
+      const restore = {
+        copy: { content: 'restored', dest: 'DIR/password', force: false },
+        vars: { ansible_become_password: 'unused' },
+      }
+      expect((await runTasks([restore, write(password)], head)).read('out')).toBe('restored')
+    },
+  )
+
+  it('does not satisfy a guard before it', async () => {
+    const { exitCode, read } = await runTasks([stat, guard, write(password)])
+    expect([exitCode, read('password')]).toEqual([2, undefined])
+  })
+
+  it('creates its file for later tasks', async () => {
+    const { exitCode } = await runTasks([
+      stat,
+      { set_fact: { secret: password } },
+      { file: { path: 'DIR/password', mode: '0400' } },
+    ])
+    expect(exitCode).toBe(0)
+  })
+
+  it('is masked where it computes a secret variable', async () => {
+    const { stdout, read, exitCode } = await runTasks([{ debug: { msg: '{{ ansible_become_password }}' } }], {
+      vars: { ansible_become_password: password },
+    })
+    expect(exitCode).toBe(0)
+    expect(stdout).not.toContain(read('password')!.trim())
+  })
+})
+
+describe.each([
+  ['an argument', write(next)],
+  ['a variable', write('{{ number }}')],
+  ['hostvars', write('{{ hostvars.h1.number }}')],
+  ['a template', { template: { src: 'next.j2', dest: 'DIR/out' } }],
+  ['a template lookup', write("{{ lookup('template', 'next.j2') }}")],
+  ['a lookup that ignores errors', write(`{{ lookup('pipe', '${counter}', errors='ignore') }}`)],
+  ['a condition', { ...write('1'), when: 'number | int == 1' }],
+  ['the list of a loop', { ...write('{{ item }}'), with_lines: counter }],
+  ['a label', { ...write('1'), loop: [1], loop_control: { label: next } }],
+  ['the environment', { ...write('1'), environment: { N: next } }],
+  ['a task name', { name: next, ...write('1') }],
+])('a pipe lookup in %s', (_, task) => {
+  const head = { vars: { number: next } }
+
+  it('runs once', async () => {
+    const { read } = await runTasks([write('changed', 'first'), task], head)
+    expect([read('calls'), read('out')]).toEqual(['\n', '1'])
+  })
+
+  it('never runs after a failure', async () => {
+    const { exitCode, read } = await runTasks([stat, guard, task], head)
+    expect([exitCode, read('calls')]).toEqual([2, undefined])
+  })
+})
+
+it('reads a file after a lookup has renewed it', async () => {
+  const renew = { debug: { msg: "{{ lookup('pipe', 'echo new >token') }}" } }
+  const { read } = await runTasks(
+    [stat, renew, write("{{ lookup('file', 'DIR/token') }}")],
+    {},
+    { files: { token: 'old' } },
+  )
+  expect(read('out')).toBe('new')
+})
+
+it('evaluates the items of a loop once, in order', async () => {
+  const { read } = await runTasks([{ ...write(next, '{{ item }}'), loop: ['a', 'b', 'c'] }])
+  expect(['a', 'b', 'c'].map(read)).toEqual(['1', '2', '3'])
+})
+
+it.each([
+  ['a lookup', { set_fact: { id: { stdout: next } } }],
+  [
+    'a command that reports no change',
+    { shell: `cd DIR; ${counter}`, register: 'id', changed_when: false, check_mode: false },
+  ],
+])('runs %s once in each batch, in order', async (_, task) => {
+  const { read } = await runTasks(
+    [task, write('{{ id.stdout }}', '{{ inventory_hostname }}')],
+    { serial: 1 },
+    { hosts: 3 },
+  )
+  expect(['h1', 'h2', 'h3'].map(read)).toEqual(['1', '2', '3'])
+})
+
+it.each(['<%= String(Date.now()) %>', "{{ now(fmt='%s') }}999", "{{ '%s' | strftime }}999"])(
+  'reads the clock in the turn of the task: %s',
+  async (time) => {
+    const { read } = await runTasks([
+      { inspect: { script: 'sleep 1.2; date +%s000 >DIR/before' } },
+      write(time),
+    ])
+    expect(Number(read('out'))).toBeGreaterThanOrEqual(Number(read('before')))
+  },
+)
+
+it.each([
+  [[], '\n'],
+  [['--no-prefetch'], undefined],
+])('sends a probe early unless that is turned off: %j', async (args, probed) => {
+  const probe = { inspect: { script: 'echo >>DIR/probed' } }
+  const { read } = await runTasks([{ block: [stat, guard, probe], rescue: [{ ping: {} }] }], {}, { args })
+  expect(read('probed')).toBe(probed)
+})
