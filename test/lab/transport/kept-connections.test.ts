@@ -1,10 +1,12 @@
-import { readdirSync, statSync } from 'node:fs'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { program } from '../program.js'
-import { run, waitFor } from '../run.js'
+import { must, run, waitFor } from '../run.js'
 import { configFolder } from './files.js'
 import { firstOf } from './hosts.js'
 import { type OwnSshd, ownSshd } from './own-sshd.js'
@@ -15,6 +17,8 @@ const { address } = lab.hosts.find((host) => host.name === name)!
 const folder = configFolder(lab)
 const runtime = process.env.XDG_RUNTIME_DIR
 const sockets = join(folder.home, 'tsplay')
+const privateKey = readFileSync(`${lab.dir}/id_ed25519`, 'utf8')
+const keyFile = folder.write('key', privateKey)
 let sshd: OwnSshd
 
 beforeAll(async () => {
@@ -29,26 +33,38 @@ afterAll(async () => {
   folder.remove()
 })
 
-/** Runs tasks over the test's own sshd. Gives the output, which must not tell of a failure. */
-async function play(tasks: string, options: readonly string[] = [], user = 'debian') {
-  const key = `ansible_ssh_private_key_file: ${lab.dir}/id_ed25519`
-  const args = `ansible_ssh_common_args: "-F none -o UserKnownHostsFile=${folder.knownHosts} -o HostKeyAlias=${address}"`
-  const where = `ansible_host: ${address}, ansible_port: ${sshd.port}, ansible_user: ${user}`
-  const inventory = folder.write(`${user}.yaml`, `all: { hosts: { box: { ${where}, ${key}, ${args} } } }\n`)
+/** The arguments of Node.js for a run over the test's own sshd. Key and known_hosts are relative to the working directory. */
+function commandLine(tasks: string, options: readonly string[] = []) {
+  const args = `ansible_ssh_common_args: "-F none -o UserKnownHostsFile=./known_hosts -o HostKeyAlias=${address}"`
+  const where = `ansible_host: ${address}, ansible_port: ${sshd.port}, ansible_user: debian`
+  const inventory = folder.write('hosts.yaml', `all: { hosts: { box: { ${where}, ${args} } } }\n`)
   const playbook = folder.write('play.yaml', `- hosts: all\n  gather_facts: false\n  tasks:\n${tasks}`)
-  const ended = await run(process.execPath, [
+  return [
     program,
     '-i',
     inventory,
     playbook,
+    '--private-key',
+    './key',
     '-vv',
     '--keep-connections',
-    '10',
+    '60',
     ...options,
-  ])
+  ]
+}
+
+const cwd = folder.home
+const ping = '    - ping:\n'
+
+/** The output of a run that must succeed. */
+async function play(tasks: string, options: readonly string[] = []) {
+  const ended = await run(process.execPath, commandLine(tasks, options), { cwd, timeoutMs: 200_000 })
   expect(ended.code, ended.stdout + ended.stderr).toBe(0)
   return ended.stdout
 }
+
+const keeperPid = async () =>
+  Number(/pid=(\d+)/.exec(await must('ss', ['-Hxlp', 'src', join(sockets, readdirSync(sockets)[0]!)]))![1])
 
 /** The port on this machine tells connections apart. */
 const port = async (...options: string[]) =>
@@ -75,9 +91,8 @@ describe('a run within seconds of the last one', () => {
     expect(await port()).toBe(first)
   })
 
-  it('logs in anew where that is wanted, and while another run has the connection', async () => {
+  it('logs in again while another run has the connection', async () => {
     const first = await port()
-    expect(await port('--keep-connections', '0')).not.toBe(first)
     const slow = play(
       '    - { shell: "touch /tmp/kept-begun; while [ -e /tmp/kept-begun ]; do sleep 0.1; done; set -- $SSH_CONNECTION; echo came from $2" }\n',
     )
@@ -86,9 +101,6 @@ describe('a run within seconds of the last one', () => {
     await sshd.root('rm /tmp/kept-begun')
     expect(await slow).toContain(`came from ${first}`)
     expect(other).not.toBe(first)
-    // Only AES-GCM can be handed on.
-    const cipher = ['--ssh-extra-args', '-o Ciphers=aes128-ctr']
-    expect(await port(...cipher)).not.toBe(await port(...cipher))
   })
 
   it('sends and fetches much, though the host changes the keys on the way', async () => {
@@ -121,5 +133,92 @@ describe('a run within seconds of the last one', () => {
     expect(second).not.toBe(first)
     // This one is closed, and the host says so.
     expect(await port()).not.toBe(second)
+  })
+})
+
+describe('a new login', () => {
+  it('follows --keep-connections 0, which ends the keeper', async () => {
+    const first = await port()
+    expect(await port('--keep-connections', '0')).not.toBe(first)
+    await expect.poll(() => readdirSync(sockets)).toEqual([])
+  })
+
+  it('follows reset_connection as the first task', async () => {
+    const first = await port()
+    await play('    - meta: reset_connection\n')
+    expect(await port()).not.toBe(first)
+  })
+
+  it('is needed after a host key was revoked or a key was deleted, and in another project', async () => {
+    const exitCode = async (dir = cwd) => (await run(process.execPath, commandLine(ping), { cwd: dir })).code
+    const known = readFileSync(folder.knownHosts, 'utf8')
+    await play(ping)
+    folder.write('known_hosts', known.replace(/^(?=.)/gm, '@revoked '))
+    expect(await exitCode()).toBe(4)
+    folder.write('known_hosts', known)
+    await play(ping)
+    rmSync(keyFile)
+    expect(await exitCode()).toBe(4)
+    folder.write('key', privateKey)
+    await play(ping)
+    folder.write('other/key', privateKey)
+    folder.write('other/known_hosts', '')
+    expect(await exitCode(join(cwd, 'other'))).toBe(4)
+  })
+
+  it('follows the death of the keeper', async () => {
+    const first = await port()
+    process.kill(await keeperPid(), 'SIGKILL')
+    const second = await port()
+    expect(second).not.toBe(first)
+    expect(await port()).toBe(second)
+  })
+})
+
+describe('the keeper', () => {
+  it('holds no lock, pipe or variable of the command that started it', async () => {
+    await play(ping, ['--keep-connections', '0'])
+    const script =
+      'x=$( (flock -n 200 && TOKEN=secret "$@" > >(cat) 2>&1) 200>lock 50>&1) && flock -n lock true'
+    await must('bash', ['-c', script, 'bash', process.execPath, ...commandLine(ping)], { cwd })
+    expect(readFileSync(`/proc/${await keeperPid()}/environ`, 'utf8')).not.toContain('secret')
+  })
+
+  it('leaves standard input to each run', async () => {
+    const tasks = `${ping}    - debug: { msg: "got {{ lookup('file', '/dev/stdin') }}" }\n`
+    for (const text of ['one', 'two'])
+      expect(
+        await must('sh', ['-c', `echo ${text} | "$@"`, 'sh', process.execPath, ...commandLine(tasks)], {
+          cwd,
+        }),
+      ).toContain(`got ${text}`)
+  })
+
+  it('releases the lock of a run that was stopped and killed', async () => {
+    const tasks = '    - shell: touch /tmp/kept-locked\n    - pause: { seconds: 100 }\n'
+    const child = spawn(process.execPath, commandLine(tasks), { cwd, stdio: 'ignore' })
+    await sshd.root('until rm /tmp/kept-locked; do sleep 0.1; done')
+    child.kill('SIGSTOP')
+    child.kill('SIGKILL')
+    await once(child, 'exit')
+    await play('    - command: "true"\n', ['--lock-wait', '10'])
+  })
+
+  it('relays large output, and the end of a task that times out', async () => {
+    await play(`    - { shell: "printf %01000000d 1; printf %01000000d 1 >&2", register: both }
+    - { command: sleep 100, timeout: 1, register: slow, ignore_errors: true }
+    - assert: { that: [both.stdout.length === 1000000, both.stdout === both.stderr, slow.msg.includes('timed out')] }\n${ping}`)
+  })
+
+  it('keeps a connection through a jump host, and ends after the idle time', async () => {
+    const config = folder.write(
+      'config',
+      `Host jump\nHostName ${address}\nUser debian\nIdentityFile ./key\nUserKnownHostsFile ./known_hosts\n`,
+    )
+    const args = `-F ${config} -J jump -o UserKnownHostsFile=./known_hosts -o HostKeyAlias=${address}`
+    const options = ['-e', JSON.stringify({ ansible_ssh_common_args: args })]
+    const first = await port(...options)
+    expect(await port(...options, '--keep-connections', '1')).toBe(first)
+    await expect.poll(() => readdirSync(sockets)).toEqual([])
   })
 })

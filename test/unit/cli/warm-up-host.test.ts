@@ -21,7 +21,7 @@ it('accepts only its own key, with a valid signature', async () => {
           host: '127.0.0.1',
           port: Number(variables.ansible_port),
           username: 'any',
-          authHandler: [{ type: 'publickey', username: 'any', key }],
+          authHandler: [{ type: 'publickey', username: 'any', key }] as never,
         }),
     ).finally(() => client.end())
   }

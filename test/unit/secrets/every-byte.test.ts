@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { play, temporaryFolder } from '../../support/playbook.js'
 import { startProgram } from '../../support/program.js'
-import { type Faults, type TestServer, testServer } from '../transport/ssh-server.js'
+import { type Faults, serverPassword, type TestServer, testServer } from '../transport/ssh-server.js'
 
 /** Twenty secrets, each on a way of its own through a run. What a run may show of them is nothing, in no form. */
 const word = (name: string) => `${name}-${randomBytes(9).toString('hex')}`
@@ -21,7 +21,7 @@ const secrets = {
   key,
   inDict: word('dict'),
   inList: word('list'),
-  login: word('login'),
+  login: serverPassword,
   become: word('become'),
   named: word('named'),
   argument: word('argument'),

@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process'
+import { randomUUID } from 'node:crypto'
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { type AddressInfo, createServer, connect as dial, type Server, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
@@ -38,6 +39,7 @@ export interface TestServer {
 
 // The cheapest kind, made once: other kinds are tested by ssh-hooks.test.ts.
 const hostKey = sshKeyPair().private
+export const serverPassword = `login-${randomUUID()}`
 const identityKey = sshKeyPair().private
 
 export async function testServer(faults: Faults = {}): Promise<TestServer> {
@@ -50,12 +52,15 @@ export async function testServer(faults: Faults = {}): Promise<TestServer> {
   const children = new Set<ChildProcess>()
   const server = new ssh2.Server({ hostKeys: [hostKey] }, (client) => {
     client.on('error', () => {})
-    // Tests of logins use any credential. Programs run only for the server's own key, so that other local users get no shell.
-    let hasKey = false
+    // Tests of logins use any credential. Programs run only for the server's own key and password, so that other local users get no shell.
+    let isTrusted = false
     client.on('authentication', (context) => {
-      hasKey = isAuthorized(context, identityKey)
+      isTrusted =
+        context.method === 'password'
+          ? context.password === serverPassword
+          : isAuthorized(context, identityKey)
     })
-    client.once('ready', () => hasKey && serve(client, faults, executed, children))
+    client.once('ready', () => isTrusted && serve(client, faults, executed, children))
     authenticate(client, faults, attempts)
   })
   await listening(server as unknown as Server)

@@ -31,7 +31,7 @@ export class Pool {
       clearTimeout(entry.idleTimer)
       entry.idleTimer = undefined
       if (entry.fingerprint === fingerprint && (await answers(login))) return login
-      void this.close(login)
+      void this.#close(login)
     }
     const login = await logIn()
     this.#entries.set(login, { host, destination, fingerprint })
@@ -45,11 +45,17 @@ export class Pool {
   /** Keeps a connection for the next run, unless it was evicted meanwhile. */
   async release(login: Login, idleMs: number): Promise<void> {
     const entry = this.#entries.get(login)
-    if (entry) entry.idleTimer = setTimeout(() => void this.close(login), idleMs)
-    else await this.close(login)
+    if (entry) entry.idleTimer = setTimeout(() => void this.#close(login), idleMs)
+    else await this.#close(login)
   }
 
-  close(login: Login): Promise<void> {
+  /** Closes a connection. Other logins to its host may be outdated for the same reason, such as new groups of the user. */
+  async discard(login: Login): Promise<void> {
+    const host = this.#entries.get(login)?.host
+    await Promise.all([this.#close(login), host !== undefined && this.evict(host)])
+  }
+
+  #close(login: Login): Promise<void> {
     this.#remove(login)
     return login.remote.close()
   }
@@ -58,7 +64,7 @@ export class Pool {
   async evict(host: string | undefined): Promise<void> {
     const matching = [...this.#entries].filter(([, entry]) => host === undefined || entry.host === host)
     await Promise.all(
-      matching.map(([login, { idleTimer }]) => (idleTimer ? this.close(login) : this.#remove(login))),
+      matching.map(([login, { idleTimer }]) => (idleTimer ? this.#close(login) : this.#remove(login))),
     )
   }
 

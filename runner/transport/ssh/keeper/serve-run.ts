@@ -46,7 +46,7 @@ export function serveRun(socket: Socket, pool: Pool, leases: Map<string, Lease>)
     if (keeps) await Promise.race([drained, sleep(drainMs)])
     leases.delete(id)
     login.client.removeListener('close', onClose)
-    await (keeps && channels.size === 0 ? pool.release(login, idleMs) : pool.close(login))
+    await (keeps && channels.size === 0 ? pool.release(login, idleMs) : pool.discard(login))
   }
   const perform = async (request: Request): Promise<unknown> => {
     switch (request.type) {

@@ -2,7 +2,7 @@ import type { Client } from 'ssh2'
 import { certificateAlgorithm, isCertificate, keyTypeOf, plainKey } from '../keys/certificate.js'
 
 /**
- * Host certificates, which ssh2 cannot negotiate: like ssh-hooks.ts this reaches into its inside (1.17.0, pinned). ssh2
+ * Host certificates, which ssh2 cannot negotiate: like login.ts, this uses its private members. ssh2
  * hands the certificate to the host verifier, which judges it, and then has to verify the exchange with the key within.
  */
 interface Inside {

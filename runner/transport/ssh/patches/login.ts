@@ -4,8 +4,7 @@ import type { Identity } from '../keys/identities.js'
 import { sshString, typeOfKey } from '../keys/wire.js'
 
 /**
- * With ssh-host-certificates.ts and ssh-whole-packets.ts the one place that reaches into ssh2's inside (1.17.0, pinned;
- * test/unit/transport/ssh-hooks.test.ts fails when it changes), for what its interface does not give: certificates and
+ * Uses private members of ssh2 (see docs/dependencies.md) for features that its API lacks: certificates and
  * security keys, a key that is offered with its signature at once (a round trip less), and the methods that are left
  * after a key was not taken.
  */
