@@ -3,4 +3,5 @@
 set -eu
 cd "$(dirname "$0")/.."
 sh scripts/setup.sh
+sh scripts/setup-kubernetes.sh || echo 'the tests with a real Kubernetes API server are skipped' >&2
 exec npx tsx test/run.ts "$@"

@@ -7,21 +7,15 @@
   when: k3s_addons_lines.length > 0
 
 - name: Apply namespaces and kinds of objects
-  k8s_manifest: &object
-    definition: <%= item.objects %>
-    namespace: <%= item.namespace %>
-    kubectl: <%= k3s_kubectl %>
-    timeout: <%= k3s_addons_timeout %>
-  loop: <%= k3s_addons.bases %>
-  loop_control: { label: <%= item.label %> }
+  k8s_manifest: { definition: <%= k3s_addons.batches.bases %>, kubectl: <%= k3s_kubectl %>, timeout: <%= k3s_addons_timeout %> }
+  when: k3s_addons.bases.length > 0
   delegate_to: <%= k3s_addons_speaker %>
   run_once: true
 
 # The API needs a moment to know a new kind, and k3s to create its own. An object that it calls invalid stays so.
 - name: Apply objects
-  k8s_manifest: *object
-  loop: <%= k3s_addons.others %>
-  loop_control: { label: <%= item.label %> }
+  k8s_manifest: { definition: <%= k3s_addons.batches.others %>, kubectl: <%= k3s_kubectl %>, timeout: <%= k3s_addons_timeout %> }
+  when: k3s_addons.others.length > 0
   delegate_to: <%= k3s_addons_speaker %>
   run_once: true
   register: k3s_addons_applied

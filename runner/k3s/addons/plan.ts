@@ -4,6 +4,8 @@ export interface AddonPlan {
   /** Namespaces and kinds of objects: others need them. */
   readonly bases: readonly AddonSource[]
   readonly others: readonly AddonSource[]
+  /** The objects of `bases` and of `others`, each with its namespace, for one kubectl. */
+  readonly batches: Readonly<Record<'bases' | 'others', readonly ClusterObject[]>>
   readonly deleted: readonly ClusterObject[]
   /** No longer requested, and not deleted. */
   readonly kept: readonly string[]
@@ -48,7 +50,14 @@ export function planAddons(sources: readonly AddonSource[], recorded: readonly s
     .filter(({ state }) => state === 'absent')
     .flatMap((source) => source.objects.map((object) => objectOf(lineOf(object, source))))
   const deleted = [...dropped.filter((line) => !kept.includes(line)).map(objectOf), ...absent]
+  const placed = present.flatMap(({ objects, namespace }) =>
+    objects.map((object) => ({
+      ...object,
+      metadata: { ...object.metadata, namespace: object.metadata.namespace ?? namespace },
+    })),
+  )
   return {
+    batches: { bases: placed.filter(isBase), others: placed.filter((object) => !isBase(object)) },
     bases: only(present, isBase),
     others: only(present, (object) => !isBase(object)),
     deleted: [...deleted.filter((object) => !isBase(object)), ...deleted.filter(isBase)],

@@ -92,7 +92,7 @@ export const unsupportedArguments: Readonly<Record<string, Unsupported>> = {
     generate_name: 'use `command: kubectl create`',
     label_selectors: 'use `command: kubectl delete -l`',
   },
-  k8s_info: { ...cluster, wait: 'use `until`', wait_condition: 'use `until`' },
+  k8s_info: cluster,
   lineinfile: {
     ...writes,
     others: 'omit it',

@@ -1,45 +1,57 @@
 import { z } from 'zod'
-import { defineModule, ModuleFailure } from '../kit/module.js'
-import { outputText } from '../kit/outcome.js'
+import { defineModule, ModuleFailure, type ProbeHost, type ResultFields } from '../kit/module.js'
 import { nameList } from '../kit/schema.js'
-import { shellScript } from '../kit/script.js'
 import { withoutEffect } from '../kit/without-effect.js'
 import { apiName } from './lib/args.js'
-import { connectionArgs, kubectlOf } from './lib/connection.js'
-import { resourceWord } from './lib/manifest.js'
+import { getKind } from './lib/client.js'
+import { clientOf, connectionArgs } from './lib/connection.js'
+import { hiddenFields, hideFields } from './lib/hidden-fields.js'
+import { type KubeObject, resourceWord } from './lib/manifest.js'
+import { isReady, poll, waitArgs } from './lib/readiness.js'
 
 const args = z.strictObject({
   kind: apiName.describe('Kind of the objects.'),
   api_version: apiName.default('v1').describe('API version of the kind.'),
   name: apiName.optional().describe('Name of one object.'),
-  namespace: apiName.optional().describe('Namespace. Default: all.'),
+  namespace: apiName.optional().describe('Namespace. Default: all, or with `name` that of the context.'),
   label_selectors: nameList.default([]).describe('Return only objects with these labels, such as `app=web`.'),
   field_selectors: nameList
     .default([])
     .describe('Return only objects with these fields, such as `status.phase=Running`.'),
   ...connectionArgs,
-  ...withoutEffect('hidden_fields', 'persist_config'),
+  hidden_fields: hiddenFields,
+  ...waitArgs,
+  ...withoutEffect('persist_config'),
 })
 
 type Args = z.output<typeof args>
 
-const probeScript = shellScript(
-  'k8s-info',
-  'probe',
-  ['kubectl', 'resource', 'name', 'namespace', 'labels', 'fields'],
-  `set -- get "$resource" -o json --request-timeout=60s
-if [ -n "$namespace" ]; then set -- "$@" -n "$namespace"; elif [ -z "$name" ]; then set -- "$@" --all-namespaces; fi
-[ -z "$labels" ] || set -- "$@" -l "$labels"
-if [ -n "$name" ]; then set -- "$@" --ignore-not-found "$name"
-elif [ -n "$fields" ]; then set -- "$@" --field-selector "$fields"
-fi
-if said=$(eval "$kubectl \\"\\$@\\" </dev/null" 2>&1); then printf '%s\\n' "$said"
-else
-  case $said in *"the server doesn't have a resource type"*) exit 0 ;; esac
-  printf '%s\\n' "$said" >&2
-  exit 1
-fi`,
-)
+/** Undefined if the cluster does not have the kind. */
+type Found = readonly KubeObject[] | undefined
+
+function read(host: ProbeHost, args: Args): Promise<Found> {
+  const { name, namespace, label_selectors: labels, field_selectors: fields } = args
+  const words = [resourceWord({ apiVersion: args.api_version, kind: args.kind })]
+  if (namespace !== undefined) words.push('-n', namespace)
+  else if (name === undefined) words.push('--all-namespaces')
+  if (name !== undefined && labels.length + fields.length === 0) words.push('--ignore-not-found', name)
+  else {
+    const selected = name === undefined ? fields : [...fields, `metadata.name=${name}`]
+    if (labels.length > 0) words.push(`--selector=${labels.join(',')}`)
+    if (selected.length > 0) words.push(`--field-selector=${selected.join(',')}`)
+  }
+  return getKind(clientOf(host, args), words)
+}
+
+const areReady = (args: Args, found: Found = []): boolean =>
+  found.length > 0 && found.every((one) => isReady(one, args.wait_condition))
+
+const subjectOf = ({ kind, name = 'objects' }: Args): string => `${kind} ${name}`
+
+const fieldsOf = (args: Args, found: Found): ResultFields => ({
+  resources: (found ?? []).map((one) => hideFields(one, args.hidden_fields)),
+  api_found: found !== undefined,
+})
 
 /** What the cluster has. */
 export const k8sInfo = defineModule({
@@ -54,25 +66,27 @@ export const k8sInfo = defineModule({
   args,
   aliases: { api: 'api_version', version: 'api_version', verify_ssl: 'validate_certs' },
   canOverlap: true,
-  async probe(host, args: Args): Promise<readonly unknown[]> {
-    const values = {
-      kubectl: kubectlOf(args),
-      resource: resourceWord({ apiVersion: args.api_version, kind: args.kind }),
-      name: args.name ?? '',
-      namespace: args.namespace ?? '',
-      labels: args.label_selectors.join(','),
-      fields: args.field_selectors.join(','),
-    }
-    const printed = outputText((await host.query(probeScript(values))).stdout)
-    if (printed === '') return []
-    try {
-      const found = JSON.parse(printed) as { readonly kind?: string; readonly items?: readonly unknown[] }
-      return found.items ?? [found]
-    } catch {
-      throw new ModuleFailure(`kubectl printed no objects: ${printed.slice(0, 200)}`)
-    }
+  probe: read,
+  diff: (args, found) =>
+    args.wait && !areReady(args, found)
+      ? { summary: [`wait for ${subjectOf(args)}`], waits: true, data: undefined }
+      : undefined,
+  async apply(host, args) {
+    const found = await poll(
+      host,
+      args,
+      () => read(host, args),
+      (now) => areReady(args, now),
+    )
+    if (areReady(args, found)) return fieldsOf(args, found)
+    const pending = (found ?? [])
+      .filter((one) => !isReady(one, args.wait_condition))
+      .map((one) => one.metadata.name)
+    const seen = pending.length > 0 ? `not ready: ${pending.join(', ')}` : 'none exists'
+    throw new ModuleFailure(
+      `waited ${args.wait_timeout} s for ${subjectOf(args)}; ${seen}`,
+      fieldsOf(args, found),
+    )
   },
-  diff: () => undefined,
-  apply: async () => ({}),
-  result: (_args, resources) => ({ resources, api_found: true }),
+  result: fieldsOf,
 })

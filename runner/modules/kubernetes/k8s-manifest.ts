@@ -1,19 +1,12 @@
 import { z } from 'zod'
-import { type Change, defineModule, ModuleFailure } from '../kit/module.js'
-import { outputFields, outputText } from '../kit/outcome.js'
+import { defineModule, ModuleFailure, type ProbeHost } from '../kit/module.js'
+import { outputLines } from '../kit/outcome.js'
 import { bool, name, seconds, withoutNul } from '../kit/schema.js'
-import { shellScript } from '../kit/script.js'
-import { joinWords } from '../kit/shell-words.js'
-import { kubectl, kubectlFunction, kubectlLine, retryFunction } from './lib/args.js'
-import {
-  byNamespace,
-  covers,
-  isInvalid,
-  type KubeObject,
-  liveText,
-  resourceWord,
-  wantedText,
-} from './lib/manifest.js'
+import { kubectl, kubectlLine } from './lib/args.js'
+import { type Client, kubectlFailure } from './lib/client.js'
+import { inNamespace } from './lib/manifest.js'
+import { changeOf, type ObjectPlan, planObjects } from './lib/object-plan.js'
+import { batchesOf, type Strategy, send } from './lib/write.js'
 
 const object = z.looseObject({
   apiVersion: z
@@ -55,36 +48,16 @@ const args = z.strictObject({
 
 type Args = z.output<typeof args>
 
-const probeScript = shellScript(
-  'probe-manifest',
-  'probe',
-  ['kubectl', 'timeout', 'asks'],
-  `${kubectlFunction}${retryFunction}err=$(mktemp) || exit 1
-trap 'rm -f -- "$err"' EXIT
-ask() {
-  if out=$(retry kube get "$1" "$2" -n "$3" -o json "--request-timeout=\${timeout}s" 2>"$err"); then
-    printf '%s\\n' "$out" | tr '\\n' ' '
-    echo
-  elif grep -Eq 'NotFound|not found|have a resource type|no matches for kind' "$err"; then echo absent
-  else
-    cat "$err" >&2
-    exit 1
-  fi
-}
-eval "$asks"`,
-)
+const clientOf = (host: ProbeHost, { kubectl, timeout }: Args): Client => ({
+  host,
+  kubectl: kubectlLine(kubectl),
+  timeout,
+})
 
-const applyScript = shellScript(
-  'apply-manifest',
-  'apply',
-  ['kubectl', 'words'],
-  `${retryFunction}objects=$(cat) || exit 1
-send() {
-  printf '%s\\n' "$objects" | eval "$kubectl \\"\\$@\\""
-}
-eval "set -- $words"
-retry send "$@"`,
-)
+const strategyOf = ({ state, server_side }: Args): Strategy =>
+  state === 'absent'
+    ? { verb: 'delete' }
+    : { verb: 'apply', serverSide: server_side ? { force: true } : undefined }
 
 /** Objects of the cluster. */
 export const k8sManifest = defineModule({
@@ -92,78 +65,31 @@ export const k8sManifest = defineModule({
   doc: {
     summary: 'Apply objects to the cluster, or delete them',
     description:
-      'Runs kubectl on the host of the task, which must be a server. An object is unchanged if the cluster has every ' +
-      'given field with its value. Write values in the form that the cluster uses (`1`, not `1000m`); otherwise every run ' +
-      'reports a change. A failed result has `invalid: true` if the API server rejects the object itself, so that a ' +
+      'Runs `kubectl apply` on the host of the task, which must be a server. Fields that were applied before and are no longer ' +
+      'given are removed; use `k8s` to change single fields. Objects of about 256 KiB and more are always merged by the ' +
+      'server. A failed result has `invalid: true` if the API server rejects the object itself, so that a ' +
       'retry cannot help.',
     examples: [
       '- name: Create a namespace\n  k8s_manifest: { definition: { apiVersion: v1, kind: Namespace, metadata: { name: shop } } }\n  delegate_to: <%= groups.server[0] %>',
     ],
   },
   args,
-  async probe(host, args: Args) {
-    const asks = args.definition
-      .map((one) =>
-        joinWords(['ask', resourceWord(one), one.metadata.name, one.metadata.namespace ?? args.namespace]),
-      )
-      .join('\n')
-    const values = { kubectl: kubectlLine(args.kubectl), timeout: `${Math.ceil(args.timeout)}`, asks }
-    const lines = outputText((await host.query(probeScript(values))).stdout).split('\n')
-    return args.definition.map((_one, at) => readLive(lines[at]))
+  probe(host, args: Args): Promise<readonly ObjectPlan[]> {
+    const objects = args.definition.map((one) => inNamespace(one, args.namespace))
+    return planObjects(clientOf(host, args), objects, strategyOf(args))
   },
-  diff(args, live): Change<readonly KubeObject[]> | undefined {
-    const wanted = args.definition as readonly KubeObject[]
-    const changed = wanted.flatMap((one, at) => {
-      const now = live[at]
-      if (args.state === 'absent') return now ? [{ one, now }] : []
-      return now && covers(one, now) ? [] : [{ one, now }]
-    })
-    if (changed.length === 0) return undefined
-    const label = ({ kind, metadata }: KubeObject) =>
-      `${kind} ${metadata.namespace ?? args.namespace}/${metadata.name}`
-    return {
-      summary: changed.map(({ one }) => `${args.state === 'absent' ? 'delete' : 'apply'} ${label(one)}`),
-      differences: changed.map(({ one, now }) => ({
-        subject: label(one),
-        before: liveText(one, now),
-        after: args.state === 'absent' ? '' : wantedText(one),
-      })),
-      data: changed.map(({ one }) => one),
-    }
-  },
+  diff: (_args, plans) => changeOf(plans),
   async apply(host, args, { data }) {
-    const verb = args.state === 'absent' ? ['delete', '--ignore-not-found=true'] : ['apply']
-    const side = args.server_side && args.state === 'present' ? ['--server-side', '--force-conflicts'] : []
-    const lines: unknown[] = []
-    for (const objects of byNamespace(data)) {
-      // kubectl refuses an object that names another namespace than `-n` does.
-      const namespace = objects[0]!.metadata.namespace ?? args.namespace
-      const words = joinWords([...verb, ...side, '-n', namespace, '-f', '-'])
-      const stdin = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects })
-      const use = { stdin, timeoutMs: (args.timeout * (objects.length + 1) + 60) * 1000 }
-      const completed = await host.run(applyScript({ kubectl: kubectlLine(args.kubectl), words }, use))
-      const fields = outputFields(completed)
-      if (completed.code !== 0) {
-        const changed = lines.length > 0
-        const invalid = isInvalid(fields.stderr)
-        throw new ModuleFailure(`kubectl ${verb[0]} failed: ${fields.stderr}`, {
-          ...fields,
-          changed,
-          invalid,
-        })
-      }
-      lines.push(...fields.stdout_lines)
+    const lines: string[] = []
+    for (const batch of batchesOf(data.filter(({ changed }) => changed))) {
+      const completed = await send(clientOf(host, args), batch)
+      lines.push(...outputLines(completed.stdout))
+      if (completed.code === 0) continue
+      const objects = batch.flatMap(({ object, live = object }) => [object, live])
+      const { message, fields } = kubectlFailure(strategyOf(args).verb, completed, objects)
+      throw new ModuleFailure(message, { ...fields, changed: lines.length > 0 })
     }
     return { stdout_lines: lines }
   },
-  result: (args, live) => ({ state: args.state, resources: live.map((one) => one ?? null) }),
+  result: (args, plans) => ({ state: args.state, resources: plans.map(({ live }) => live ?? null) }),
 })
-
-function readLive(line = ''): KubeObject | undefined {
-  if (line === 'absent') return undefined
-  try {
-    return JSON.parse(line) as KubeObject
-  } catch {
-    throw new ModuleFailure(`kubectl printed no object: ${line.slice(0, 200)}`)
-  }
-}

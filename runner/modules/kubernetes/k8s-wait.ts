@@ -23,7 +23,7 @@ const args = z
     api: bool.default(false).describe('Wait until the API server is ready (/readyz).'),
     kubectl,
     timeout: seconds.default(300).describe('How long to wait, in seconds.'),
-    sleep: seconds.default(2).describe('Seconds between two checks.'),
+    sleep: seconds.default(2).describe('Seconds between two checks, while the node cannot be watched.'),
   })
   .superRefine((value, context) => {
     const ofNode = value.ready !== undefined || value.voter !== undefined || value.version !== undefined
@@ -42,28 +42,50 @@ const script = shellScript(
   'k8s-wait',
   'probe',
   ['kubectl', 'node', 'ready', 'since', 'voter', 'version', 'absent', 'api', 'limit', 'pause'],
-  `${kubectlFunction}err=$(mktemp) || exit 1
-trap 'rm -f -- "$err"' EXIT
+  `${kubectlFunction}dir=$(mktemp -d) || exit 1
+err=$dir/err
+watcher=''
+trap '[ -z "$watcher" ] || kill "$watcher" 2>/dev/null; rm -rf -- "$dir"' EXIT
 trap 'exit 143' HUP INT TERM
-look() {
-  if [ "$api" = yes ]; then
-    if ! kube get --raw /readyz --request-timeout=10s >/dev/null 2>"$err"; then
-      seen="the API is not ready: $(tail -n 1 "$err")"
-      return 1
-    fi
-    seen='the API is ready'
-  fi
-  [ -n "$node" ] || return 0
-  if ! seen=$(kube get node "$node" --request-timeout=10s -o "jsonpath={.status.nodeInfo.kubeletVersion} {range .status.conditions[*]}{.type}={.status} {end}{.status.conditions[?(@.type==\\"Ready\\")].lastHeartbeatTime}" 2>"$err"); then
+format='jsonpath={.status.nodeInfo.kubeletVersion} {range .status.conditions[*]}{.type}={.status} {end}{.status.conditions[?(@.type=="Ready")].lastHeartbeatTime}{"\\n"}'
+check_api() {
+  [ "$api" = yes ] || return 0
+  seen='the API is ready'
+  kube get --raw /readyz --request-timeout=10s >/dev/null 2>"$err" && return 0
+  seen="the API is not ready: $(tail -n 1 "$err")"
+  return 1
+}
+# One kubectl reports every change of the node, also its registration. It is renewed, because a watch can stall unnoticed.
+watch_node() {
+  left=$((end - $(date +%s)))
+  [ "$left" -gt 0 ] && [ "$absent" = no ] && [ "$reachable" = yes ] || return 1
+  [ "$left" -le 20 ] || left=20
+  [ -p "$dir/events" ] || mkfifo "$dir/events" || return 1
+  set -- get nodes --field-selector "metadata.name=$node" --watch "--request-timeout=\${left}s" -o "$format"
+  (eval "exec env $kubectl \\"\\$@\\"") </dev/null 2>/dev/null >"$dir/events" &
+  watcher=$!
+  while IFS= read -r seen; do
+    if matches; then return 0; fi
+  done <"$dir/events"
+  wait "$watcher"
+  watcher=''
+  return 1
+}
+check_node() {
+  reachable=yes
+  if ! seen=$(kube get node "$node" --request-timeout=10s -o "$format" 2>"$err"); then
     if grep -q 'NotFound' "$err"; then
       seen="the cluster has no node $node"
       [ "$absent" = yes ]
       return
     fi
+    reachable=no
     seen="kubectl fails: $(tail -n 1 "$err")"
     return 1
   fi
-  [ "$absent" = no ] || return 1
+  [ "$absent" = no ] && matches
+}
+matches() {
   reported=\${seen##* }
   seen=\${seen% *}
   if [ -n "$version" ] && [ "\${seen%% *}" != "$version" ]; then return 1; fi
@@ -81,7 +103,8 @@ condition() {
   esac
 }
 end=$(($(date +%s) + limit))
-until look; do
+reachable=yes
+until check_api && { [ -z "$node" ] || watch_node || check_node; }; do
   if [ "$(date +%s)" -ge "$end" ]; then
     printf 'unmet\\n%s\\n' "$seen"
     exit 0

@@ -1,5 +1,7 @@
+import type { ProbeHost } from '../../kit/module.js'
 import { bool, name, path } from '../../kit/schema.js'
-import { joinWords } from '../../kit/shell-words.js'
+import { joinExpandedWords, joinWords } from '../../kit/shell-words.js'
+import type { Client } from './client.js'
 
 /** How modules of Ansible's collection for Kubernetes reach the cluster. */
 export const connectionArgs = {
@@ -23,14 +25,16 @@ export interface Connection {
 
 const own = `if command -v kubectl >/dev/null 2>&1; then exec kubectl "$@"; else exec /usr/local/bin/k3s kubectl "$@"; fi`
 
-/** kubectl as a line of sh: the host's own, or that in k3s. */
-export const kubectlOf = ({ kubeconfig, context, validate_certs }: Connection): string =>
-  joinWords([
+/** The kubectl of the host, or the one in k3s. */
+export function clientOf(host: ProbeHost, { kubeconfig, context, validate_certs }: Connection): Client {
+  const command = joinWords([
     ...['sh', '-c', own, 'kubectl'],
-    ...(kubeconfig === undefined ? [] : ['--kubeconfig', kubeconfig]),
     ...(context === undefined ? [] : ['--context', context]),
     ...(validate_certs ? [] : ['--insecure-skip-tls-verify']),
   ])
+  const file = kubeconfig === undefined ? '' : ` --kubeconfig ${joinExpandedWords([kubeconfig])}`
+  return { host, kubectl: command + file, timeout: 60 }
+}
 
 /** helm finds the cluster by the same file; on a server of k3s it has to be told where that is. */
 export const useKubeconfig = `if [ -n "$kubeconfig" ]; then

@@ -10,13 +10,6 @@ import { localHost } from '../../../support/local-host.js'
 
 /** They answer with files of $STATE, and keep what they are told in `log`. */
 const standIns = {
-  kubectl: `for word; do case $word in get) verb=get ;; apply | delete | wait | rollout) verb=other ;; esac; done
-if [ "$verb" = get ]; then
-  cat "$STATE/live" 2>/dev/null || { echo 'Error from server (NotFound): "x" not found' >&2; exit 1; }
-else
-  echo "$*" >>"$STATE/log"
-  cat >>"$STATE/log"
-fi`,
   helm: `case "$1 $2" in
   'repo list') cat "$STATE/repos" 2>/dev/null || { echo 'Error: no repositories to show' >&2; exit 1; } ;;
   'list '*) cat "$STATE/releases" ;;
@@ -53,47 +46,6 @@ describe.each(shellNames)('under %s', (name) => {
   beforeEach(() => {
     rmSync(STATE, { recursive: true, force: true })
     mkdirSync(STATE)
-  })
-
-  test('k8s: by its name, out of a file of the host, out of a template', async () => {
-    const args = { kind: 'Namespace', name: 'shop', kubeconfig: "/it's one" }
-    expect((await play('k8s', args, true)).change?.summary).toEqual(['apply Namespace default/shop'])
-    expect(log()).toContain("--kubeconfig /it's one apply -n default -f -\n")
-    expect(log()).toContain('"items":[{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"shop"}}]')
-    set('live', { ...shop, status: {} })
-    expect((await play('k8s', args)).change).toBeUndefined()
-    expect((await play('k8s', { ...args, state: 'absent' })).change?.summary).toEqual([
-      'delete Namespace default/shop',
-    ])
-    const src = join(STATE, 'shop.yaml')
-    expect((await play('k8s', { src })).change?.requires).toEqual([`file:${src}`])
-    writeFileSync(src, '# one\n---\napiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n---\n')
-    expect((await play('k8s', { src })).change).toBeUndefined()
-    writeFileSync(
-      join(STATE, 't.j2'),
-      'apiVersion: v1\nkind: Namespace\nmetadata: {name: shop, labels: {a: b}}\n',
-    )
-    expect((await play('k8s', { template: 't.j2' })).change).toBeDefined()
-  })
-
-  test('k8s: objects that are not there are not patched; a change is waited for', async () => {
-    const definition = {
-      apiVersion: 'apps/v1',
-      kind: 'Deployment',
-      metadata: { name: 'web', namespace: 'shop' },
-    }
-    expect((await play('k8s', { definition, state: 'patched' })).change).toBeUndefined()
-    await play('k8s', { definition, wait: true, wait_timeout: 9 }, true)
-    expect(log()).toContain('rollout status Deployment.v1.apps/web -n shop --timeout=9s\n')
-  })
-
-  test('k8s_info', async () => {
-    set('live', { kind: 'List', items: [shop] })
-    expect((await play('k8s_info', { kind: 'Namespace' })).fields.resources).toEqual([shop])
-    set('live', shop)
-    expect((await play('k8s_info', { kind: 'Namespace', name: 'shop' })).fields.resources).toEqual([shop])
-    rmSync(join(STATE, 'live'))
-    await expect(play('k8s_info', { kind: 'Namespace' })).rejects.toThrow('NotFound')
   })
 
   test('helm_repository', async () => {

@@ -48,10 +48,12 @@ describe.each([['dash'], ['bash'], ['busybox ash']])('in %s, while etcd elects a
   it('objects are sent again, as they were', async () => {
     const api = given('')
     const args = k8sManifest.args.parse({ definition, kubectl: api.kubectl })
-    const change = k8sManifest.diff(args, [undefined])
+    const change = k8sManifest.diff(args, [
+      { object: definition, live: undefined, strategy: { verb: 'apply' }, changed: true },
+    ])
     api.write('fails', elects)
     expect(await k8sManifest.apply?.(host(), args, change!)).toEqual({ stdout_lines: ['apply done'] })
-    expect(JSON.parse(api.read('applied')).items).toEqual([definition])
+    expect(JSON.parse(api.read('applied'))).toEqual(definition)
     expect(api.read('log')).toBe('apply\napply\n')
   })
 

@@ -1,12 +1,6 @@
 import { expect, test } from 'vitest'
-import {
-  byNamespace,
-  covers,
-  isInvalid,
-  liveText,
-  resourceWord,
-  wantedText,
-} from '../../../../runner/modules/kubernetes/lib/manifest.js'
+import { covers } from '../../../../runner/modules/kubernetes/lib/compare.js'
+import { isInvalid, objectText, resourceWord } from '../../../../runner/modules/kubernetes/lib/manifest.js'
 
 const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 's' }, stringData: { p: 'hunter2' } }
 const live = {
@@ -32,7 +26,7 @@ test('what the cluster adds is no difference; what is given and differs is', () 
 test('a secret is compared as the server keeps it, and never shown', () => {
   expect(covers(secret, live)).toBe(true)
   expect(covers({ ...secret, stringData: { p: 'other' } }, live)).toBe(false)
-  for (const shown of [liveText(secret, live), wantedText(secret), wantedText(live)]) {
+  for (const shown of [objectText(live), objectText(secret, live)]) {
     expect(shown).not.toContain('hunter2')
     expect(shown).not.toContain('aHVudGVyMg==')
   }
@@ -41,21 +35,6 @@ test('a secret is compared as the server keeps it, and never shown', () => {
 test('kinds with a group are asked for with it', () => {
   expect(resourceWord({ apiVersion: 'apps/v1', kind: 'Deployment' })).toBe('Deployment.v1.apps')
   expect(resourceWord({ apiVersion: 'v1', kind: 'Pod' })).toBe('Pod')
-})
-
-test('objects are applied in their order, each kubectl in one namespace', () => {
-  const object = (name: string, namespace?: string) => ({
-    apiVersion: 'v1',
-    kind: 'ConfigMap',
-    metadata: { name, namespace },
-  })
-  const groups = byNamespace([object('a'), object('b'), object('c', 'x'), object('d', 'y'), object('e')])
-  expect(groups.map((group) => group.map(({ metadata }) => metadata.name).join(''))).toEqual([
-    'ab',
-    'c',
-    'd',
-    'e',
-  ])
 })
 
 test.each([

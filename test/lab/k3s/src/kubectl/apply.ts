@@ -6,6 +6,9 @@ import { CommandError } from '../core/log.js'
 import { type Connection, ServerError } from './connection.js'
 import { type Args, flag } from './flags.js'
 
+/** A stream of JSON objects as YAML documents. */
+const asYaml = (text: string): string => text.replaceAll('}\n{', '}\n---\n{')
+
 /** The objects of all -f files; `-` is stdin. */
 export async function objectsOf(args: Args): Promise<KubeObject[]> {
   const files = args.flags.get('filename') ?? []
@@ -22,7 +25,7 @@ export async function objectsOf(args: Args): Promise<KubeObject[]> {
             .map((name) => `${file}/${name}`)
         : [file]
     for (const name of names.sort())
-      objects.push(...(await parseObjects(fs.readFileSync(name === '-' ? 0 : name, 'utf8'))))
+      objects.push(...(await parseObjects(asYaml(fs.readFileSync(name === '-' ? 0 : name, 'utf8')))))
   }
   if (objects.length === 0) throw new CommandError('error: no objects passed to apply')
   for (const object of objects)
@@ -61,25 +64,49 @@ export function inNamespace(
   return { fit: objects.filter((object) => !other(object)), problems }
 }
 
+const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
+
 /** `kubectl apply -f`. */
 export async function apply(connection: Connection, args: Args): Promise<void> {
   const { fit, problems } = inNamespace(args, await objectsOf(args))
-  for (const object of fit) {
-    const { resource, namespace, label } = placeOf(args, object)
-    const path = pathOf(resource, namespace, object.metadata.name)
-    let old: KubeObject | undefined
-    try {
-      old = await connection.call<KubeObject>('GET', path)
-    } catch (error) {
-      if (!(error instanceof ServerError) || error.status !== 404) throw error
-    }
-    if (old === undefined) await connection.call('POST', pathOf(resource, namespace), object)
-    const same =
-      old !== undefined && JSON.stringify(sorted(mergePatch(old, object))) === JSON.stringify(sorted(old))
-    if (old !== undefined && !same) await connection.call('PATCH', path, object)
-    process.stdout.write(`${label} ${old === undefined ? 'created' : same ? 'unchanged' : 'configured'}\n`)
-  }
+  const items: unknown[] = []
+  for (const object of fit) items.push(await applyOne(connection, args, object))
+  if (flag(args, 'output') === 'json')
+    process.stdout.write(`${JSON.stringify({ apiVersion: 'v1', kind: 'List', items })}\n`)
   if (problems.length > 0) throw new CommandError(problems.join('\n'))
+}
+
+async function applyOne(connection: Connection, args: Args, given: KubeObject): Promise<unknown> {
+  const { resource, namespace, label } = placeOf(args, given)
+  const path = pathOf(resource, namespace, given.metadata.name)
+  const old = await connection.call<KubeObject>('GET', path).catch((error: unknown) => {
+    if (error instanceof ServerError && error.status === 404) return undefined
+    throw error
+  })
+  const placed = mergePatch(given, { metadata: { namespace: resource.namespaced ? namespace : null } })
+  const object = mergePatch(placed, { metadata: { annotations: { [lastApplied]: JSON.stringify(placed) } } })
+  const patch = withRemovals(object, JSON.parse(old?.metadata.annotations?.[lastApplied] ?? '{}'))
+  const merged = mergePatch(old, patch)
+  const same = JSON.stringify(sorted(merged)) === JSON.stringify(sorted(old))
+  if (!same && !args.flags.has('dry-run'))
+    await (old
+      ? connection.call('PATCH', path, patch)
+      : connection.call('POST', pathOf(resource, namespace), object))
+  if (!args.flags.has('output'))
+    process.stdout.write(`${label} ${old === undefined ? 'created' : same ? 'unchanged' : 'configured'}\n`)
+  return merged
+}
+
+const isMapping = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+
+/** Sets the fields to null that only the last applied object has. */
+function withRemovals(wanted: unknown, last: unknown): unknown {
+  if (!isMapping(wanted) || !isMapping(last)) return wanted ?? null
+  return {
+    ...wanted,
+    ...Object.fromEntries(Object.keys(last).map((key) => [key, withRemovals(wanted[key], last[key])])),
+  }
 }
 
 /** `kubectl create -f`, and `kubectl create namespace NAME`. */

@@ -1,7 +1,8 @@
 import { findResource, type KubeObject, pathOf, type Resource, resourceOf } from '../api/resources.js'
-import { CommandError } from '../core/log.js'
+import { CommandError, sleep } from '../core/log.js'
+import { objectsOf, placeOf } from './apply.js'
 import { type Connection, ServerError, statusError } from './connection.js'
-import { type Args, flag, isOn } from './flags.js'
+import { type Args, durationMs, flag, isOn } from './flags.js'
 import { renderJsonPath, select } from './jsonpath.js'
 import { objectRows, renderTable } from './table.js'
 
@@ -73,7 +74,9 @@ export async function fetchObjects(
 export async function get(connection: Connection, args: Args): Promise<void> {
   const path = flag(args, 'raw')
   if (path !== undefined) return getRaw(connection, path)
+  if (args.flags.has('filename')) return getFiles(connection, args)
   const wanted = parseWanted(args.words)
+  if (isOn(args, 'watch')) return watch(connection, args, wanted[0]!)
   const missing: string[] = []
   const groups: { resource: Resource; objects: KubeObject[] }[] = []
   for (const item of wanted)
@@ -82,6 +85,36 @@ export async function get(connection: Connection, args: Args): Promise<void> {
   if (missing.length === 0 || groups.some((group) => group.objects.length > 0))
     await print(args, groups, single)
   if (missing.length > 0 && !isOn(args, 'ignore-not-found')) throw new CommandError(missing.join('\n'))
+}
+
+async function getFiles(connection: Connection, args: Args): Promise<void> {
+  const missing: string[] = []
+  const groups: { resource: Resource; objects: KubeObject[] }[] = []
+  for (const object of await objectsOf(args)) {
+    const { resource, namespace } = placeOf(args, object)
+    const scope = { words: [], flags: new Map([['namespace', [namespace]]]) }
+    groups.push({
+      resource,
+      objects: await fetchObjects(connection, scope, { resource, names: [object.metadata.name] }, missing),
+    })
+  }
+  if (missing.length < groups.length) await print(args, groups, false)
+  if (missing.length > 0 && !isOn(args, 'ignore-not-found')) throw new CommandError(missing.join('\n'))
+}
+
+/** The API of the stand-in has no watches, so this polls. */
+async function watch(connection: Connection, args: Args, wanted: Wanted): Promise<void> {
+  const end = Date.now() + (durationMs(flag(args, 'request-timeout') ?? '0') || Infinity)
+  const printed = new Map<string, string>()
+  while (Date.now() < end) {
+    for (const object of await fetchObjects(connection, args, wanted, [])) {
+      const text = JSON.stringify(object)
+      if (printed.get(object.metadata.name) !== text)
+        await print(args, [{ ...wanted, objects: [object] }], true)
+      printed.set(object.metadata.name, text)
+    }
+    await sleep(200)
+  }
 }
 
 async function getRaw(connection: Connection, path: string): Promise<void> {

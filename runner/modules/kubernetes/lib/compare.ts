@@ -1,0 +1,84 @@
+import { isDeepStrictEqual } from 'node:util'
+import { encodeSecret, type KubeObject } from './manifest.js'
+
+const lastAppliedKey = 'kubectl.kubernetes.io/last-applied-configuration'
+
+/** `exact`: items of lists may have no further fields, because a patch may replace the list. */
+type Lists = 'exact' | 'partial'
+
+/** Whether the live object has every field of the wanted one, with its value; null and absent are the same. */
+export function covers(wanted: KubeObject, live: KubeObject, lists: Lists = 'partial'): boolean {
+  const { apiVersion: _version, ...rest } = encodeSecret(wanted)
+  const { namespace: _namespace, creationTimestamp: _created, annotations, ...metadata } = wanted.metadata
+  return (
+    has({ ...rest, metadata }, live, lists) &&
+    (annotations === undefined || has(annotations, live.metadata.annotations ?? {}, lists))
+  )
+}
+
+function has(wanted: unknown, live: unknown, lists: Lists): boolean {
+  if (typeof wanted !== 'object' || wanted === null) return wanted === (live ?? null)
+  if (typeof live !== 'object' || live === null) return false
+  if (!Array.isArray(wanted))
+    return Object.entries(wanted).every(([key, value]) =>
+      has(value, (live as Record<string, unknown>)[key], lists),
+    )
+  if (lists === 'exact') return isDeepStrictEqual(wanted, live)
+  return (
+    Array.isArray(live) &&
+    wanted.length === live.length &&
+    wanted.every((one, at) => has(one, live[at], lists))
+  )
+}
+
+function lastApplied(live: KubeObject): KubeObject | undefined {
+  try {
+    const last = JSON.parse(live.metadata.annotations?.[lastAppliedKey] ?? '') as KubeObject
+    return last.metadata ? last : undefined
+  } catch {
+    return undefined
+  }
+}
+
+/** Whether this very object was applied last, and none of its fields has changed since. */
+export function isApplied(wanted: KubeObject, live: KubeObject): boolean {
+  const last = lastApplied(live)
+  return (
+    last !== undefined && covers(wanted, live) && covers(last, wanted) && covers(wanted, encodeSecret(last))
+  )
+}
+
+/** `kubectl apply` does not remove a key that was last applied as `stringData`, unless it is set to null. */
+export function withRemovedSecretKeys(wanted: KubeObject, live: KubeObject): KubeObject {
+  const keys = wanted.kind === 'Secret' ? Object.keys(lastApplied(live)?.stringData ?? {}) : []
+  if (keys.length === 0) return wanted
+  return {
+    ...wanted,
+    data: { ...Object.fromEntries(keys.map((key) => [key, null])), ...(wanted.data as object) },
+  }
+}
+
+const bookkeeping = ['creationTimestamp', 'generation', 'managedFields', 'resourceVersion', 'uid']
+
+/** An object without its status and the bookkeeping of the API server and kubectl. */
+export function contentOf({ status: _status, ...object }: KubeObject): KubeObject {
+  const { [lastAppliedKey]: _last, ...annotations } = object.metadata.annotations ?? {}
+  const kept = Object.entries(object.metadata).filter(([key]) => !bookkeeping.includes(key))
+  const metadata = {
+    ...Object.fromEntries(kept),
+    name: object.metadata.name,
+    annotations: Object.keys(annotations).length > 0 ? annotations : undefined,
+  }
+  return { ...object, metadata }
+}
+
+/** Whether writing `wanted` left the object as it was. Controllers change the status at any time, so it counts only if it is given. */
+export function isUnchanged(wanted: KubeObject, before: KubeObject, after: KubeObject): boolean {
+  const hasStatus = Object.keys(wanted.status ?? {}).length > 0
+  const compared = (object: KubeObject) => [
+    contentOf(object),
+    lastApplied(object),
+    hasStatus && object.status,
+  ]
+  return isDeepStrictEqual(compared(before), compared(after))
+}

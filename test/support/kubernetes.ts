@@ -1,0 +1,47 @@
+import { afterAll, beforeAll, beforeEach, expect } from 'vitest'
+import { findModule } from '../../runner/modules/registry.js'
+import { type ApiServer, hasKubernetes, startApiServer } from './api-server.js'
+import { localController, runModule } from './cases.js'
+import { localHost } from './local-host.js'
+
+/** Starts an API server for the tests of a file, and runs modules against it. */
+export function useApiServer() {
+  let server: ApiServer
+  beforeAll(async () => {
+    if (hasKubernetes) server = await startApiServer()
+  })
+  beforeEach(({ skip }) =>
+    skip(!hasKubernetes, 'no kube-apiserver: run scripts/setup-kubernetes.sh, which needs micromamba'),
+  )
+  afterAll(() => server?.stop())
+  const run = (module: string, args: object, { apply = true, shell = 'dash' } = {}) =>
+    runModule(
+      findModule(module)!,
+      module === 'k8s_manifest' ? { kubectl: 'kubectl', ...args } : args,
+      { host: localHost(shell.split(' '), server.env), controller: localController(server.home) },
+      apply,
+    )
+  return {
+    run,
+    home: () => server.home,
+    kubectl: (...words: string[]) => server.kubectl(...words),
+    get: async (object: string) =>
+      JSON.parse(await server.kubectl('get', ...object.split(' '), '-o', 'json')),
+    setStatus: (object: string, status: object) =>
+      server.kubectl(
+        'patch',
+        object,
+        '--subresource=status',
+        '--type=merge',
+        '-p',
+        JSON.stringify({ status }),
+      ),
+    /** Expects a change in the first run and none in the second. */
+    async converge(module: string, args: object) {
+      const first = await run(module, args)
+      expect(first.change).toBeDefined()
+      expect((await run(module, args)).change).toBeUndefined()
+      return first
+    },
+  }
+}
