@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process'
+import { bsdEnvironment } from './bsd-tools.js'
 import type { Channel, ChannelEnd, Remote } from './channel.js'
 
 /** Tasks of so many hosts run at the same time on the controller. */
@@ -9,7 +10,8 @@ export function localRemote(shell = '/bin/sh'): Remote {
   const children = new Set<ChildProcess>()
   return {
     exec: async (command) => {
-      const child = spawn(shell, ['-c', command], { detached: true, stdio: ['pipe', 'pipe', 'pipe'] })
+      const env = { ...process.env, ...(await bsdEnvironment()) }
+      const child = spawn(shell, ['-c', command], { env, detached: true, stdio: ['pipe', 'pipe', 'pipe'] })
       children.add(child)
       const channel = childChannel(child)
       void channel.ended.then(() => children.delete(child))
