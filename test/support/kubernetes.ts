@@ -18,7 +18,10 @@ export function useApiServer() {
     runModule(
       findModule(module)!,
       module === 'k8s_manifest' ? { kubectl: 'kubectl', ...args } : args,
-      { host: localHost(shell.split(' '), server.env), controller: localController(server.home) },
+      {
+        host: localHost(shell === 'busybox' ? [shell, 'ash'] : [shell], server.env),
+        controller: localController(server.home),
+      },
       apply,
     )
   return {

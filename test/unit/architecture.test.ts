@@ -125,6 +125,7 @@ describe('architecture', () => {
       'expression/jinja/programs.ts',
       'inventory/program.ts',
       'secrets/sops.ts',
+      'transport/session/bsd-tools.ts',
       'transport/session/local.ts',
       'transport/ssh/config/match-exec.ts',
       // Itself, to keep connections.

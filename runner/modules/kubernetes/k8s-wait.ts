@@ -61,10 +61,17 @@ watch_node() {
   [ "$left" -gt 0 ] && [ "$absent" = no ] && [ "$reachable" = yes ] || return 1
   [ "$left" -le 20 ] || left=20
   [ -p "$dir/events" ] || mkfifo "$dir/events" || return 1
-  set -- get nodes --field-selector "metadata.name=$node" --watch "--request-timeout=\${left}s" -o "$format"
+  # kubectl evaluates a range only for the first event, so types and values are printed as two lists.
+  lists='jsonpath={.status.nodeInfo.kubeletVersion}|{.status.conditions[*].type}|{.status.conditions[*].status} |{.status.conditions[?(@.type=="Ready")].lastHeartbeatTime}{"\\n"}'
+  set -- get nodes --field-selector "metadata.name=$node" --watch "--request-timeout=\${left}s" -o "$lists"
   (eval "exec env $kubectl \\"\\$@\\"") </dev/null 2>/dev/null >"$dir/events" &
   watcher=$!
-  while IFS= read -r seen; do
+  while IFS='|' read -r seen types values reported; do
+    for type in $types; do
+      seen="$seen $type=\${values%% *}"
+      values=\${values#* }
+    done
+    seen="$seen $reported"
     if matches; then return 0; fi
   done <"$dir/events"
   wait "$watcher"

@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { shellNames } from '../../../lab/modules/shells.js'
 import { useApiServer } from '../../../support/kubernetes.js'
 
 const { run, converge, get, kubectl, setStatus, home } = useApiServer()
@@ -149,7 +150,7 @@ describe('k8s', () => {
       join(home(), 'a.yaml'),
       `# one\n---\n${JSON.stringify(configMap('file', { a: 'x'.repeat(300_000) }))}\n---\n`,
     )
-    expect((await run('k8s', { src: '~/a.yaml' }, { shell: 'busybox ash' })).fields.method).toBe('create')
+    expect((await run('k8s', { src: '~/a.yaml' }, { shell: 'busybox' })).fields.method).toBe('create')
     expect((await run('k8s', { template: 'a.yaml' }, { shell: 'bash' })).change).toBeUndefined()
   })
 
@@ -238,23 +239,20 @@ test('k8s_info ignores warnings, reports unknown kinds, and combines name with s
   expect((await info({ ...args, field_selectors: 'status.phase=Terminating' })).resources).toEqual([])
 })
 
-test.each(['dash', 'bash', 'busybox ash'])(
-  'k8s_wait in %s follows a new node with a watch',
-  async (shell) => {
-    const node = shell.replace(' ', '-')
-    const { path, calls } = loggingKubectl(node)
-    const args = { node, ready: true, kubectl: path, sleep: 0.2 }
-    const waiting = run('k8s_wait', { ...args, timeout: 90 }, { shell })
-    await expect.poll(() => calls().at(-1)).toContain('--watch')
-    await run('k8s', { kind: 'Node', name: node })
-    await setStatus(`node/${node}`, {
-      nodeInfo: { kubeletVersion: 'v1' },
-      conditions: [{ type: 'Ready', status: 'True' }],
-    })
-    expect((await waiting).fields.seen).toBe('v1 Ready=True')
-    expect(calls().at(-1)).toContain('--watch')
-    await expect(run('k8s_wait', { ...args, version: 'v2', timeout: 1 }, { shell })).rejects.toThrow(
-      'last seen: v1 Ready=True',
-    )
-  },
-)
+test.each(shellNames)('k8s_wait in %s follows a new node with a watch', async (shell) => {
+  const node = shell
+  const { path, calls } = loggingKubectl(node)
+  const args = { node, ready: true, kubectl: path, sleep: 0.2 }
+  const waiting = run('k8s_wait', { ...args, timeout: 90 }, { shell })
+  await expect.poll(() => calls().at(-1)).toContain('--watch')
+  await run('k8s', { kind: 'Node', name: node }, { shell })
+  await setStatus(`node/${node}`, {
+    nodeInfo: { kubeletVersion: 'v1' },
+    conditions: [{ type: 'Ready', status: 'True' }],
+  })
+  expect((await waiting).fields.seen).toBe('v1 Ready=True')
+  expect(calls().at(-1)).toContain('--watch')
+  await expect(run('k8s_wait', { ...args, version: 'v2', timeout: 1 }, { shell })).rejects.toThrow(
+    'last seen: v1 Ready=True',
+  )
+})
