@@ -28,6 +28,8 @@ export interface Scope {
   names(): Iterable<string>
   /** Without it, all calls are allowed. */
   readonly effects?: Effects | undefined
+  /** This scope with more variables, which the templates of its other variables see too. */
+  withValues?(values: Readonly<Record<string, unknown>>): Scope
 }
 
 /**

@@ -16,7 +16,7 @@ const pure: Readonly<Record<CallKind, ReadonlySet<string>>> = {
     filesizeformat first flatten float forceescape format from_json from_yaml from_yaml_all groupby hash human_readable
     human_to_bytes indent int intersect ipaddr ipmath ipsubnet ipv4 ipv6 ipwrap items items2dict join json_query keep_keys
     last length list log lower mandatory map max md5 min network_in_network network_in_usable normpath path_join
-    permutations pow product quote regex_escape regex_findall regex_replace regex_search reject rejectattr relpath
+    permutations pow product quote regex_escape regex_findall regex_replace regex_search reject rejectattr rekey_on_member relpath
     remove_keys replace reverse root round safe select selectattr sha1 slice sort split splitext string striptags
     subelements sum symmetric_difference ternary title to_datetime to_json to_nice_json to_nice_yaml to_uuid to_yaml tojson
     trim truncate type_debug undef union unique upper urldecode urlencode urlsplit version_sort win_basename win_dirname
@@ -36,7 +36,7 @@ const pure: Readonly<Record<CallKind, ReadonlySet<string>>> = {
 
 /** They change nothing, but read files, the clock or random numbers. */
 const volatile: Readonly<Record<CallKind, ReadonlySet<string>>> = {
-  lookup: names('file fileglob first_found ini random_choice random_string template'),
+  lookup: names('file fileglob first_found ini random_choice random_string template unvault'),
   filter: names('fileglob password_hash random realpath shuffle strftime'),
   test: names('directory exists file is_dir is_file link'),
   global: names('now'),

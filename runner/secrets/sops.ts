@@ -28,6 +28,10 @@ export function sopsFormat({ path, text }: Text): 'yaml' | 'json' | 'ini' | 'dot
   }
 }
 
+/** Whether the text is of no use until it is decrypted. A SopsSecret is decrypted by an operator inside the cluster. */
+export const needsSops = (file: Text): boolean =>
+  sopsFormat(file) !== undefined && !/^kind: SopsSecret$/m.test(file.text)
+
 /** Decrypts a file with the user's `sops`, which finds the keys itself. @throws InputError with the cause */
 export function decryptSops(file: Text, outputType?: string): Buffer {
   const type = sopsFormat(file) ?? 'yaml'

@@ -1,4 +1,11 @@
-import { type Effects, EvaluationError, type Known, knownAs, type Scope } from '../expression/compiled.js'
+import {
+  constant,
+  type Effects,
+  EvaluationError,
+  type Known,
+  knownAs,
+  type Scope,
+} from '../expression/compiled.js'
 import { hostVarsName, ownFactsName } from '../expression/javascript/names.js'
 import {
   type Finding,
@@ -142,6 +149,14 @@ class VariableScope implements HostScope {
 
   extend(layers: readonly Layer[]): HostScope {
     return new VariableScope(this.source, this, newStack(layers))
+  }
+
+  withValues(values: Readonly<Record<string, unknown>>): Scope {
+    const origin = { layer: 'loop-vars' } as const
+    const vars = new Map(
+      Object.entries(values).map(([name, value]) => [name, { value: constant(value), origin }]),
+    )
+    return this.extend([{ name: origin.layer, vars }])
   }
 
   trace(name: string, origins: Origins, seen: Set<string> = new Set()): boolean {

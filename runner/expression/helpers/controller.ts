@@ -1,6 +1,9 @@
-import { readFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { isAbsolute, join, posix } from 'node:path'
+import { InputError } from '../../errors.js'
+import { needsSops } from '../../secrets/sops.js'
+import { isVaulted } from '../../secrets/vault/envelope.js'
+import { decodeUtf8, readBytes, withoutByteOrderMark } from '../../syntax/files.js'
 import { EvaluationError } from '../compiled.js'
 import { markVolatile } from '../variable-cache.js'
 import { text } from './argument.js'
@@ -40,11 +43,18 @@ export function readFile(path: unknown): string {
       `write playbook_dir + '/${named}' or role_path + '/files/${named}'`,
     )
   try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(readFileSync(absolute))
+    const bytes = readBytes(absolute)
+    if (!bytes) throw new EvaluationError(`readFile: ${absolute}: the file does not exist`)
+    const content = withoutByteOrderMark(decodeUtf8(absolute, bytes))
+    if (!isVaulted(content) && !needsSops({ path: absolute, text: content })) return content
+    throw new EvaluationError(
+      `readFile: ${absolute} is encrypted`,
+      undefined,
+      'put the secret into an encrypted file of variables',
+    )
   } catch (error) {
-    const code = (error as NodeJS.ErrnoException).code
-    const why =
-      code === 'ENOENT' ? 'the file does not exist' : code === 'EACCES' ? 'permission denied' : undefined
-    throw new EvaluationError(`readFile: ${absolute}: ${why ?? 'it is not UTF-8 text'}`)
+    throw error instanceof InputError
+      ? new EvaluationError(`readFile: ${error.diagnostics[0]?.message}`)
+      : error
   }
 }

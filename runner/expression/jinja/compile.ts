@@ -76,7 +76,7 @@ function compile(
     }
     const evaluate = (scope: Scope): unknown => {
       try {
-        return seal(template.render(contextOf(scope, span.file.path)))
+        return seal(template.render(contextOf(scope, span.file)))
       } catch (error) {
         const at = error instanceof ValueError ? error.at : undefined
         const piece = at === undefined ? findJinja(text) : { start: at, end: at + 1 }

@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs'
 import { dirname } from 'node:path'
+import type { SourceFile, Span } from '../../syntax/source.js'
 import { localNames } from '../../transport/transport.js'
 import { EvaluationError, type Scope } from '../compiled.js'
 import { isLazy, reveal, seal } from '../data.js'
@@ -7,17 +7,30 @@ import { fromYaml } from '../helpers/data.js'
 import { hostVarsName, ownFactsName, varsName } from '../javascript/names.js'
 import { resolveName } from '../javascript/run.js'
 import { beforeCall } from '../purity.js'
+import { keyringFor } from '../vault.js'
 import { controller } from './controller.js'
 import { ansibleConstant, ansibleFact, ansibleFacts, factNameOf, isPlainFact } from './facts.js'
-import { findFile, lookupOf } from './lookups.js'
+import type { LookupContext } from './lookups/define.js'
+import { findFile, readClearText } from './lookups/read.js'
+import { lookupOf } from './lookups.js'
 import type { Context } from './run/frame.js'
 import { readTemplate } from './run/template.js'
-import { ValueError } from './values/values.js'
+import { type Mapping, UndefinedError, ValueError } from './values/values.js'
+
+type Search = Pick<LookupContext, 'folders' | 'subfolders'>
+
+const withValues = (scope: Scope, values: Mapping): Scope =>
+  scope.withValues?.(values) ?? {
+    lookup: (name) => (Object.hasOwn(values, name) ? { value: values[name] } : scope.lookup(name)),
+    names: () => [...Object.keys(values), ...scope.names()],
+    effects: scope.effects,
+  }
 
 /** What a template in a file of the controller sees: the variables of a scope, and files near its own. */
-export function contextOf(scope: Scope, path: string): Context {
-  const folders = (): string[] =>
-    [scope.lookup('role_path')?.value, dirname(path), scope.lookup('playbook_dir')?.value].filter(
+export function contextOf(scope: Scope, file: SourceFile, search?: Search): Context {
+  const folders = (): readonly string[] =>
+    search?.folders ??
+    [scope.lookup('role_path')?.value, dirname(file.path), scope.lookup('playbook_dir')?.value].filter(
       (folder) => typeof folder === 'string',
     )
   const context: Context = {
@@ -25,11 +38,18 @@ export function contextOf(scope: Scope, path: string): Context {
     beforeCall: (kind, name) => beforeCall(scope, kind, name),
     lookup(name) {
       beforeCall(scope, 'lookup', name)
-      return lookupOf(name, { scope, context, folders: folders() })
+      return lookupOf(name, {
+        ...search,
+        scope,
+        context,
+        folders: folders(),
+        keyring: keyringFor(file),
+        withVariables: (values) => contextOf(withValues(scope, values), file, search),
+      })
     },
     readTemplate(name) {
-      const found = findFile({ folders: folders() }, ['templates'], name)
-      return found && readFileSync(found, 'utf8')
+      const found = findFile(folders(), ['templates'], name)
+      return found && readClearText(found, keyringFor(file))
     },
     renderText: (text) => readTemplate(text, { hasEscapes: false }).render(context),
     parseYaml: fromYaml,
@@ -39,11 +59,19 @@ export function contextOf(scope: Scope, path: string): Context {
 }
 
 /** `with_NAME`: what the lookup NAME gives for these terms, in a task of the file. */
-export function loopLookup(name: string, terms: unknown, scope: Scope, path: string): readonly unknown[] {
+export function loopLookup(
+  name: string,
+  terms: unknown,
+  scope: Scope,
+  span: Span,
+  search: Search,
+): readonly unknown[] {
   try {
-    return contextOf(scope, path).lookup?.(name)?.([terms].flat(1), {}) ?? []
+    return contextOf(scope, span.file, search).lookup!(name)!.run([terms].flat(1), {})
   } catch (error) {
-    if (error instanceof ValueError) throw new EvaluationError(error.message, undefined, error.hint)
+    if (error instanceof ValueError)
+      throw new EvaluationError(`'with_${name}': ${error.message}`, span, error.hint)
+    if (error instanceof UndefinedError) throw new EvaluationError(`'with_${name}': ${error.message}`, span)
     throw error
   }
 }

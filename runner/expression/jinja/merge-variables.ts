@@ -24,6 +24,8 @@ export function mergeVariables(
   const matches = patternTypes[toText(pattern_type)]
   if (!matches)
     return fail(`merge_variables: pattern_type must be one of ${Object.keys(patternTypes).join(', ')}`)
+  if (!['error', 'warn', 'ignore'].includes(toText(override)))
+    fail('merge_variables: override must be one of error, warn, ignore')
   const hosts = truth(groups ?? null) ? hostsOf(toList(groups).map(toText), context) : undefined
   const sources = hosts ?? [{ names: names(), read: (name: string) => context.variable(name)?.value }]
   const values = sources.flatMap((source) =>

@@ -2,11 +2,14 @@ import { randomInt } from 'node:crypto'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { makeDirectory } from '../../secrets/make-directory.js'
+import { isVaulted } from '../../secrets/vault/envelope.js'
+import type { Keyring } from '../../secrets/vault/keyring.js'
 import { markVolatile } from '../variable-cache.js'
 import { controller } from './controller.js'
 import { passwordHash } from './library/password-hash.js'
 import { PythonRandom } from './library/random.js'
 import { randomSalt } from './library/sha-crypt.js'
+import { readClearText } from './lookups/read.js'
 import { toText } from './values/text.js'
 import { fail, type Mapping, toList } from './values/values.js'
 
@@ -19,6 +22,7 @@ const sets: Readonly<Record<string, string>> = {
   ascii_uppercase: letters.toUpperCase(),
   digits: '0123456789',
   hexdigits: '0123456789abcdefABCDEF',
+  octdigits: '01234567',
   punctuation: '!"#$%&\'()*+,-./:;<=>?@[\\]^_`{|}~',
 }
 
@@ -26,19 +30,20 @@ const sets: Readonly<Record<string, string>> = {
  * `lookup('password', 'FILE length=20 chars=ascii_letters,digits')`: the password in a file of the controller, which is made with
  * a random one if it is not there. `/dev/null` keeps none.
  */
-export function storedPassword(term: string, given: Mapping, folder = '.'): string {
+export function storedPassword(file: string, options: Mapping, keyring: Keyring, folder = '.'): string {
   markVolatile()
-  const [file = '', ...words] = term.trim().split(/\s+(?=\w+=)/)
-  const options: Mapping = { ...given, ...Object.fromEntries(words.map((word) => word.split(/=(.*)/s))) }
   const { length = 20, chars = ['ascii_letters', 'digits', '.,:-_'], seed = null, encrypt = null } = options
+  if (!(Number(length) >= 1)) fail('lookup: length must be a number above zero')
   const path = resolve(folder, file.replace(/^~(?=\/)/, controller.home))
   const isKept = path !== '/dev/null'
-  const stored = isKept && existsSync(path) ? readFileSync(path, 'utf8').replace(/\n+$/, '') : undefined
+  const stored = isKept && existsSync(path) ? readClearText(path, keyring).replace(/\n+$/, '') : undefined
   const [, password = '', salt = undefined] = /^(.*?)(?: salt=(\S+)(?: ident=\S+)?)?$/s.exec(
     stored ?? newPassword(Number(length), alphabet(chars), seed),
   )!
   const salted = salt ?? (encrypt === null ? undefined : randomSalt())
   if (isKept && (stored === undefined || salted !== salt)) {
+    if (stored !== undefined && isVaulted(readFileSync(path, 'utf8')))
+      fail(`lookup: a salt cannot be added to the vault ${path}`)
     makeDirectory(dirname(path))
     writeFileSync(path, `${password}${salted === undefined ? '' : ` salt=${salted}`}\n`, { mode: 0o600 })
   }
@@ -52,6 +57,8 @@ function alphabet(chars: unknown): string {
     text === undefined
       ? toList(chars).map(toText)
       : [...(text.includes(',,') ? [','] : []), ...text.replaceAll(',,', ',').split(',').filter(Boolean)]
+  for (const name of ['printable', 'whitespace'])
+    if (parts.includes(name)) fail(`lookup: chars=${name} is not supported`)
   const all = parts.map((part) => sets[part] ?? part).join('')
   return all === '' ? fail('lookup: chars contains no characters') : all
 }

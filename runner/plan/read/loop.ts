@@ -1,18 +1,17 @@
-import { resolve } from 'node:path'
 import type { Compiled } from '../../expression/compiled.js'
 import { isJinja, loopLookup } from '../../expression/index.js'
 import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
 import { asMapping } from '../../syntax/read.js'
 import type { LoopControl } from '../plays.js'
+import { plainName } from './action-names.js'
 import { type ParseContext, type Reader, readConditions, readValue } from './context.js'
-import { isLoop } from './keywords.js'
-import { lookups } from './lookups.js'
+import { isLoop, supported } from './keywords.js'
 import { checkKeys, isPluginLoop, nodeOf, variableName } from './structure.js'
 
 /** The list that a task loops over: `loop`, or one of Ansible's `with_…`. */
 export function readLoop(task: MappingNode, context: ParseContext, reader: Reader): Compiled | undefined {
   const isSource = ({ key, value }: MappingEntry) =>
-    isLoop(key) && (key === 'loop' || lookups[key] || isPluginLoop(key, value))
+    isLoop(key) && (supported.task.has(key) || isPluginLoop(key, value))
   const first = task.entries.find(isSource)
   const second = first && task.entries.find((entry) => entry !== first && isSource(entry))
   if (second)
@@ -23,20 +22,25 @@ export function readLoop(task: MappingNode, context: ParseContext, reader: Reade
     })
   if (!first) return undefined
   const value = readValue(first.value, reader)
-  const lookup = lookups[first.key]
-  if (!lookup) {
-    if (first.key === 'loop') return value
-    const [plugin, { path }] = [first.key.slice('with_'.length), first.value.span.file]
-    return {
-      ...partsOf(value),
-      evaluate: (scope) => [...loopLookup(plugin, value.evaluate(scope), scope, path)],
-    }
+  if (first.key === 'loop') return value
+  const name = first.key.slice('with_'.length)
+  const folders = [context.role?.path, context.dir, context.playbookDir].filter((dir) => dir !== undefined)
+  const search = {
+    folders,
+    subfolders: name === 'first_found' ? subfoldersFor(task) : ['files', 'templates'],
   }
-  const roots = [context.role?.path, context.dir, context.playbookDir].filter((dir) => dir !== undefined)
-  const kinds = first.key === 'with_first_found' ? ['vars', 'files', 'templates'] : ['files', 'templates']
-  const folders = roots.flatMap((dir) => [...kinds.map((kind) => resolve(dir, kind)), dir])
-  const at = { name: first.key, value, files: reader.files, folders }
-  return { ...partsOf(value), evaluate: (scope) => lookup(value.evaluate(scope), at) }
+  return {
+    ...partsOf(value),
+    evaluate: (scope) => [...loopLookup(name, value.evaluate(scope), scope, first.value.span, search)],
+  }
+}
+
+/** `with_first_found` begins in the directory that belongs to the task's module, as in Ansible. */
+function subfoldersFor({ entries }: MappingNode): string[] {
+  const uses = (module: string): boolean => entries.some(({ key }) => plainName(key) === module)
+  if (uses('include_tasks')) return ['files', 'tasks']
+  if (uses('template')) return ['templates', 'files', 'vars']
+  return uses('include_vars') ? ['vars', 'files', 'templates'] : ['files', 'vars', 'templates']
 }
 
 /** What is known of a value before the run, when it is only the source of another one. */

@@ -1,6 +1,6 @@
 """Renders the texts of texts.yaml by ansible-core's own templar and writes what it gives to results.json.
 
-Run it with the Python of an environment that has ansible-core: python record.py
+Run it with the Python of an environment that has ansible-core and community.general: python record.py
 """
 import json
 import os
@@ -15,7 +15,8 @@ from ansible.plugins.loader import init_plugin_loader
 from ansible.template import Templar, trust_as_template
 
 init_plugin_loader()
-here = pathlib.Path(__file__).parent
+here = pathlib.Path(__file__).resolve().parent
+os.chdir(here)
 cases = yaml.safe_load((here / 'texts.yaml').read_text())
 
 

@@ -3,16 +3,18 @@ import { isMapping, Undefined } from '../values/values.js'
 
 /** The member that `attribute='a.b.0'` names; undefined where there is none. */
 export function attributeOf(value: unknown, path: unknown): unknown {
-  let found = value
-  for (const step of typeof path === 'number' ? [String(path)] : String(path).split('.')) {
-    if (found instanceof Undefined) return found
-    if (Array.isArray(found) && /^-?\d+$/.test(step)) found = found.at(Number(step))
-    else if (isMapping(found))
-      found = types.isProxy(found) || Object.hasOwn(found, step) ? found[step] : undefined
-    else found = undefined
-    if (found === undefined) return new Undefined(`the member ${path}`)
-  }
-  return found
+  const found = String(path).split('.').reduce(memberOf, value)
+  return found instanceof Undefined && found !== value ? new Undefined(`the member ${path}`) : found
+}
+
+/** One member, whose name may contain dots. */
+export function memberOf(value: unknown, name: unknown): unknown {
+  if (value instanceof Undefined) return value
+  const key = String(name)
+  let found: unknown
+  if (Array.isArray(value) && /^-?\d+$/.test(key)) found = value.at(Number(key))
+  else if (isMapping(value) && (types.isProxy(value) || Object.hasOwn(value, key))) found = value[key]
+  return found === undefined ? new Undefined(`the member ${key}`) : found
 }
 
 /** What items are compared by: the member that is named, or they themselves. */

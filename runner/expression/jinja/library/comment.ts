@@ -1,5 +1,6 @@
 import { toText } from '../values/text.js'
 import { fail, toNumber } from '../values/values.js'
+import { checkOptions } from './define.js'
 
 interface Style {
   readonly decoration: string
@@ -19,6 +20,11 @@ const styles: Readonly<Record<string, Style>> = {
 export function comment(text: string, name: string, given: Readonly<Record<string, unknown>>): string {
   if (!Object.hasOwn(styles, name))
     fail(`comment: unknown style ${name}: use one of ${Object.keys(styles).join(', ')}`)
+  checkOptions(
+    'comment',
+    given,
+    'decoration newline prefix prefix_count postfix postfix_count beginning end'.split(' '),
+  )
   const style = styles[name]!
   const option = (key: string, fallback: string): string =>
     given[key] === undefined ? fallback : toText(given[key])

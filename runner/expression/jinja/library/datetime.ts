@@ -1,7 +1,8 @@
-import { Members } from '../values/values.js'
+import { fail, Members } from '../values/values.js'
 import { formatTime } from './time.js'
 
 const two = (value: number): string => String(value).padStart(2, '0')
+const zoneOffset = (zone: string): number => (zone === '' ? 0 : -Date.parse(`1970-01-01T00:00${zone}`))
 const dayMs = 86_400_000
 
 /** Python's `timedelta`, in milliseconds. */
@@ -30,14 +31,25 @@ export class Duration extends Members {
   }
 }
 
-/** Python's `datetime` without a time zone: what a clock shows. */
+/** Python's `datetime` in milliseconds: UTC if it has a zone such as `+02:00`, else what a clock shows. */
 export class DateTime extends Members {
-  constructor(readonly ms: number) {
+  constructor(
+    readonly ms: number,
+    readonly zone = '',
+  ) {
     super()
   }
 
+  private format(text: string): string {
+    return formatTime(
+      new Date(this.ms + zoneOffset(this.zone)),
+      text.replaceAll('%z', this.zone.replace(':', '')),
+      true,
+    )
+  }
+
   member(name: string): unknown {
-    const format = (text: string) => formatTime(new Date(this.ms), text, true)
+    const format = (text: string) => this.format(text)
     const parts: Readonly<Record<string, string>> = {
       year: '%Y',
       month: '%m',
@@ -48,10 +60,10 @@ export class DateTime extends Members {
     }
     if (Object.hasOwn(parts, name)) return Number(format(parts[name]!))
     const methods: Readonly<Record<string, unknown>> = {
-      isoformat: () => format('%Y-%m-%dT%H:%M:%S'),
+      isoformat: () => format('%Y-%m-%dT%H:%M:%S') + this.zone,
       strftime: ([text]: readonly unknown[]) => format(String(text)),
-      timestamp: () => (this.ms + new Date(this.ms).getTimezoneOffset() * 60_000) / 1000,
-      weekday: () => (new Date(this.ms).getUTCDay() + 6) % 7,
+      timestamp: () => (this.ms + (this.zone ? 0 : new Date(this.ms).getTimezoneOffset() * 60_000)) / 1000,
+      weekday: () => (new Date(this.ms + zoneOffset(this.zone)).getUTCDay() + 6) % 7,
     }
     return Object.hasOwn(methods, name) ? methods[name] : undefined
   }
@@ -59,7 +71,7 @@ export class DateTime extends Members {
   override toString(): string {
     const microseconds = Math.round((this.ms % 1000) * 1000)
     const fraction = microseconds === 0 ? '' : `.${String(microseconds).padStart(6, '0')}`
-    return formatTime(new Date(this.ms), '%Y-%m-%d %H:%M:%S', true) + fraction
+    return this.format('%Y-%m-%d %H:%M:%S') + fraction + this.zone
   }
 }
 
@@ -73,6 +85,15 @@ const codes: Readonly<Record<string, readonly [source: string, part: string]>> =
   S: ['(\\d{1,2})', 'second'],
   f: ['(\\d{1,6})', 'fraction'],
   b: ['([A-Za-z]{3})', 'name'],
+  B: ['([A-Za-z]{3})[A-Za-z]*', 'name'],
+  y: ['(\\d{2})', 'shortYear'],
+  j: ['(\\d{1,3})', 'day'],
+  I: ['(\\d{1,2})', 'hour12'],
+  p: ['([AaPp])[Mm]', 'half'],
+  // Python ignores these too.
+  a: ['([A-Za-z]+)', 'weekday'],
+  A: ['([A-Za-z]+)', 'weekday'],
+  Z: ['([A-Za-z]+)', 'zoneName'],
   z: ['([+-]\\d{2}:?\\d{2}|Z)', 'zone'],
 }
 const months = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ')
@@ -82,7 +103,7 @@ export function readTime(text: string, format: string): DateTime | undefined {
   const parts: string[] = []
   const source = format.replace(/%([A-Za-z])|[.*+?^${}()|[\]\\]/g, (written, code?: string) => {
     if (code === undefined) return `\\${written}`
-    const [pattern, part] = codes[code] ?? ['(.*?)', 'other']
+    const [pattern, part] = codes[code] ?? fail(`to_datetime: the format code ${written} is not supported`)
     parts.push(part)
     return pattern
   })
@@ -92,7 +113,10 @@ export function readTime(text: string, format: string): DateTime | undefined {
   const number = (part: string, fallback: number) => Number(found.get(part) ?? fallback)
   const month = found.has('name') ? months.indexOf(found.get('name')!.toLowerCase()) : number('month', 1) - 1
   const microseconds = Number((found.get('fraction') ?? '').padEnd(6, '0'))
-  const clock = [number('hour', 0), number('minute', 0), number('second', 0)] as const
-  const ms = Date.UTC(number('year', 1900), month, number('day', 1), ...clock)
-  return new DateTime(ms + microseconds / 1000)
+  const hour12 = (number('hour12', 0) % 12) + (found.get('half')?.toLowerCase() === 'p' ? 12 : 0)
+  const year = found.has('shortYear') ? 1969 + ((number('shortYear', 0) + 31) % 100) : number('year', 1900)
+  const zone = (found.get('zone') ?? '').replace('Z', '+0000').replace(/:?(\d\d)$/, ':$1')
+  const clock = [number('hour', hour12), number('minute', 0), number('second', 0)] as const
+  const ms = Date.UTC(year, month, number('day', 1), ...clock)
+  return new DateTime(ms + microseconds / 1000 - zoneOffset(zone), zone)
 }

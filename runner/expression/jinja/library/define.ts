@@ -44,6 +44,14 @@ export class Given {
   number(name: string, fallback: number): number {
     return toNumber(this.get(name, fallback))
   }
+  /** One of the choices; the first is the default. @throws ValueError for any other value */
+  choice<const T extends string>(name: string, choices: readonly T[]): T {
+    const value = this.get(name) ?? choices[0]
+    return (
+      choices.find((each) => each === value) ??
+      fail(`${name} must be one of ${choices.join(', ')}, not '${toText(value)}'`)
+    )
+  }
   flag(name: string, fallback = false): boolean {
     return truth(this.get(name, fallback))
   }
@@ -52,6 +60,8 @@ export class Given {
 export interface Definition {
   /** Whether it may be applied to what is undefined: `default`, `is defined`. */
   readonly takesUndefined: boolean
+  /** A test demands that each of these is read. */
+  readonly parameters: readonly string[]
   call(value: unknown, positional: readonly unknown[], named: Options, host: Host, name: string): unknown
 }
 
@@ -67,30 +77,52 @@ export type Run = (value: unknown, given: Given) => unknown
 
 /**
  * A filter or test.
- * @param parameters names in order, with blanks between them; `*` at the end takes any others
+ * @param parameters names in order, with blanks between them; as in Python, `*` takes further positional arguments, names
+ * after it are keyword-only, and `**` takes any other named argument. `name=value` accepts only that value, which is what the filter
+ * does anyway. Everything else is refused by name.
  */
 export function define(parameters: string, run: Run, { takesUndefined = false } = {}): Definition {
   const all = parameters.split(' ').filter(Boolean)
-  const isOpen = all.at(-1) === '*'
-  const names = isOpen ? all.slice(0, -1) : all
+  const [takesRest, takesOthers] = [all.includes('*'), all.includes('**')]
+  const declared = new Map(
+    all
+      .filter((word) => !word.startsWith('*'))
+      .map((word) => word.split('=') as [string, string?])
+      .map(([key, only]) => [key, only]),
+  )
+  const names = [...declared.keys()]
+  const count = takesRest ? all.indexOf('*') : names.length
   return {
     takesUndefined,
+    parameters: names.filter((key) => declared.get(key) === undefined),
     call(value, positional, named, host, name) {
       // Most are called with nothing.
       if (positional.length === 0 && isEmpty(named)) return run(value, new Given(nothing, [], none, host))
-      if (!isOpen && positional.length > names.length)
+      if (!takesRest && positional.length > names.length)
         fail(`${name} takes ${names.length || 'no'} argument${names.length === 1 ? '' : 's'}`)
       const values = new Map<string, unknown>()
-      for (const [index, argument] of positional.slice(0, names.length).entries())
+      for (const [index, argument] of positional.slice(0, count).entries())
         values.set(names[index]!, argument)
       const others: [string, unknown][] = []
       for (const [key, argument] of Object.entries(named)) {
+        if (values.has(key)) fail(`${name} got the argument ${key} twice`)
         if (names.includes(key)) values.set(key, argument)
-        else if (isOpen) others.push([key, argument])
+        else if (takesOthers) others.push([key, argument])
         else
           fail(`${name} takes no argument ${key}${names.length > 0 ? `: it takes ${names.join(', ')}` : ''}`)
       }
-      return run(value, new Given(values, positional.slice(names.length), Object.fromEntries(others), host))
+      for (const [key, argument] of values) {
+        const only = declared.get(key)
+        if (only !== undefined && toText(argument) !== only) fail(`${name} supports only ${key}=${only}`)
+      }
+      return run(value, new Given(values, positional.slice(count), Object.fromEntries(others), host))
     },
   }
+}
+
+/** @throws ValueError that names the first option that is not known */
+export function checkOptions(owner: string, options: Options, known: readonly string[]): void {
+  const unknown = Object.keys(options).find((key) => !known.includes(key))
+  if (unknown !== undefined)
+    fail(`${owner} takes no option ${unknown}${known.length > 0 ? `: it takes ${known.join(', ')}` : ''}`)
 }

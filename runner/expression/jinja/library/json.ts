@@ -2,7 +2,8 @@ import { floatText, numberText } from '../values/text.js'
 import { defined, Float, isMapping } from '../values/values.js'
 
 export interface JsonOptions {
-  readonly indent?: string
+  readonly indent?: string | undefined
+  readonly keepsUnicode?: boolean
   readonly sortKeys?: boolean
   /** Between items, and between a key and its value. */
   readonly separators?: readonly [string, string]
@@ -10,17 +11,18 @@ export interface JsonOptions {
 
 /** Python's `json.dumps`: a blank behind commas and colons, and characters beyond ASCII escaped. */
 export function dumpJson(value: unknown, options: JsonOptions = {}, level = ''): string {
+  const quoted = options.keepsUnicode ? JSON.stringify : asciiString
   if (typeof value === 'string') return quoted(value)
   if (value instanceof Float) return floatText(value)
   if (typeof value === 'number') return Number.isFinite(value) ? numberText(value) : notFinite(value)
-  const { indent = '' } = options
-  const inner = level + indent
-  const [comma, colon] = options.separators ?? [indent === '' ? ', ' : ',', ': ']
-  const between = indent === '' ? comma : `${comma.trimEnd()}\n${inner}`
+  const { indent } = options
+  const inner = level + (indent ?? '')
+  const [comma, colon] = options.separators ?? [indent === undefined ? ', ' : ',', ': ']
+  const between = indent === undefined ? comma : `${comma}\n${inner}`
   const within = (parts: readonly string[], [open, close]: string): string => {
     if (parts.length === 0) return open! + close!
     const body = parts.join(between)
-    return indent === '' ? open! + body + close! : `${open}\n${inner}${body}\n${level}${close}`
+    return indent === undefined ? open! + body + close! : `${open}\n${inner}${body}\n${level}${close}`
   }
   if (Array.isArray(value))
     return within(
@@ -41,7 +43,7 @@ export function dumpJson(value: unknown, options: JsonOptions = {}, level = ''):
 const notFinite = (value: number): string =>
   Number.isNaN(value) ? 'NaN' : value > 0 ? 'Infinity' : '-Infinity'
 
-const quoted = (text: string): string =>
+const asciiString = (text: string): string =>
   JSON.stringify(text).replace(
     /[\x7f-\uffff]/g,
     (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,

@@ -1,6 +1,7 @@
 import { isEqual, keyOf } from '../values/compare.js'
 import { toText } from '../values/text.js'
-import { type Callable, Float, fail, isMapping, toList, toMapping } from '../values/values.js'
+import { type Callable, Float, fail, isMapping, toList, toMapping, truth } from '../values/values.js'
+import { checkOptions } from './define.js'
 import { formatBraces } from './format.js'
 import { capitalize, replaceText, splitAtEnd, splitText, strip, titleCase } from './strings.js'
 
@@ -20,9 +21,11 @@ const anyOf = (parts: unknown): string[] => [parts].flat().map(toText)
 /** Methods of Python's text, lists and mappings that templates call. */
 const ofText: Readonly<Record<string, Method<string>>> = {
   capitalize: (self) => capitalize(self),
-  center: (self, [width]) => {
+  center: (self, [width, fill]) => {
     const space = Math.max(0, count(width, 0) - self.length)
-    return self.padStart(self.length + Math.floor(space / 2)).padEnd(self.length + space)
+    return self
+      .padStart(self.length + Math.floor(space / 2), optionalText(fill))
+      .padEnd(self.length + space, optionalText(fill))
   },
   count: (self, [part]) => self.split(text(part)).length - 1,
   endswith: (self, [parts]) => anyOf(parts).some((part) => self.endsWith(part)),
@@ -57,7 +60,12 @@ const ofText: Readonly<Record<string, Method<string>>> = {
   rstrip: (self, [signs]) => strip(self, optionalText(signs), 'end'),
   split: (self, [by, most], named) =>
     splitText(self, optionalText(by ?? named.sep), count(most ?? named.maxsplit, -1)),
-  splitlines: (self) => (self === '' ? [] : self.replace(/(?:\r\n|\r|\n)$/, '').split(/\r\n|\r|\n/)),
+  splitlines: (self, [keepsEnds], named) =>
+    self === ''
+      ? []
+      : truth(keepsEnds ?? named.keepends ?? false)
+        ? self.split(/(?<=\n|\r(?!\n))/)
+        : self.replace(/(?:\r\n|\r|\n)$/, '').split(/\r\n|\r|\n/),
   startswith: (self, [parts]) => anyOf(parts).some((part) => self.startsWith(part)),
   strip: (self, [signs]) => strip(self, optionalText(signs), 'both'),
   swapcase: (self) =>
@@ -142,10 +150,30 @@ const ofMapping: Readonly<Record<string, Method<Record<string, unknown>>>> = {
   values: (self) => Object.values(self),
 }
 
+/** The methods that take up to one, two and three arguments. All others take none, except `format`. */
+const argumentCounts = [
+  'append count endswith extend index join lstrip partition remove removeprefix removesuffix rfind rpartition rstrip splitlines startswith strip update zfill',
+  'center find get insert ljust pop rjust rsplit setdefault split',
+  'replace',
+].map((names) => names.split(' '))
+
+const namedArguments: Readonly<Record<string, readonly string[]>> = {
+  split: ['sep', 'maxsplit'],
+  rsplit: ['sep', 'maxsplit'],
+  splitlines: ['keepends'],
+}
+
 /** The method of a value by its name, ready to be called. */
 export function methodOf(self: unknown, name: string): Callable | undefined {
   const table =
     typeof self === 'string' ? ofText : Array.isArray(self) ? ofList : isMapping(self) ? ofMapping : {}
   const method = Object.hasOwn(table, name) ? (table as Record<string, Method<unknown>>)[name] : undefined
-  return method && ((positional, named) => method(self, positional, named))
+  if (!method) return undefined
+  return (positional, named) => {
+    const most = argumentCounts.findIndex((names) => names.includes(name)) + 1
+    if (name !== 'format' && positional.length > most)
+      fail(`${name}() takes at most ${most} argument${most === 1 ? '' : 's'}`)
+    if (name !== 'format' && name !== 'update') checkOptions(`${name}()`, named, namedArguments[name] ?? [])
+    return method(self, positional, named)
+  }
 }

@@ -14,7 +14,7 @@ import {
 } from '../values/values.js'
 import { type Definition, define, type Given, type Run } from './define.js'
 import { filters } from './filters.js'
-import { isVersion } from './versions.js'
+import { isVersion, versionOrders } from './versions.js'
 
 /** A test of what a task registered. */
 const ofResult = (name: string, isTrue: (result: Mapping) => boolean): Definition =>
@@ -57,13 +57,18 @@ const skipped = ofResult('skipped', (result) => {
   if ('skipped' in result || results(result).length === 0) return flag(result.skipped)
   return results(result).every((each) => flag(each.skipped))
 })
+function versionType(given: Given): string {
+  if (!given.flag('strict')) return given.choice('version_type', Object.keys(versionOrders))
+  return given.flag('version_type') ? fail('version: give either strict or version_type') : 'strict'
+}
+
+function hasScheme(value: unknown, given: Given): boolean {
+  const schemes = given.get('schemes', null)
+  return !truth(schemes) || contains(schemes, toText(value).split(':')[0]!.toLowerCase())
+}
+
 const version = define('version operator strict version_type', (value, given) =>
-  isVersion(
-    value,
-    given.get('version', ''),
-    given.text('operator', 'eq') || 'eq',
-    toText(given.get('version_type', null) ?? 'loose'),
-  ),
+  isVersion(value, given.get('version', ''), given.text('operator', 'eq') || 'eq', versionType(given)),
 )
 const isKind = (kind: string): Definition =>
   define('', (value, { host }) => host.controller.kindOf(toText(value)) === kind)
@@ -109,9 +114,12 @@ const table: Readonly<Record<string, Definition>> = {
   number: define('', (value) => numberOf(value) !== undefined),
   odd: define('', (value) => Math.abs(toNumber(value)) % 2 === 1),
   reachable: ofResult('reachable', (result) => !flag(result.unreachable)),
-  regex: define('pattern ignorecase multiline match_type', (value, given) =>
-    matching(given.text('match_type', 'search') !== 'search')(value, given),
-  ),
+  regex: define('pattern ignorecase multiline match_type', (value, given) => {
+    const type = given.choice('match_type', ['search', 'match', 'fullmatch'])
+    if (type !== 'fullmatch') return matching(type === 'match')(value, given)
+    const { source, flags } = toRegex(given.get('pattern', ''), `y${regexFlags(given)}`)
+    return new RegExp(`(?:${source})(?![\\s\\S])`, flags).test(toText(value))
+  }),
   sameas: define('other', (value, given) => Object.is(value, given.get('other'))),
   started: ofResult('started', (result) => flag(result.started ?? 1)),
   string: define('', (value) => typeof value === 'string'),
@@ -122,15 +130,20 @@ const table: Readonly<Record<string, Definition>> = {
   undefined: define('', (value) => value instanceof Undefined, { takesUndefined: true }),
   unreachable: ofResult('unreachable', (result) => flag(result.unreachable)),
   upper: define('', (value) => toText(value) === toText(value).toUpperCase()),
-  uri: define('schemes', (value) => /^[a-z][a-z0-9+.-]*:\S+$/i.test(toText(value))),
-  url: define('schemes', (value) => /^[a-z][a-z0-9+.-]*:\/\/[^/\s]+/i.test(toText(value))),
+  uri: define(
+    'schemes',
+    (value, given) => hasScheme(value, given) && /^[a-z][a-z0-9+.-]*:\S+$/i.test(toText(value)),
+  ),
+  url: define(
+    'schemes',
+    (value, given) => hasScheme(value, given) && /^[a-z][a-z0-9+.-]*:\/\/[^/\s]+/i.test(toText(value)),
+  ),
   vault_encrypted: define('', (value) => toText(value).startsWith('$ANSIBLE_VAULT;')),
 }
 
 function isTruthy(value: unknown, given: Given): boolean {
-  return truth(
-    given.flag('convert_bool') ? filters.get('bool')!.call(value, [], {}, given.host, 'bool') : value,
-  )
+  const isFalseWord = typeof value === 'string' && /^\s*(?:n|no|off|0|f|false)\s*$/i.test(value)
+  return !(given.flag('convert_bool') && isFalseWord) && truth(value)
 }
 
 for (const [name, sign] of Object.entries({

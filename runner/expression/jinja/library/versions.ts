@@ -1,3 +1,4 @@
+import { pep440Order } from '../../pep440.js'
 import { toText } from '../values/text.js'
 import { fail } from '../values/values.js'
 
@@ -14,13 +15,25 @@ const words: Readonly<Record<string, string>> = {
   ...{ lt: '<', le: '<=', gt: '>', ge: '>=' },
 }
 
-/** The test `version`: loosely, as Python's `LooseVersion` compares, or by the rules of semantic versions. */
+/** By `version_type`; the first is the default. */
+export const versionOrders: Readonly<Record<string, (a: string, b: string) => number>> = {
+  loose: looseOrder,
+  strict(a, b) {
+    const wrong = [a, b].find((text) => !/^\d+\.\d+(?:\.\d+)?(?:[ab]\d+)?$/.test(text))
+    return wrong === undefined ? pep440Order(a, b)! : fail(`version: '${wrong}' is not a strict version`)
+  },
+  semver: semanticOrder,
+  semantic: semanticOrder,
+  pep440: (a, b) => pep440Order(a, b) ?? fail(`version: '${a}' or '${b}' is not a PEP 440 version`),
+}
+
+/** The test `version`. */
 export function isVersion(a: unknown, b: unknown, operator: string, kind: string): boolean {
   const compare = operators[words[operator] ?? operator]
   if (!compare) return fail(`version: unknown operator ${operator}`)
   const [x, y] = [toText(a), toText(b)]
   if (y === '') fail('version: the version to compare with is missing')
-  return compare(kind === 'semver' || kind === 'semantic' ? semanticOrder(x, y) : looseOrder(x, y))
+  return compare(versionOrders[kind]!(x, y))
 }
 
 const looseParts = (text: string): (number | string)[] =>

@@ -5,7 +5,11 @@ import { ValueError } from '../values/values.js'
 export type Options = Readonly<Record<string, unknown>>
 
 /** A lookup plugin: terms and options in, a list out. */
-export type Lookup = (terms: readonly unknown[], options: Options) => readonly unknown[]
+export interface Lookup {
+  /** All other options are refused. */
+  readonly options: readonly string[]
+  run(terms: readonly unknown[], options: Options): readonly unknown[]
+}
 
 /** Where a template's names come from, and what it may ask the controller for. */
 export interface Context {

@@ -1,6 +1,18 @@
+import { checkOptions } from '../library/define.js'
 import { formatTime } from '../library/time.js'
 import { toText } from '../values/text.js'
-import { type Callable, fail, isMapping, Namespace, toNumber, Undefined } from '../values/values.js'
+import {
+  type Callable,
+  fail,
+  isMapping,
+  mappingOf,
+  Namespace,
+  toList,
+  toNumber,
+  truth,
+  Undefined,
+  ValueError,
+} from '../values/values.js'
 import { shortName } from './call.js'
 import type { Frame } from './frame.js'
 
@@ -8,7 +20,9 @@ const maxRange = 1_000_000
 
 /** Functions that every template has. */
 const functions: Readonly<Record<string, Callable>> = {
-  range(positional) {
+  range(positional, named) {
+    checkOptions('range', named, [])
+    if (positional.length > 3) fail('range takes at most 3 arguments')
     const [start, end, step] =
       positional.length === 1
         ? [0, toNumber(positional[0]), 1]
@@ -25,25 +39,52 @@ const functions: Readonly<Record<string, Callable>> = {
   undef: (positional, named) => new Undefined(toText(positional[0] ?? named.hint ?? 'undef()')),
 }
 
-const asObject = (value: unknown): object => (isMapping(value) ? value : {})
+/** A mapping, or a list of pairs. */
+const asObject = (value: unknown = {}): object =>
+  isMapping(value)
+    ? value
+    : mappingOf(
+        toList(value)
+          .map(toList)
+          .map((pair) =>
+            pair.length === 2
+              ? [toText(pair[0]), pair[1]]
+              : fail('dict: each item must be a key and a value'),
+          ),
+      )
 
 /** `now(utc=False, fmt='%Y-%m-%d')`; without a format, as Python prints a time. */
 function now(positional: readonly unknown[], named: Readonly<Record<string, unknown>>): string {
-  const isUtc = (positional[0] ?? named.utc) === true
+  checkOptions('now', named, ['utc', 'fmt'])
+  const isUtc = truth(positional[0] ?? named.utc ?? false)
   const format = toText(positional[1] ?? named.fmt ?? '%Y-%m-%d %H:%M:%S.%f')
   return formatTime(new Date(), format, isUtc)
 }
 
 /** `lookup('file', …)`, `query(…)` and `q(…)`. */
 function lookupFunction(frame: Frame, isQuery: boolean): Callable {
-  return ([plugin, ...terms], { wantlist, ...options }) => {
+  return ([plugin, ...terms], { wantlist = false, errors = 'strict', ...options }) => {
     const name = toText(plugin)
     const find = frame.context.lookup?.(shortName(name))
     if (!find) return fail(`unknown lookup ${name}`)
-    const items = find(terms, options)
-    if (isQuery || wantlist === true) return items
+    if (!['strict', 'warn', 'ignore'].includes(toText(errors)))
+      fail('lookup: errors must be one of strict, warn, ignore')
+    // Outside of `attempt`: an unsupported option must not become an empty result.
+    checkOptions(`the lookup ${name}`, options, find.options)
+    const items = attempt(() => find.run(terms, options), errors !== 'strict')
+    if (isQuery || truth(wantlist)) return items ?? []
+    if (!items) return null
     if (items.length === 1) return items[0]
     return items.every((item) => typeof item === 'string') ? items.join(',') : items
+  }
+}
+
+function attempt<T>(run: () => T, ignoresErrors: boolean): T | undefined {
+  try {
+    return run()
+  } catch (error) {
+    if (ignoresErrors && error instanceof ValueError) return undefined
+    throw error
   }
 }
 

@@ -1,11 +1,17 @@
 import { toText } from './text.js'
-import { defined, fail, isMapping, numberOf, typeName } from './values.js'
+import { defined, fail, isMapping, Members, numberOf, typeName } from './values.js'
+
+/** Numbers compare by value, two dates or two durations by their milliseconds. */
+function magnitudes(a: unknown, b: unknown): (number | undefined)[] {
+  const isAlike = a instanceof Members && b instanceof Members && a.constructor === b.constructor
+  return isAlike && 'ms' in a && 'ms' in b ? [numberOf(a.ms), numberOf(b.ms)] : [numberOf(a), numberOf(b)]
+}
 
 export function isEqual(a: unknown, b: unknown): boolean {
   if (a === b && typeof a !== 'object') return true
   defined(a)
   defined(b)
-  const [x, y] = [numberOf(a), numberOf(b)]
+  const [x, y] = magnitudes(a, b)
   if (x !== undefined || y !== undefined) return x === y
   if (Array.isArray(a))
     return Array.isArray(b) && a.length === b.length && a.every((item, index) => isEqual(item, b[index]))
@@ -24,7 +30,7 @@ export function isEqual(a: unknown, b: unknown): boolean {
 export function order(a: unknown, b: unknown): number {
   defined(a)
   defined(b)
-  const [x, y] = [numberOf(a), numberOf(b)]
+  const [x, y] = magnitudes(a, b)
   if (x !== undefined && y !== undefined) return x - y
   if (typeof a === 'string' && typeof b === 'string') return a < b ? -1 : a > b ? 1 : 0
   if (!Array.isArray(a) || !Array.isArray(b))

@@ -26,6 +26,7 @@ function translate(text: string, flags: string): RegExp {
   let all = flags
   const pattern = text
     .replace(/^\(\?([aiLmsux]+)\)/, (_, own: string) => {
+      if (own.includes('x')) fail('the flag (?x) of regular expressions is not supported')
       all += own.replace(/[^ims]/g, '')
       return ''
     })
@@ -48,6 +49,7 @@ export function toReplacement(text: string): string {
     /\$|\\(?:g<(\w+)>|(\d{1,2})|([\s\S]))/g,
     (written, name?: string, digits?: string, sign?: string) => {
       if (written === '$') return '$$'
+      if (name === '0') return '$&'
       if (name !== undefined) return /^\d+$/.test(name) ? `$${name}` : `$<${name}>`
       if (digits !== undefined) return `$${digits}`
       return { n: '\n', t: '\t', r: '\r', '\\': '\\' }[sign!] ?? written

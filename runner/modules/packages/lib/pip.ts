@@ -1,4 +1,4 @@
-import { meetsAll } from './pep440.js'
+import { meetsAll } from '../../../expression/pep440.js'
 
 /** A requirement as pip takes it: a name with rules for its version, or a path or URL. */
 interface Requirement {

@@ -1,14 +1,18 @@
 import { readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { Float } from '../../../../runner/expression/float.js'
 import { helperFunctions } from '../../../../runner/expression/helpers.js'
 import { controller } from '../../../../runner/expression/jinja/controller.js'
+import { Given } from '../../../../runner/expression/jinja/library/define.js'
+import { filters } from '../../../../runner/expression/jinja/library/filters.js'
+import { tests } from '../../../../runner/expression/jinja/library/tests.js'
 import { lookupOf } from '../../../../runner/expression/jinja/lookups.js'
 import type { Context } from '../../../../runner/expression/jinja/run/frame.js'
 import { readCondition, readTemplate } from '../../../../runner/expression/jinja/run/template.js'
 import { truth } from '../../../../runner/expression/jinja/values/values.js'
 import { omit } from '../../../../runner/expression/omit.js'
+import { Keyring } from '../../../../runner/secrets/vault/keyring.js'
 import { toPlain } from '../../../../runner/syntax/read.js'
 import { read } from '../../syntax/support.js'
 import { scopeOf } from '../support.js'
@@ -31,7 +35,14 @@ const { vars } = toPlain(read(readFileSync(join(folder, 'texts.yaml'), 'utf8')).
 const scope = scopeOf({ ...vars, whole: new Float(vars.whole as number) })
 const context: Context = {
   variable: (name) => (name === 'omit' ? { value: omit } : scope.lookup(name)),
-  lookup: (name) => lookupOf(name, { scope, context, folders: [] }),
+  lookup: (name) =>
+    lookupOf(name, {
+      scope,
+      context,
+      folders: [folder],
+      keyring: new Keyring([]),
+      withVariables: () => context,
+    }),
   renderText: (text) => readTemplate(text, { hasEscapes: false }).render(context),
   parseYaml: helperFunctions.get('fromYaml') as (text: string) => unknown,
   controller,
@@ -70,4 +81,55 @@ describe.each(Object.keys(render) as Kind[])('%s as ansible-core renders them', 
     else if (error === undefined) expect(render[kind](text)).toEqual(value)
     else expect(() => render[kind](text)).toThrow()
   })
+})
+
+it('reads every parameter that a filter or test accepts', () => {
+  onTestFinished(() => void vi.restoreAllMocks())
+  const unread = new Set<string>()
+  const get = vi.spyOn(Given.prototype, 'get')
+  for (const [definition, name] of new Map([...filters, ...tests].map(([name, each]) => [each, name]))) {
+    for (const parameter of definition.parameters) unread.add(`${name}: ${parameter}`)
+    const { call } = definition
+    vi.spyOn(definition, 'call').mockImplementation((...args) => {
+      const start = get.mock.calls.length
+      try {
+        return call(...args)
+      } finally {
+        for (const [parameter] of get.mock.calls.slice(start)) unread.delete(`${name}: ${parameter}`)
+      }
+    })
+  }
+  for (const kind of Object.keys(render) as Kind[])
+    for (const [text, { error }] of Object.entries(results[kind]))
+      if (error && !(text in differences)) expect(() => render[kind](text)).toThrow()
+      else render[kind](text)
+  for (const text of unrecorded) render.texts(`{{ ${text} }}`)
+  expect([...unread]).toEqual([])
+})
+
+/** Calls that ansible-core alone cannot record. */
+const unrecorded = [
+  ...['ipaddr', 'ipv4', 'ipv6', 'ipmath', 'ipsubnet', 'network_in_network', 'network_in_usable'].map(
+    (name) => `'10.0.0.0/8' | ${name}`,
+  ),
+  "{} | json_query('a')",
+  "[{}] | groupby('k', default=2)",
+  "map | attr('b')",
+]
+
+it.each([
+  ["'a' | b64encode(encoding='cp037')", 'cp037'],
+  ["'/w==' | b64decode", 'not text'],
+  ['1 | to_json(allow_nan=false)', 'allow_nan'],
+  ["'a' | comment(decor='x')", 'decor'],
+  ["'a' | regex_search('a', ignore_case=true)", 'ignore_case'],
+  ["'a' | password_hash(ident='2b')", 'ident'],
+  ["'ab'.startswith('b', 1)", 'startswith'],
+  ["'01' | to_datetime('%U')", '%U'],
+  ["lookup('env', 'A', defualt='x', errors='ignore')", 'defualt'],
+  ["lookup('password', '/dev/null lenght=3')", 'lenght'],
+  ["lookup('first_found', {'files': 'a', 'path': 'b'})", 'option path'],
+  ["lookup('file', '/dev/zero')", '50 MB'],
+])('refuses %s by name', (text, name) => {
+  expect(() => render.texts(`{{ ${text} }}`)).toThrow(name)
 })

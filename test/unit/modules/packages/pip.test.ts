@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
-import { meetsAll } from '../../../../runner/modules/packages/lib/pep440.js'
+import { meetsAll } from '../../../../runner/expression/pep440.js'
 import { requirementsOf } from '../../../../runner/modules/packages/lib/pip.js'
 import { pip } from '../../../../runner/modules/packages/pip.js'
 import { shellNames } from '../../../lab/modules/shells.js'

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { toText } from '../../values/text.js'
-import { defined, fail, toNumber } from '../../values/values.js'
+import { defined, fail, toList, toNumber, truth } from '../../values/values.js'
+import { decode, encode } from '../charsets.js'
 import { type Definition, define, type Given } from '../define.js'
 import { dumpJson } from '../json.js'
 import { passwordHash } from '../password-hash.js'
@@ -14,7 +15,25 @@ function digest(value: unknown, kind: string): string {
   }
 }
 
-const indentation = (value: unknown): string => (value === null ? '' : ' '.repeat(toNumber(value)))
+function indentation(value: unknown): string | undefined {
+  if (value === null) return undefined
+  return typeof value === 'string' ? value : ' '.repeat(toNumber(value))
+}
+
+const jsonDefaults =
+  'vault_to_text=True preprocess_unsafe=False allow_nan=True check_circular=True skipkeys=False'
+
+function json(value: unknown, given: Given, isNice: boolean): string {
+  const separators = given.get('separators', null)
+  const [comma, colon] = separators === null ? [] : toList(separators).map(toText)
+  if (separators !== null && colon === undefined) fail('separators must be two strings')
+  return dumpJson(defined(value), {
+    indent: indentation(given.get('indent', isNice ? 4 : null)),
+    sortKeys: given.flag('sort_keys', isNice),
+    keepsUnicode: !given.flag('ensure_ascii', true),
+    ...(colon !== undefined && { separators: [comma!, colon] as const }),
+  })
+}
 
 function yaml(value: unknown, given: Given, indent: number | undefined, isFlow: boolean | null): string {
   const flow = given.get('default_flow_style', isFlow)
@@ -22,13 +41,13 @@ function yaml(value: unknown, given: Given, indent: number | undefined, isFlow: 
     indent: given.number('indent', indent ?? 2),
     width: given.number('width', 80),
     sortKeys: given.flag('sort_keys', true),
-    isFlow: flow === null ? null : flow === true,
+    isFlow: flow === null ? null : truth(flow),
     start: given.flag('explicit_start'),
     end: given.flag('explicit_end'),
-  })
+  }).replaceAll('\n', given.choice('line_break', ['\n', '\r\n', '\r']))
 }
 const yamlOptions =
-  'indent width sort_keys default_flow_style explicit_start explicit_end allow_unicode line_break'
+  'indent width sort_keys default_flow_style explicit_start explicit_end allow_unicode=True line_break'
 
 /** The namespace of Ansible's `to_uuid`. */
 const uuidNamespace = '361E6D51-FAEC-444A-9079-341386DA8E2E'
@@ -44,9 +63,14 @@ function uuid(text: string, namespace: string): string {
 
 /** Texts that stand for data, and digests. */
 export const encodingFilters: Readonly<Record<string, Definition>> = {
-  b64decode: define('encoding urlsafe', (value) => Buffer.from(toText(value), 'base64').toString()),
+  b64decode: define('encoding urlsafe', (value, given) => {
+    // Both alphabets are read, unless the URL alphabet is turned off.
+    const text = toText(value)
+    if (!given.flag('urlsafe', true) && /[-_]/.test(text)) fail('b64decode: this text needs urlsafe=true')
+    return decode(Buffer.from(text, 'base64'), given.text('encoding', 'utf-8'))
+  }),
   b64encode: define('encoding urlsafe', (value, given) => {
-    const text = Buffer.from(toText(value)).toString('base64')
+    const text = encode(toText(value), given.text('encoding', 'utf-8')).toString('base64')
     return given.flag('urlsafe') ? text.replaceAll('+', '-').replaceAll('/', '_') : text
   }),
   checksum: define('', (value) => digest(value, 'sha1')),
@@ -70,7 +94,7 @@ export const encodingFilters: Readonly<Record<string, Definition>> = {
   ),
   hash: define('hashtype', (value, given) => digest(value, given.text('hashtype', 'sha1'))),
   md5: define('', (value) => digest(value, 'md5')),
-  password_hash: define('hashtype salt salt_size rounds ident', (value, given) => {
+  password_hash: define('hashtype salt salt_size rounds ident=None', (value, given) => {
     const [salt, size, rounds] = ['salt', 'salt_size', 'rounds'].map((name) => given.get(name, null))
     return passwordHash(toText(value), given.text('hashtype', 'sha512'), {
       salt: salt === null ? undefined : toText(salt),
@@ -79,18 +103,11 @@ export const encodingFilters: Readonly<Record<string, Definition>> = {
     })
   }),
   sha1: define('', (value) => digest(value, 'sha1')),
-  to_json: define('indent sort_keys separators ensure_ascii *', (value, given) => {
-    const separators = given.get('separators', null)
-    return dumpJson(defined(value), {
-      indent: indentation(given.get('indent', null)),
-      sortKeys: given.flag('sort_keys'),
-      ...(Array.isArray(separators)
-        ? { separators: [toText(separators[0]), toText(separators[1])] as const }
-        : {}),
-    })
-  }),
-  to_nice_json: define('indent sort_keys ensure_ascii *', (value, given) =>
-    dumpJson(value, { indent: indentation(given.get('indent', 4)), sortKeys: given.flag('sort_keys', true) }),
+  to_json: define(`indent sort_keys separators ensure_ascii ${jsonDefaults}`, (value, given) =>
+    json(value, given, false),
+  ),
+  to_nice_json: define(`indent sort_keys ensure_ascii separators ${jsonDefaults}`, (value, given) =>
+    json(value, given, true),
   ),
   to_nice_yaml: define(yamlOptions, (value, given) => yaml(value, given, 4, false)),
   to_uuid: define('namespace', (value, given) => uuid(toText(value), given.text('namespace', uuidNamespace))),

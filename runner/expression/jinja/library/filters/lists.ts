@@ -13,8 +13,8 @@ import {
   typeName,
   Undefined,
 } from '../../values/values.js'
-import { attributeOf, attributeReader } from '../attribute.js'
-import { type Definition, define, type Given, type Run } from '../define.js'
+import { attributeOf, attributeReader, memberOf } from '../attribute.js'
+import { checkOptions, type Definition, define, type Given, type Run } from '../define.js'
 import { PythonRandom } from '../random.js'
 import { looseOrder } from '../versions.js'
 
@@ -112,8 +112,11 @@ function bounded(items: Iterable<unknown[]>): unknown[][] {
 
 const together =
   (isLongest: boolean): Run =>
-  (value, { rest, others: { fillvalue = null } }) => {
-    const lists = [value, ...rest].map(toList)
+  (value, given) => {
+    const lists = [value, ...given.rest].map(toList)
+    const fillvalue = given.get('fillvalue', null)
+    if (given.flag('strict') && lists.some((list) => list.length !== lists[0]!.length))
+      fail('zip: the lists have different lengths')
     const size = Math[isLongest ? 'max' : 'min'](...lists.map((list) => list.length))
     return Array.from({ length: size }, (_, index) =>
       lists.map((list) => (index < list.length ? list[index] : fillvalue)),
@@ -148,7 +151,7 @@ export const listFilters: Readonly<Record<string, Definition>> = {
     const read = attributeReader(given.get('attribute'))
     const of = (item: unknown) => {
       const found = read(item)
-      return found instanceof Undefined ? given.get('default', null) : found
+      return found instanceof Undefined ? (given.get('default') ?? defined(found)) : found
     }
     const isCaseSensitive = given.flag('case_sensitive')
     const same = (item: unknown) => folded(of(item), isCaseSensitive)
@@ -172,10 +175,11 @@ export const listFilters: Readonly<Record<string, Definition>> = {
   ),
   length,
   list: define('', (value) => [...toList(value)]),
-  map: define('*', (value, { rest: [filter, ...args], others: named, host }) => {
+  map: define('* **', (value, { rest: [filter, ...args], others: named, host }) => {
     const items = toList(value)
     if (filter !== undefined) return items.map((item) => host.filter(toText(filter), item, args, named))
     if (named.attribute === undefined) return fail('map needs a filter or an attribute')
+    checkOptions('map', named, ['attribute', 'default'])
     const read = attributeReader(named.attribute)
     return items.map((item) => {
       const found = read(item)
@@ -187,8 +191,10 @@ export const listFilters: Readonly<Record<string, Definition>> = {
   permutations: define('size', (value, given) =>
     bounded(choices(toList(value), toNumber(given.get('size', null) ?? toList(value).length), true)),
   ),
-  product: define('*', (value, { rest }) => {
-    const lists = [value, ...rest].map(toList)
+  product: define('* repeat', (value, given) => {
+    const lists = Array.from({ length: given.number('repeat', 1) }, () =>
+      [value, ...given.rest].map(toList),
+    ).flat()
     if (lists.reduce((size, list) => size * list.length, 1) > maxItems)
       fail(`the result would have more than ${maxItems} items`)
     return lists.reduce<unknown[][]>(
@@ -200,6 +206,7 @@ export const listFilters: Readonly<Record<string, Definition>> = {
     const below = randomSource(given.get('seed', null))
     const end = numberOf(value)
     if (end === undefined) {
+      if (given.flag('start') || given.flag('step')) fail('random: start and step apply only to a number')
       const items = toList(value)
       return items.length > 0 ? items[below(items.length)] : new Undefined('an item of an empty list')
     }
@@ -207,13 +214,13 @@ export const listFilters: Readonly<Record<string, Definition>> = {
     const count = Math.ceil((end - start) / step)
     return count > 0 ? start + step * below(count) : fail('random: there is no number in this range')
   }),
-  reject: define('*', selection(false)),
-  rejectattr: define('*', attributeSelection(false)),
+  reject: define('* **', selection(false)),
+  rejectattr: define('* **', attributeSelection(false)),
   reverse: define('', (value) =>
     typeof value === 'string' ? [...value].reverse().join('') : [...toList(value)].reverse(),
   ),
-  select: define('*', selection(true)),
-  selectattr: define('*', attributeSelection(true)),
+  select: define('* **', selection(true)),
+  selectattr: define('* **', attributeSelection(true)),
   shuffle: define('seed', (value, given) => {
     const items = [...toList(value)]
     const below = randomSource(given.get('seed', null))
@@ -242,11 +249,13 @@ export const listFilters: Readonly<Record<string, Definition>> = {
     return [...toList(value)].sort((a, b) => sign * compare(a, b))
   }),
   subelements: define('subelements skip_missing', (value, given) => {
+    const path = given.get('subelements')
     const options = given.get('skip_missing', false)
     const skips = truth(isMapping(options) ? (options.skip_missing ?? false) : options)
     return (isMapping(value) ? Object.values(value) : toList(value)).flatMap((item) => {
-      const inner = attributeOf(item, given.text('subelements'))
+      const inner = Array.isArray(path) ? path.reduce(memberOf, item) : attributeOf(item, path)
       if (inner instanceof Undefined && skips) return []
+      if (!Array.isArray(defined(inner))) fail(`subelements: ${given.text('subelements')} is not a list`)
       return toList(inner).map((each) => [item, each])
     })
   }),
@@ -276,6 +285,6 @@ export const listFilters: Readonly<Record<string, Definition>> = {
     const sign = given.flag('reverse') ? -1 : 1
     return [...toList(value)].sort((a, b) => sign * looseOrder(toText(a), toText(b)))
   }),
-  zip: define('*', together(false)),
-  zip_longest: define('*', together(true)),
+  zip: define('* strict', together(false)),
+  zip_longest: define('* fillvalue', together(true)),
 }

@@ -1,4 +1,5 @@
 import { contains, keyOf, order } from '../../values/compare.js'
+import { toRegex } from '../../values/regex.js'
 import { toText } from '../../values/text.js'
 import {
   defined,
@@ -8,7 +9,6 @@ import {
   mappingOf,
   toList,
   toMapping,
-  truth,
   Undefined,
 } from '../../values/values.js'
 import { attributeOf } from '../attribute.js'
@@ -43,23 +43,39 @@ function merged(ours: Mapping, theirs: Mapping, isRecursive: boolean, mergeLists
 
 const keyPair = (value: unknown, key: string): unknown => defined(attributeOf(value, key))
 
+const keyMatchers: Readonly<Record<string, (key: string, target: string) => boolean>> = {
+  equal: (key, target) => key === target,
+  starts_with: (key, target) => key.startsWith(target),
+  ends_with: (key, target) => key.endsWith(target),
+  regex: (key, target) => toRegex(target, 'y').test(key),
+}
+
+const keyFilter = (isKept: boolean): Definition =>
+  define('target matching_parameter', (value, given) => {
+    const targets = [given.get('target')].flat().map(toText)
+    const matches = keyMatchers[given.choice('matching_parameter', Object.keys(keyMatchers))]!
+    const filter = (each: unknown) =>
+      mappingOf(
+        Object.entries(toMapping(each)).filter(
+          ([key]) => targets.some((target) => matches(key, target)) === isKept,
+        ),
+      )
+    return Array.isArray(value) ? value.map(filter) : filter(value)
+  })
+
 export const mappingFilters: Readonly<Record<string, Definition>> = {
-  combine: define(
-    '*',
-    (value, { rest, others: { recursive = false, list_merge = 'replace', ...unknown } }) => {
-      const [name] = Object.keys(unknown)
-      if (name !== undefined) fail(`combine takes no argument ${name}: it takes recursive, list_merge`)
-      const merge = toText(list_merge)
-      if (!Object.hasOwn(listMerges, merge))
-        fail(`combine: list_merge must be one of ${Object.keys(listMerges).join(', ')}`)
-      return [value, ...rest]
-        .flat(Number.POSITIVE_INFINITY)
-        .reduce<Mapping>(
-          (all, each) => merged(all, toMapping(each), truth(recursive), listMerges[merge]!),
-          {},
-        )
-    },
-  ),
+  combine: define('* recursive list_merge', (value, given) => {
+    const [isRecursive, merge] = [
+      given.flag('recursive'),
+      listMerges[given.choice('list_merge', Object.keys(listMerges))]!,
+    ]
+    return [value, ...given.rest]
+      .flat(Number.POSITIVE_INFINITY)
+      .reduce<Mapping>(
+        (all, each) => (each === null ? all : merged(all, toMapping(each), isRecursive, merge)),
+        {},
+      )
+  }),
   dict: define('', (value) =>
     mappingOf(toList(value).map((pair) => [keyOf(toList(pair)[0]), toList(pair)[1]])),
   ),
@@ -68,7 +84,7 @@ export const mappingFilters: Readonly<Record<string, Definition>> = {
     return Object.entries(toMapping(value)).map(([name, each]) => ({ [key]: name, [inner]: each }))
   }),
   dictsort: define('case_sensitive by reverse', (value, given) => {
-    const by = given.text('by', 'key') === 'value' ? 1 : 0
+    const by = given.choice('by', ['key', 'value']) === 'value' ? 1 : 0
     const sign = given.flag('reverse') ? -1 : 1
     const isCaseSensitive = given.flag('case_sensitive')
     const of = (pair: readonly unknown[]) =>
@@ -90,22 +106,23 @@ export const mappingFilters: Readonly<Record<string, Definition>> = {
     return mappingOf(toList(value).map((item) => [keyOf(keyPair(item, key)), keyPair(item, inner)]))
   }),
   json_query: define('expr', (value, given) => readQuery(given.text('expr'))(value)),
-  keep_keys: define('target matching_parameter', (value, given) => {
-    const wanted = [given.get('target')].flat()
-    const kept = (each: unknown) =>
-      mappingOf(Object.entries(toMapping(each)).filter(([key]) => contains(wanted, key)))
-    return Array.isArray(value) ? value.map(kept) : kept(value)
+  keep_keys: keyFilter(true),
+  rekey_on_member: define('key duplicates', (value, given) => {
+    const mayOverwrite = given.choice('duplicates', ['error', 'overwrite']) === 'overwrite'
+    const found = new Map<string, unknown>()
+    for (const item of isMapping(value) ? Object.values(value) : toList(value)) {
+      const key = keyOf(keyPair(item, given.text('key')))
+      if (found.has(key) && !mayOverwrite) fail(`rekey_on_member: the key ${key} is not unique`)
+      found.set(key, item)
+    }
+    return mappingOf(found)
   }),
-  remove_keys: define('target matching_parameter', (value, given) => {
-    const unwanted = [given.get('target')].flat()
-    const kept = (each: unknown) =>
-      mappingOf(Object.entries(toMapping(each)).filter(([key]) => !contains(unwanted, key)))
-    return Array.isArray(value) ? value.map(kept) : kept(value)
-  }),
-  xmlattr: define('autospace', (value) =>
+  remove_keys: keyFilter(false),
+  xmlattr: define('autospace', (value, given) =>
     Object.entries(toMapping(value))
       .filter(([, each]) => each !== null && !(each instanceof Undefined))
-      .map(([key, each]) => ` ${key}="${toText(each).replaceAll('&', '&amp;').replaceAll('"', '&#34;')}"`)
-      .join(''),
+      .map(([key, each]) => ` ${key}="${given.host.filter('escape', each, [], {})}"`)
+      .join('')
+      .slice(given.flag('autospace', true) ? 0 : 1),
   ),
 }

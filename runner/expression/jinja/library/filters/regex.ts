@@ -16,7 +16,10 @@ function groupOf(match: RegExpExecArray, wanted: string): unknown {
 }
 
 export const regexFilters: Readonly<Record<string, Definition>> = {
-  regex_escape: define('re_type', (value) => toText(value).replace(/[-.*+?^${}()|[\]\\&~#\s]/g, '\\$&')),
+  regex_escape: define('re_type', (value, given) => {
+    const isPython = given.choice('re_type', ['python', 'posix_basic']) === 'python'
+    return toText(value).replace(isPython ? /[-.*+?^${}()|[\]\\&~#\s]/g : /[.*^$[\]\\]/g, '\\$&')
+  }),
   regex_findall: define('regex multiline ignorecase', (value, given) =>
     [...toText(value).matchAll(toRegex(given.get('regex'), `g${flags(given)}`))].map((match) =>
       match.length > 2 ? match.slice(1).map((group) => group ?? '') : (match[1] ?? match[0]),
@@ -34,13 +37,9 @@ export const regexFilters: Readonly<Record<string, Definition>> = {
     const end = matches[most]!.index
     return text.slice(0, end).replace(pattern, replacement) + text.slice(end)
   }),
-  regex_search: define('*', (value, { rest, others }) => search(toText(value), rest, others)),
-}
-
-function search(text: string, rest: readonly unknown[], others: Readonly<Record<string, unknown>>): unknown {
-  const [pattern, ...groups] = rest
-  const own = (others.ignorecase === true ? 'i' : '') + (others.multiline === true ? 'm' : '')
-  const match = toRegex(pattern, own).exec(text)
-  if (!match) return null
-  return groups.length === 0 ? match[0] : groups.map((group) => groupOf(match, toText(group)))
+  regex_search: define('regex * ignorecase multiline', (value, given) => {
+    const match = toRegex(given.get('regex'), flags(given)).exec(toText(value))
+    if (!match) return null
+    return given.rest.length === 0 ? match[0] : given.rest.map((group) => groupOf(match, toText(group)))
+  }),
 }

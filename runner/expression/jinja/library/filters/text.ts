@@ -21,14 +21,16 @@ export const textFilters: Readonly<Record<string, Definition>> = {
     const space = Math.max(0, width - text.length)
     return text.padStart(text.length + Math.floor(space / 2)).padEnd(text.length + space)
   }),
-  comment: define('style *', (value, given) =>
+  comment: define('style **', (value, given) =>
     comment(toText(value), given.text('style', 'plain'), given.others),
   ),
   e: escapeMarkup,
   escape: escapeMarkup,
   forceescape: escapeMarkup,
-  format: define('*', (value, { rest, others }) =>
-    formatPercent(toText(value), rest.length > 0 ? rest : others),
+  format: define('* **', (value, { rest, others }) =>
+    rest.length > 0 && Object.keys(others).length > 0
+      ? fail('format takes positional or named arguments, not both')
+      : formatPercent(toText(value), rest.length > 0 ? rest : others),
   ),
   indent: define('width first blank', (value, given) => {
     const width = given.get('width', 4)
@@ -98,16 +100,21 @@ export const textFilters: Readonly<Record<string, Definition>> = {
   wordcount: define('', (value) => toText(value).match(/[\p{L}\p{N}_]+/gu)?.length ?? 0),
   wordwrap: define('width break_long_words wrapstring break_on_hyphens', (value, given) => {
     const width = given.number('width', 79)
+    if (width < 1) fail('wordwrap: the width must be at least 1')
     const lines = toText(value)
       .split('\n')
-      .map((line) => wrapped(line, width, given.flag('break_long_words', true)))
-    return lines.flat().join(given.text('wrapstring', '\n'))
+      .map((line) =>
+        wrapped(line, width, given.flag('break_long_words', true), given.flag('break_on_hyphens', true)),
+      )
+    return lines.flat().join(toText(given.get('wrapstring') ?? '\n'))
   }),
 }
 
-function wrapped(line: string, width: number, breaks: boolean): string[] {
+function wrapped(line: string, width: number, breaks: boolean, atHyphens: boolean): string[] {
   const lines = ['']
-  for (const word of line.split(/(?<=\s)(?=\S)/)) {
+  for (const word of line.split(
+    atHyphens ? /(?<=\s)(?=\S)|(?<=\p{L}-?\p{L}-)(?=\p{L}-?\p{L})/u : /(?<=\s)(?=\S)/,
+  )) {
     let rest = word
     if ((lines.at(-1)! + rest.trimEnd()).length > width && lines.at(-1) !== '') lines.push('')
     while (breaks && rest.trimEnd().length > width) {

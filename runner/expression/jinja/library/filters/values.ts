@@ -88,7 +88,10 @@ export const valueFilters: Readonly<Record<string, Definition>> = {
   human_to_bytes: define('default_unit isbits', (value, given) => {
     const match = /^\s*(\d*\.?\d*)\s*([A-Za-z]+)?\s*$/.exec(toText(value))
     if (!match || match[1] === '') return fail(`human_to_bytes: '${toText(value)}' is not a size`)
-    const unit = match[2] ?? given.text('default_unit', 'B')
+    const unit = match[2] ?? toText(given.get('default_unit') ?? 'B')
+    const isBits = given.flag('isbits')
+    if ((isBits ? /^.B$|[Bb]yte/ : /^.b$|[Bb]it/).test(unit))
+      fail(`human_to_bytes: the unit ${unit} needs isbits=${!isBits}`)
     const power = /^b/i.test(unit) ? 0 : units.indexOf(unit.charAt(0).toUpperCase())
     return power < 0
       ? fail(`human_to_bytes: unknown unit ${unit}`)

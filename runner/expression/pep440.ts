@@ -98,3 +98,9 @@ export function meetsAll(version: string, rules: string): boolean | undefined {
     .map((rule) => read && meets(read, rule))
   return met.includes(undefined) ? undefined : !met.includes(false)
 }
+
+/** Below zero if `a` is older; undefined if either is not a version. */
+export function pep440Order(a: string, b: string): number | undefined {
+  const [x, y] = [readVersion(a), readVersion(b)]
+  return x && y && (compare(x, y) || x.local.localeCompare(y.local, 'en', { numeric: true }))
+}

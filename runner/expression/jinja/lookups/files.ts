@@ -1,0 +1,118 @@
+import { basename, dirname } from 'node:path'
+import { globIn } from '../../../glob.js'
+import { controller } from '../controller.js'
+import { checkOptions } from '../library/define.js'
+import { ansibleDelimiters, JinjaSyntaxError } from '../parse/delimiters.js'
+import { readTemplate } from '../run/template.js'
+import { toRegex } from '../values/regex.js'
+import { toText } from '../values/text.js'
+import { fail, isMapping, type Mapping, toMapping, Undefined, ValueError } from '../values/values.js'
+import { flag, type LookupContext, type Lookups, lookup, lookupWithWords } from './define.js'
+import { candidates, findFile, readClearText, readSopsText } from './read.js'
+
+const locate = (at: LookupContext, subfolder: string, name: unknown): string =>
+  findFile(at.folders, [subfolder], toText(name)) ?? fail(`lookup: there is no file ${toText(name)}`)
+
+const read = (at: LookupContext, subfolder: string, name: unknown): string =>
+  readClearText(locate(at, subfolder, name), at.keyring)
+
+function stripped(text: string, { lstrip, rstrip = true }: Mapping): string {
+  const rest = flag(lstrip) ? text.trimStart() : text
+  return flag(rstrip) ? rest.trimEnd() : rest
+}
+
+const syntaxOptions = Object.keys(ansibleDelimiters).filter((name) => name !== 'hasEscapes')
+
+/** Lookups that read files of the controller. */
+export const fileLookups: Lookups = {
+  file: lookup('lstrip rstrip', (terms, options, at) =>
+    terms.map((name) => stripped(read(at, 'files', name), options)),
+  ),
+  fileglob: lookup('', (terms, _, at) =>
+    terms.flat(1).flatMap((pattern) => matchingFiles(toText(pattern), at)),
+  ),
+  first_found: lookup('files paths skip', firstFound),
+  ini: lookupWithWords('section file default type re case_sensitive', iniValues),
+  'community.sops.sops': lookup('rstrip output_type', (terms, options, at) => {
+    const type = options.output_type === undefined ? undefined : toText(options.output_type)
+    return terms.map((name) => stripped(readSopsText(locate(at, 'files', name), at.keyring, type), options))
+  }),
+  // convert_data and jinja2_native do nothing in ansible-core 2.19 either.
+  template: lookup(
+    `template_vars convert_data jinja2_native ${syntaxOptions.join(' ')}`,
+    (terms, options, at) => terms.map((name) => rendered(toText(name), options, at)),
+  ),
+  unvault: lookup('', (terms, _, at) => terms.map((name) => read(at, 'files', name))),
+}
+
+function rendered(name: string, options: Mapping, at: LookupContext): string {
+  const syntax = syntaxOptions
+    .filter((key) => key in options)
+    .map((key) => [
+      key,
+      key.endsWith('_blocks') ? flag(options[key]) : toText(options[key]) || fail(`lookup: ${key} is empty`),
+    ])
+  const context = options.template_vars ? at.withVariables(toMapping(options.template_vars)) : at.context
+  try {
+    return toText(readTemplate(read(at, 'templates', name), Object.fromEntries(syntax)).render(context) ?? '')
+  } catch (error) {
+    throw error instanceof JinjaSyntaxError ? new ValueError(`${name}: ${error.message}`) : error
+  }
+}
+
+/** The matches in the first directory that has any. As in Ansible, only the last part of the path is a pattern. */
+function matchingFiles(pattern: string, { folders, subfolders = ['files'] }: LookupContext): string[] {
+  for (const folder of candidates(folders, subfolders, dirname(pattern))) {
+    const found = globIn(folder, basename(pattern)).filter((path) => controller.kindOf(path) === 'file')
+    if (found.length > 0) return found
+  }
+  return []
+}
+
+/** Each term is a name or `{ files, paths, skip }`. */
+function firstFound(terms: readonly unknown[], given: Mapping, at: LookupContext): string[] {
+  const { folders, subfolders = ['vars', 'templates', 'files', 'tasks'] } = at
+  const all = terms.flat(Number.POSITIVE_INFINITY)
+  const shared: Mapping = Object.assign({}, given, ...all.filter(isMapping).filter((term) => !term.files))
+  const searches = [...all.map((term) => (isMapping(term) ? term : { files: term })), {}].map(
+    (own): Mapping => ({ ...shared, ...own }),
+  )
+  const names = searches.flatMap((search) => {
+    checkOptions('first_found', search, ['files', 'paths', 'skip'])
+    const [files, paths] = [namesIn(search.files, /[,;]/), namesIn(search.paths, /[,:;]/)]
+    return paths.length === 0
+      ? files
+      : paths.flatMap((path) => files.map((file) => (file.startsWith('/') ? file : `${path}/${file}`)))
+  })
+  for (const name of names) {
+    const found = findFile(folders, subfolders, name)
+    if (found) return [found]
+  }
+  return searches.some(({ skip }) => flag(skip))
+    ? []
+    : fail(`none of these files exists: ${names.join(', ')}`)
+}
+
+const namesIn = (value: unknown, separator: RegExp): string[] =>
+  [value ?? []]
+    .flat(Number.POSITIVE_INFINITY)
+    .flatMap((each) => (each instanceof Undefined ? [] : toText(each).split(separator)))
+    .filter(Boolean)
+
+/** `lookup('ini', 'key', section='s', file='f.ini')`; of a file without sections with `type='properties'`. */
+function iniValues(key: string, options: Mapping, at: LookupContext): unknown[] {
+  const { section = 'global', file = 'ansible.ini', default: fallback = '', type = 'ini' } = options
+  if (type !== 'ini' && type !== 'properties') fail('lookup: type must be ini or properties')
+  const wanted = type === 'properties' ? '' : toText(section)
+  const folded = (name: string): string => (flag(options.case_sensitive) ? name : name.toLowerCase())
+  const values = new Map<string, string>()
+  let current = ''
+  for (const line of read(at, 'files', file).split('\n')) {
+    current = /^\s*\[([^\]]+)\]/.exec(line)?.[1] ?? current
+    const [, name, value = ''] = /^\s*([^#;[\s][^=:]*?)\s*[=:]\s*(.*?)\s*$/.exec(line) ?? []
+    if (name && (current === wanted || (current === 'DEFAULT' && !values.has(folded(name)))))
+      values.set(folded(name), value)
+  }
+  if (!flag(options.re)) return [values.get(folded(key)) ?? fallback]
+  return [...values].filter(([name]) => toRegex(key, 'y').test(name)).map(([, value]) => value)
+}

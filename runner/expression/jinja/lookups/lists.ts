@@ -1,0 +1,48 @@
+import { attributeOf } from '../library/attribute.js'
+import { checkOptions } from '../library/define.js'
+import { toText } from '../values/text.js'
+import { fail, isMapping, toMapping } from '../values/values.js'
+import { flag, type Lookups, lookup } from './define.js'
+import { sequenceItems, sequenceOptions } from './sequence.js'
+
+/** Opens one level of lists within a list; any other value is a list of one. */
+const flat = (value: unknown): unknown[] => (Array.isArray(value) ? value.flat(1) : [value])
+const asList = (value: unknown): unknown[] => (isMapping(value) ? Object.keys(value) : [value].flat(1))
+
+/** Lookups that only rearrange their terms. */
+export const listLookups: Lookups = {
+  dict: lookup('', (terms) =>
+    terms.flatMap((term) => Object.entries(toMapping(term)).map(([key, value]) => ({ key, value }))),
+  ),
+  flattened: lookup('', (terms) =>
+    terms.flat(Number.POSITIVE_INFINITY).filter((item) => item !== null && item !== 'None'),
+  ),
+  indexed_items: lookup('', (terms) => flat(terms).map((item, index) => [index, item])),
+  items: lookup('', flat),
+  list: lookup('', (terms) => terms),
+  nested: lookup('', (terms) =>
+    terms.reduce<unknown[][]>(
+      (rows, list) => rows.flatMap((row) => asList(list).map((item) => flat([...row, item]))),
+      [[]],
+    ),
+  ),
+  sequence: lookup(sequenceOptions.join(' '), (terms, options) =>
+    (terms.length > 0 ? flat(terms) : [{}]).flatMap((term) => sequenceItems(term, options)),
+  ),
+  subelements: lookup('', ([list, path, flags = {}, ...rest]) => {
+    if (path === undefined || rest.length > 0)
+      fail('subelements takes a list, a key, and optionally { skip_missing: true }')
+    const options = toMapping(flags)
+    checkOptions('subelements', options, ['skip_missing'])
+    return flat(isMapping(list) ? Object.values(list) : list).flatMap((item) => {
+      const inner = attributeOf(item, path)
+      if (Array.isArray(inner)) return inner.map((element: unknown) => [item, element])
+      return flag(options.skip_missing) ? [] : fail(`an item has no list '${toText(path)}'`)
+    })
+  }),
+  together: lookup('', (terms) => {
+    const lists = terms.map(asList)
+    const length = Math.max(0, ...lists.map((list) => list.length))
+    return Array.from({ length }, (_, index) => flat(lists.map((list) => list[index] ?? null)))
+  }),
+}

@@ -1,0 +1,64 @@
+import { existsSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { InputError } from '../../../errors.js'
+import { decryptSops, needsSops } from '../../../secrets/sops.js'
+import { isVaulted } from '../../../secrets/vault/envelope.js'
+import type { Keyring } from '../../../secrets/vault/keyring.js'
+import { decodeUtf8, readBytes } from '../../../syntax/files.js'
+import { markVolatile } from '../../variable-cache.js'
+import { decrypted, openVault } from '../../vault.js'
+import { controller } from '../controller.js'
+import { fail, ValueError } from '../values/values.js'
+
+/** All places where a relative path is searched, in order. */
+export function candidates(
+  folders: readonly string[],
+  subfolders: readonly string[],
+  name: string,
+): string[] {
+  markVolatile()
+  const path = name.replace(/^~(?=\/|$)/, controller.home)
+  return folders.flatMap((folder) => [...subfolders, ''].map((each) => resolve(folder, each, path)))
+}
+
+export const findFile = (
+  folders: readonly string[],
+  subfolders: readonly string[],
+  name: string,
+): string | undefined => candidates(folders, subfolders, name).find((path) => existsSync(path))
+
+/** The text of a file within the usual limits, decrypted if it is a vault. @throws ValueError */
+export function readClearText(path: string, keyring: Keyring): string {
+  return inTemplate(() => {
+    const text = readStored(path)
+    if (isVaulted(text)) return revealed(path, openVault(path, text, keyring), keyring)
+    if (!needsSops({ path, text })) return text
+    throw new ValueError(
+      `${path} is encrypted with sops`,
+      "decrypt it with lookup('community.sops.sops', FILE), or copy it unchanged with src",
+    )
+  })
+}
+
+/** @throws ValueError */
+export const readSopsText = (path: string, keyring: Keyring, outputType: string | undefined): string =>
+  inTemplate(() => revealed(path, decryptSops({ path, text: readStored(path) }, outputType), keyring))
+
+const readStored = (path: string): string =>
+  decodeUtf8(path, readBytes(path) ?? fail(`there is no file ${path}`))
+
+function revealed(path: string, content: Buffer, keyring: Keyring): string {
+  const { text } = decrypted(path, content, keyring)
+  keyring.reveal({ values: [text], isFile: false })
+  return text
+}
+
+/** A file that cannot be read fails the task, not the run. */
+function inTemplate(read: () => string): string {
+  try {
+    return read()
+  } catch (error) {
+    const first = error instanceof InputError && error.diagnostics[0]
+    throw first ? new ValueError(first.message, first.hint) : error
+  }
+}

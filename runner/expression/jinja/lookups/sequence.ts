@@ -1,0 +1,43 @@
+import { checkOptions } from '../library/define.js'
+import { formatPercent } from '../library/format.js'
+import { toText } from '../values/text.js'
+import { fail, isMapping, type Mapping, ValueError } from '../values/values.js'
+
+export const sequenceOptions = ['start', 'end', 'count', 'stride', 'format']
+
+/**
+ * The texts that Ansible's `sequence` counts: `start=1 end=9 stride=2 format=host%02d`, `count=4`, `1-9/2:host%02d`, or a mapping.
+ * @throws ValueError
+ */
+export function sequenceItems(asked: unknown, options: Mapping): string[] {
+  const own = isMapping(asked) ? asked : sequenceWords(toText(asked).trim())
+  checkOptions('sequence', own, sequenceOptions)
+  const words = {
+    ...options,
+    ...Object.fromEntries(Object.entries(own).filter(([, value]) => value !== undefined)),
+  }
+  if (words.count !== undefined && words.end !== undefined) fail('a sequence takes either end or count')
+  const number = (key: string, fallback: number): number => Number(words[key] ?? fallback)
+  const stride = number('stride', 1)
+  const start = number('start', 1)
+  const end =
+    words.count === undefined ? number('end', Number.NaN) : start + (number('count', 0) - 1) * stride
+  if (![start, end, stride].every(Number.isInteger) || stride === 0)
+    throw new ValueError(
+      'a sequence needs start=, end= or count=, stride= and format=',
+      'for example: start=1 end=5 format=node%02d',
+    )
+  if (words.count === undefined && (end - start) / stride < 0)
+    throw new ValueError(`a sequence cannot count from ${start} to ${end} in steps of ${stride}`)
+  const length = Math.max(0, Math.floor((end - start) / stride) + 1)
+  const format = String(words.format ?? '%d')
+  return Array.from({ length }, (_, index) => formatPercent(format, [start + index * stride]))
+}
+
+const shortSequence = /^(?:(\w+)-)?(\w+)(?:\/(\w+))?(?::(.+))?$/
+
+function sequenceWords(text: string): Record<string, unknown> {
+  const [short, start, end, stride, format] = shortSequence.exec(text) ?? []
+  if (short !== undefined) return { start, end, stride, format }
+  return Object.fromEntries(text.split(/\s+/).map((word) => word.split(/=(.*)/s)))
+}
