@@ -42,7 +42,11 @@ export function createLiveInventory(loaded: LoadedInventory, hosts: Map<string, 
 }
 
 /** Nothing would change: `group_by` of a host that is in the group. */
-function isKnown({ hosts, groups }: LoadedInventory, { host, groups: wanted, vars }: Addition): boolean {
+function isKnown(
+  { hosts, groups }: LoadedInventory,
+  { host, groups: wanted, parents, vars }: Addition,
+): boolean {
+  if (parents.some((parent) => parent !== 'all')) return false
   return hosts.has(host) && vars.size === 0 && wanted.every((group) => groups.get(group)?.hosts.has(host))
 }
 

@@ -59,8 +59,9 @@ function assemble(draft: Draft, dirs: readonly string[], options: InventoryOptio
 
 function addTo(draft: Draft, { host, groups, parents, vars }: Addition): void {
   for (const group of groups) {
-    if (!draft.groups.has(group))
-      for (const parent of parents.length > 0 ? parents : ['all']) addChild(draft, parent, group)
+    const isNew = !draft.groups.has(group)
+    for (const parent of parents.length > 0 ? parents : ['all'])
+      if (isNew || parent !== 'all') addChild(draft, parent, group)
     addHost(draft, group, host)
   }
   const known = draft.hosts.get(host) ?? addHost(draft, 'all', host)

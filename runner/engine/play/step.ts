@@ -24,6 +24,8 @@ export interface StepOutcome {
   readonly result: StepResult
   /** Of a task. */
   readonly status?: TaskStatus | undefined
+  /** The variables that it set; their names may be computed. */
+  readonly factNames?: readonly string[] | undefined
   /** The host takes no further part. */
   readonly removed: boolean
   /** That is since it could not be reached. */
@@ -146,7 +148,7 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
       if (what.kind === 'include') return
       for (const host of to) {
         if (what.action.module.name === 'set_fact')
-          for (const name of what.action.argumentNames) {
+          for (const name of new Set([...what.action.argumentNames, ...(done.factNames ?? [])])) {
             const fact = from.variables.get(name)
             if (fact) setVariable(host, name, fact.value)
           }
@@ -195,6 +197,7 @@ function concludeTask(
   return {
     result: { failed },
     status: result.status,
+    factNames: outcome.factNames,
     removed: unreachable,
     unreachable,
     fatal: locked ? 'play' : isFatal ? endOf(step) : undefined,

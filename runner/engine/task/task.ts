@@ -29,6 +29,8 @@ export interface TaskOutcome {
   readonly wrote?: readonly string[] | undefined
   /** Handlers that items of its loop call by names of their own. */
   readonly notifies: readonly Notification[]
+  /** The variables that its items set. */
+  readonly factNames?: readonly string[]
 }
 
 /** Runs one task on one host, every item of its loop, and registers what came of it. Never rejects but for bugs. */
@@ -55,7 +57,16 @@ export async function runTask(context: TaskRun, includes: readonly Layer[]): Pro
   const written = outcomes.filter((outcome) => outcome.applied).map(({ wrote }) => wrote)
   const wrote = written.every((names) => names !== undefined) ? written.flat() : undefined
   const notifies = outcomes.flatMap((outcome) => outcome.notifies ?? [])
-  return { result, shown: effective?.noLog ? censor(result) : result, effective, applied, wrote, notifies }
+  const factNames = outcomes.flatMap((outcome) => Object.keys(outcome.facts ?? {}))
+  return {
+    result,
+    shown: effective?.noLog ? censor(result) : result,
+    effective,
+    applied,
+    wrote,
+    notifies,
+    factNames,
+  }
 }
 
 /** What a task's keywords and arguments can name. */

@@ -30,7 +30,9 @@ export const addHostModule = defineControl({
   run({ name, hostname, host, groups, group, groupname, ...vars }, control) {
     const added = name ?? hostname ?? host
     if (added === undefined) throw new ModuleFailure("add_host needs the argument 'name'")
-    const within = groups ?? group ?? groupname ?? []
+    if ([hostname, host].some((other) => other !== undefined && other !== added))
+      throw new ModuleFailure("add_host: 'hostname' and 'host' are aliases of 'name': use only one of them")
+    const within = [groups, group, groupname].flatMap((names) => names ?? [])
     control.addToInventory(added, within, { vars: new Map(Object.entries(vars)) })
     return { fields: { add_host: { host_name: added, groups: within, host_vars: vars } } }
   },

@@ -18,7 +18,10 @@ export const assertModule = defineControl({
     fail_msg: message.optional().describe('Message if a condition is false.'),
     msg: message.optional().describe('Alias of `fail_msg`.'),
     success_msg: message.optional().describe('Message if all conditions are true.'),
-    quiet: z.boolean().default(false).describe('Accepted for compatibility.'),
+    quiet: z
+      .boolean()
+      .default(false)
+      .describe('Accepted for compatibility: a true assertion is always quiet.'),
   }),
   readOnly: true,
   conditions: ['that'],

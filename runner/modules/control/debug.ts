@@ -8,16 +8,18 @@ export const debugModule = defineControl({
     summary: 'Print a message or a variable',
     examples: ['- debug: { msg: "joined <%= groups.agent.length %> agents" }', '- debug: { var: facts.os }'],
   },
-  args: z.strictObject({
-    msg: z.unknown().optional().describe('Message or other value to print.'),
-    var: z.unknown().optional().describe('Expression whose value is printed.'),
-    verbosity: z.coerce
-      .number()
-      .int()
-      .nonnegative()
-      .default(0)
-      .describe('Print only at this verbosity (number of `-v`) or higher.'),
-  }),
+  args: z
+    .strictObject({
+      msg: z.unknown().optional().describe('Message or other value to print.'),
+      var: z.unknown().optional().describe('Expression whose value is printed.'),
+      verbosity: z.coerce
+        .number()
+        .int()
+        .nonnegative()
+        .default(0)
+        .describe('Print only at this verbosity (number of `-v`) or higher.'),
+    })
+    .refine((args) => args.msg === undefined || args.var === undefined, 'set either msg or var'),
   readOnly: true,
   expressions: ['var'],
   run(args, { verbosity }) {

@@ -19,7 +19,7 @@ export const groupByModule = defineControl({
     key: text
       .refine((key) => key.trim() !== '', 'is empty')
       .describe('Name of the group. Spaces are replaced by `-`.'),
-    parents: textList.default(['all']).describe('Parent groups of a new group.'),
+    parents: textList.default(['all']).describe('Parent groups of the group.'),
   }),
   run({ key, parents }, control) {
     const group = groupName(key)

@@ -13,6 +13,8 @@ function isExpression(text: string): boolean {
   }
 }
 
+const usualExtensions = ['json', 'yaml', 'yml']
+
 const args = z
   .strictObject({
     file: z
@@ -38,7 +40,7 @@ const args = z
       .union([expression.transform((one) => [one]), z.array(expression)])
       .default([])
       .describe('Skip files whose names end with one of these regular expressions.'),
-    extensions: textList.default(['json', 'yaml', 'yml']).describe('File name extensions to read.'),
+    extensions: textList.default(usualExtensions).describe('File name extensions to read.'),
     ignore_unknown_extensions: bool
       .default(false)
       .describe('Skip files with other extensions instead of failing.'),
@@ -48,6 +50,16 @@ const args = z
       .describe('Only `replace` is supported: later files replace whole values.'),
   })
   .refine((value) => (value.file === undefined) !== (value.dir === undefined), 'set either file or dir')
+  .refine(
+    (value) =>
+      value.file === undefined ||
+      (value.depth === 0 &&
+        value.files_matching === undefined &&
+        value.ignore_files.length === 0 &&
+        !value.ignore_unknown_extensions &&
+        value.extensions.join() === usualExtensions.join()),
+    'depth, files_matching, ignore_files, extensions and ignore_unknown_extensions apply only to dir',
+  )
 
 export type IncludeVarsArgs = z.output<typeof args>
 

@@ -36,12 +36,12 @@ function shapeOf(schema: z.ZodType): Record<string, z.ZodType> | undefined {
   return undefined
 }
 
-/** Reports arguments that the module has not, and those whose value is known and wrong. */
+/** Reports arguments that the module has not, and those whose value is known and wrong. Without `values`, only names are checked. */
 export function checkArguments(
   found: FoundModule,
   entry: MappingEntry,
   args: readonly MappingEntry[],
-  values: readonly [string, Compiled][],
+  values: readonly [string, Compiled][] | undefined,
   reader: Reader,
 ): void {
   const known = argumentNames(found)
@@ -55,7 +55,7 @@ export function checkArguments(
       ...unknownArgument(found.module.name, key, known),
     })
   }
-  if (!unknown) checkConstants(found, entry, args, values, reader)
+  if (!unknown && values) checkConstants(found, entry, args, values, reader)
 }
 
 function unknownArgument(module: string, key: string, known: ReadonlySet<string>) {
@@ -93,7 +93,7 @@ function checkConstants(
     const name = String(issue.path[0] ?? '')
     // A rule over several arguments may be met by one whose value is not known yet.
     const value = constants.find(([key]) => key === name)?.[1].constant?.value
-    const isRule = dynamic.size > 0 && value !== undefined && shape?.[name]?.safeParse(value).success
+    const isRule = dynamic.size > 0 && shape?.[name]?.safeParse(value).success
     if (isRule || dynamic.has(name) || (name === '' && dynamic.size > 0)) continue
     const at: Node | undefined = args.find((arg) => arg.key === name)?.value
     reader.report({

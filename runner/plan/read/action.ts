@@ -1,27 +1,44 @@
+import type { Diagnostic } from '../../errors.js'
 import { EvaluationError } from '../../expression/compiled.js'
 import { type Compiled, compileJinja, constant, namesOf, omit, type Scope } from '../../expression/index.js'
 import { isJinja } from '../../expression/language.js'
 import type { AnyModule } from '../../modules/kit/module.js'
-import type { MappingEntry, MappingNode } from '../../syntax/node.js'
-import { entryOf } from '../../syntax/read.js'
+import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
+import { entryOf, isNull } from '../../syntax/read.js'
 import type { Action, ModuleDefaults } from '../plays.js'
 import { argumentNames, checkArguments } from './action-arguments.js'
 import type { FoundModule } from './action-names.js'
-import { type Reader, readConditions, readExpression, readValue } from './context.js'
+import { computedArguments, computedName, isComputed, mergeArguments } from './computed-arguments.js'
+import { type Reader, readConditions, readExpression, readValue, recordErrors } from './context.js'
 import { argumentWords, freeFormArguments } from './free-form.js'
 
-/** The module of a task with its arguments, checked against the module's schema as far as they are known. */
+/**
+ * The module of a task with its arguments, checked against the module's schema as far as they are known. There always is an action:
+ * if the arguments cannot be read, it fails with that error. So a caller may lower errors to warnings without losing the task.
+ */
 export function readAction(
   found: FoundModule,
   entry: MappingEntry,
   task: MappingNode,
   defaults: ModuleDefaults,
-  reader: Reader,
-): Action | undefined {
-  const given = plainArguments(found, gatherArguments(found, entry, task, reader), reader)
-  const others = plainArguments(found, defaults.get(found.module.name), reader) ?? []
-  const args = given && besides(given, others)
-  if (!args) return undefined
+  outer: Reader,
+): Action {
+  const { reader, errors } = recordErrors(outer)
+  // From the weakest to the strongest; each is a list of entries, or an expression.
+  const sources = [
+    defaults.get(found.module.name) ?? [],
+    extraArguments(task, reader),
+    ownArguments(found, entry, reader),
+  ].map((source) =>
+    'kind' in source
+      ? computedArguments(found, readValue(source, reader))
+      : plainArguments(found, source, reader),
+  )
+  const computed = sources.filter((source) => 'evaluate' in source)
+  const args = sources.reduceRight<MappingEntry[]>(
+    (all, source) => ('evaluate' in source ? all : besides(all, source)),
+    [],
+  )
   const control = found.kind === 'control' ? found.module : undefined
   const conditions: Record<string, readonly Compiled[]> = {}
   const values: [string, Compiled][] = []
@@ -39,10 +56,21 @@ export function readAction(
         message: `'${control?.name}' needs the argument '${name}'`,
         span: entry.keySpan,
       })
-  checkArguments(found, entry, args, values, reader)
-  const compiled = combine(values, entry, reader)
-  const argumentNames = args.map((arg) => arg.key)
-  const parts = values.map(([, value]) => value)
+  // Not recorded: the schema checks the arguments again when the task runs.
+  checkArguments(found, entry, args, computed.length + errors.length > 0 ? undefined : values, outer)
+  const written = (entries: readonly MappingEntry[]): Compiled =>
+    combine(
+      values.filter(([name]) => entries.some(({ key }) => key === name)),
+      entry,
+      reader,
+    )
+  const whole =
+    computed.length === 0
+      ? combine(values, entry, reader)
+      : mergeArguments(sources.map((source) => ('evaluate' in source ? source : written(source))))
+  const compiled = errors[0] ? failing(errors[0]) : whole
+  const argumentNames = [...args.map((arg) => arg.key), ...computed.map(() => computedName)]
+  const parts = [...values.map(([, value]) => value), ...computed]
   return found.kind === 'control'
     ? { kind: 'control', module: found.module, args: compiled, argumentNames, parts, conditions }
     : { kind: 'module', module: found.module, args: compiled, argumentNames, parts }
@@ -62,18 +90,22 @@ function forgiving(compiled: Compiled): Compiled {
   return { ...compiled, evaluate }
 }
 
-/** The arguments of `module: {…}` or `module: text` (free form), and those of `args: {…}` that are not among them. */
-function gatherArguments(
-  found: FoundModule,
-  entry: MappingEntry,
-  task: MappingNode,
-  reader: Reader,
-): MappingEntry[] | undefined {
+const failing = ({ message, span, hint }: Diagnostic): Compiled => ({
+  names: new Set(),
+  span,
+  evaluate() {
+    throw new EvaluationError(message, span, hint)
+  },
+})
+
+/** The keyword `args`. */
+function extraArguments(task: MappingNode, reader: Reader): readonly MappingEntry[] | Node {
   const extra = entryOf(task, 'args')?.value
-  if (extra && extra.kind !== 'mapping')
-    reader.report({ code: 'structure', message: "'args' must be a mapping", span: extra.span })
-  const own = ownArguments(found, entry, reader)
-  return own && besides(own, extra?.kind === 'mapping' ? extra.entries : [])
+  if (!extra || isNull(extra)) return []
+  if (extra.kind === 'mapping') return extra.entries
+  if (isComputed(extra)) return extra
+  reader.report({ code: 'structure', message: "'args' must be a mapping", span: extra.span })
+  return []
 }
 
 /** Arguments, and more of them that they do not name. */
@@ -85,30 +117,32 @@ function ownArguments(
   found: FoundModule,
   { value, keySpan }: MappingEntry,
   reader: Reader,
-): readonly MappingEntry[] | undefined {
+): readonly MappingEntry[] | Node {
   if (value.kind === 'mapping') return value.entries
   if (value.kind === 'scalar' && value.value === null) return []
   const { freeForm } = found.module
   const words = !freeForm && value.kind === 'scalar' ? argumentWords(value) : undefined
   if (words) return words
-  if (freeForm === 'cmd' && value.kind === 'scalar') return freeFormArguments(freeForm, value)
+  if (freeForm === 'cmd' && value.kind === 'scalar')
+    return freeFormArguments(freeForm, value, found.module.name !== 'command')
   if (freeForm) return [{ key: freeForm, keySpan, value }]
+  if (isComputed(value)) return value
   reader.report({
     code: 'bad-argument',
     message: `the arguments of '${found.module.name}' must be a mapping`,
     span: value.span,
     hint: `write ${found.module.name}: { ${[...(argumentNames(found) ?? [])].slice(0, 2).join(': …, ')}: … }`,
   })
-  return undefined
+  return []
 }
 
 function plainArguments(
   { module }: FoundModule,
-  args: readonly MappingEntry[] | undefined,
+  args: readonly MappingEntry[],
   reader: Reader,
-): readonly MappingEntry[] | undefined {
+): readonly MappingEntry[] {
   const aliases: AnyModule['aliases'] = 'aliases' in module ? module.aliases : undefined
-  if (!args || !aliases) return args
+  if (!aliases) return args
   const nameOf = (key: string) => (Object.hasOwn(aliases, key) ? aliases[key]! : key)
   return args.flatMap((arg, at) => {
     const name = nameOf(arg.key)

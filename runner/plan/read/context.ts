@@ -1,4 +1,4 @@
-import type { Report } from '../../errors.js'
+import type { Diagnostic, Report } from '../../errors.js'
 import type { Compiled } from '../../expression/compiled.js'
 import { compileExpression, compileJinjaExpression, compileNode, isJinja } from '../../expression/index.js'
 import type { CustomModules } from '../../modules/registry.js'
@@ -85,6 +85,19 @@ export interface PlayParts {
   roleHandlers: number
   /** Files of handlers that were read. */
   readonly handlerFiles: Set<string>
+}
+
+/** A reader that also lists the errors that it reports. */
+export function recordErrors(outer: Reader): {
+  readonly reader: Reader
+  readonly errors: readonly Diagnostic[]
+} {
+  const errors: Diagnostic[] = []
+  const report: Report = (diagnostic) => {
+    if (diagnostic.severity !== 'warning') errors.push(diagnostic)
+    outer.report(diagnostic)
+  }
+  return { reader: { ...outer, report }, errors }
 }
 
 /** What the names of imports may be templates over. */

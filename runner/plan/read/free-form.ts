@@ -8,24 +8,48 @@ const options = /^(creates|removes|chdir|executable|stdin|stdin_add_newline|stri
 /** A word: quotes and template tags keep what is in them together. */
 const word = /(?:"(?:\\.|[^"\\])*"|'[^']*'|<%[\s\S]*?%>|\{\{[\s\S]*?\}\}|[^\s"'])+/g
 
+/** A backslash that is a word of its own, or a part of the text in which there can be none. */
+const continuation = /(?<=^|[ \n])(\\(?: *\n| +|$))|\\.|"(?:\\.|[^"\\])*"|'[^']*'|<%.*?%>|\{\{.*?\}\}/gs
+
+/**
+ * Ansible removes a lone backslash, so that a line continuation still works after YAML has folded the lines. Outside of Jinja, the
+ * shell keeps what it understands: a real continuation, and an escaped blank as in `cut -d \  -f1`.
+ */
+function withoutContinuations({ value, span }: ScalarNode, isShell = false): string {
+  return String(value ?? '').replace(continuation, (part, lone: string | undefined) =>
+    lone !== undefined && (isJinja(span.file) || lone === '\\ ' || (!isShell && lone.endsWith('\n')))
+      ? ''
+      : part,
+  )
+}
+
 /** `touch /a creates=/a`: the command line without its options, and the options. */
-export function freeFormArguments(name: string, node: ScalarNode): MappingEntry[] {
-  const text = String(node.value ?? '')
+export function freeFormArguments(name: string, node: ScalarNode, isShell: boolean): MappingEntry[] {
+  const text = withoutContinuations(node, isShell)
   const found: MappingEntry[] = []
   const rest = text.replace(word, (each) => {
     const [, key, raw] = options.exec(each) ?? []
     if (key === undefined) return each
-    found.push({ key, keySpan: node.span, value: { ...wordNode(raw!, node), value: unquoted(raw!) } })
+    found.push({ key, keySpan: node.span, value: { ...wordNode(raw!, node), value: wordText(raw!, node) } })
     return ''
   })
-  const line: ScalarNode = found.length === 0 ? node : { ...node, value: rest.trim() }
+  const line: ScalarNode =
+    rest === String(node.value ?? '') ? node : { ...node, value: found.length === 0 ? rest : rest.trim() }
   return [{ key: name, keySpan: node.span, value: line }, ...found]
 }
 
+const tag = String.raw`\{\{(?:(?!\}\}).)*\}\}`
+/** Quotes inside a Jinja tag do not end a quoted value. */
+const quoted = (mark: string): string => String.raw`${mark}(?:${tag}|\\${mark}|(?!${tag})[^${mark}])*${mark}`
+const pair = new RegExp(
+  String.raw`\s*((?!\d)(?:\w|${tag})+)=(${quoted('"')}|${quoted("'")}|<%=.*?%>|(?:${tag}|\S)*)`,
+  'gys',
+)
+
 /** `src=a dest='b c'`: Ansible's short form of all arguments. */
 export function argumentWords(node: ScalarNode): MappingEntry[] | undefined {
-  const text = String(node.value)
-  const words = [...text.matchAll(/\s*([A-Za-z_]\w*)=("[^"]*"|'[^']*'|<%=.*?%>|(?:\{\{.*?\}\}|\S)*)/gy)]
+  const text = withoutContinuations(node)
+  const words = [...text.matchAll(pair)]
   const length = words.reduce((sum, each) => sum + each[0].length, 0)
   if (words.length === 0 || text.slice(length).trim() !== '') return undefined
   return words.map(([, key, raw]) => ({ key: key!, keySpan: node.span, value: wordNode(raw!, node) }))
@@ -33,8 +57,18 @@ export function argumentWords(node: ScalarNode): MappingEntry[] | undefined {
 
 /** Values are read as YAML reads them; in Jinja they are text, which `mode=0644` relies on. */
 function wordNode(raw: string, node: ScalarNode): ScalarNode {
-  const text = unquoted(raw)
+  const text = wordText(raw, node)
   return { ...node, value: text === raw && !isJinja(node.span.file) ? resolvePlain(raw).value : text, raw }
+}
+
+const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' }
+
+/** In Jinja, `content="a\n"` ends with a line break, as in Ansible. */
+function wordText(raw: string, { span }: ScalarNode): string {
+  const text = unquoted(raw)
+  return isJinja(span.file)
+    ? text.replace(/\\([\\'"nrt])/g, (_, sign: string) => escapes[sign] ?? sign)
+    : text
 }
 
 function unquoted(word: string): string {

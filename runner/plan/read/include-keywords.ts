@@ -23,7 +23,7 @@ const onIncludes: ReadonlySet<string> = new Set([
   'loop_control',
 ])
 
-/** What Ansible's includes take as well. Of these, `args`, `no_log` and `timeout` have no effect on what is included. */
+/** What Ansible's includes take as well. Of these, `no_log` and `timeout` have no effect on what is included. */
 const onIncludesInJinja: ReadonlySet<string> = new Set([
   'args',
   'ignore_errors',

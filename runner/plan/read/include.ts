@@ -10,8 +10,8 @@ import type { Span } from '../../syntax/source.js'
 import type { Include, Included, PlanNode, Task } from '../plays.js'
 import { type ParseContext, type Reader, readValue, staticContext } from './context.js'
 import { findSummary } from './deferred.js'
-import { argumentWords } from './free-form.js'
 import { importRole } from './imports.js'
+import { spelledAsMapping, withArgs } from './include-arguments.js'
 import { isHandedDown, takesKeyword } from './include-keywords.js'
 import { extendContext, inheritKeywords } from './inherit.js'
 import { isLoop } from './keywords.js'
@@ -108,7 +108,7 @@ function readRequest(
   reader: Reader,
 ): Request | undefined {
   const isRole = name.endsWith('_role')
-  const value = spelledAsMapping(entry.value)
+  const value = withArgs(spelledAsMapping(entry.value), nodeOf(task, 'args'), reader)
   const keys = isRole ? roleNames : ['file']
   if (value.kind !== 'mapping' && !isRole)
     return {
@@ -161,12 +161,6 @@ function readRequest(
     vars: vars && toPlain(vars),
     span: names[0]![1].span,
   }
-}
-
-/** `include_role: name=web tasks_from=x` and `include_tasks: file=x.yaml` mean the mapping. */
-function spelledAsMapping(value: Node): Node {
-  const words = value.kind === 'scalar' && typeof value.value === 'string' ? argumentWords(value) : undefined
-  return words ? { kind: 'mapping', entries: words, span: value.span } : value
 }
 
 function staticNames(request: Request, inner: ParseContext, reader: Reader): Names | undefined {

@@ -1,5 +1,5 @@
 import { didYouMean } from '../../errors.js'
-import { type Compiled, constant } from '../../expression/compiled.js'
+import type { Compiled } from '../../expression/compiled.js'
 import { findModule } from '../../modules/registry.js'
 import type { MappingNode, Node } from '../../syntax/node.js'
 import { asBoolean, asMapping } from '../../syntax/read.js'
@@ -145,8 +145,7 @@ function readGatheringAction(mapping: MappingNode, keywords: Keywords, reader: R
   const module = findModule('setup')!
   const entry = { key: 'setup', keySpan: mapping.span, value: { ...mapping, entries } }
   const none: MappingNode = { ...mapping, entries: [] }
-  const read = readAction({ kind: 'module', module }, entry, none, keywords.module_defaults, reader)
-  return read ?? { kind: 'module', module, args: constant({}), argumentNames: [], parts: [] }
+  return readAction({ kind: 'module', module }, entry, none, keywords.module_defaults, reader)
 }
 
 function readSerial(node: Node | undefined, reader: Reader): Compiled[] {

@@ -14,7 +14,14 @@ import { type Action, type Meta, metaActions, type PlanNode, type Task } from '.
 import { readAction } from './action.js'
 import { actionNames, directives, lookUpModule, plainName } from './action-names.js'
 import { isAction, spelledOut } from './action-words.js'
-import { type ParseContext, type Reader, readConditions, readValue, staticContext } from './context.js'
+import {
+  type ParseContext,
+  type Reader,
+  readConditions,
+  readValue,
+  recordErrors,
+  staticContext,
+} from './context.js'
 import { includedNames } from './include-vars.js'
 import { extendContext, inheritKeywords } from './inherit.js'
 import { supported } from './keywords.js'
@@ -61,27 +68,29 @@ export function readTaskFile(path: string, span: Span, context: ParseContext, re
     : []
 }
 
-function readTaskOrBlock(written: MappingNode, context: ParseContext, reader: Reader): PlanNode[] {
-  if (nodeOf(written, 'block')) return [readBlock(written, context, reader)]
+function readTaskOrBlock(written: MappingNode, context: ParseContext, outer: Reader): PlanNode[] {
+  if (nodeOf(written, 'block')) return [readBlock(written, context, outer)]
+  const { reader, errors } = recordErrors(outer)
   const mapping = deferMissing(withPlainLoops(written), context, reader)
   const place = context.handler ? 'handler' : 'task'
-  const problems = mapping.entries.filter(
-    ({ key }) => !supported[place].has(key) && !actionNames(reader.customModules).has(key),
-  ).length
   checkKeys(mapping, place, reader, actionNames(reader.customModules))
-  const found = actionEntry(mapping, problems > 0, reader)
-  if (!found) return []
-  const { action, mapping: task } = spelledOut(found, mapping, reader)
-  if (!action) return []
-  const name = plainName(action.key)
-  if (name === 'meta') return readMeta(action, task, context, reader)
-  if (directives.has(name)) return reader.readDirective(name, action, task, context, reader)
-  const read = readTask(action, task, context, reader)
-  return read ? [read] : []
+  const found = actionEntry(mapping, reader)
+  const { action, mapping: task } = found
+    ? spelledOut(found, mapping, reader)
+    : { action: undefined, mapping }
+  const name = action ? plainName(action.key) : ''
+  if (action && name !== 'meta' && directives.has(name))
+    return outer.readDirective(name, action, task, context, outer)
+  const node = action && (name === 'meta' ? readMeta : readTask)(action, task, context, reader)
+  if (node) return [node]
+  // A task leaves the plan only together with an error.
+  if (errors.length === 0)
+    outer.report({ code: 'structure', message: 'this task has no module', span: mapping.span })
+  return []
 }
 
 /** The one key that names a module. */
-function actionEntry(mapping: MappingNode, quiet: boolean, reader: Reader): MappingEntry | undefined {
+function actionEntry(mapping: MappingNode, reader: Reader): MappingEntry | undefined {
   const found = mapping.entries.filter(
     ({ key }) => isAction(key) || (actionNames(reader.customModules).has(key) && !supported.task.has(key)),
   )
@@ -92,8 +101,6 @@ function actionEntry(mapping: MappingNode, quiet: boolean, reader: Reader): Mapp
       message: `a task has one module, this one has two: '${first!.key}' and '${second.key}'`,
       span: second.keySpan,
     })
-  else if (!first && !quiet)
-    reader.report({ code: 'structure', message: 'this task has no module', span: mapping.span })
   return second ? undefined : first
 }
 
@@ -136,7 +143,7 @@ function withOwnLayers(
 }
 
 /** By task, as it is written: nothing around it changes its action but `module_defaults`. */
-const actions = reportingMemo<MappingNode, Action | undefined>(({ span }) => span.file)
+const actions = reportingMemo<MappingNode, Action>(({ span }) => span.file)
 
 const actionOf: typeof readAction = (found, entry, mapping, defaults, reader) => {
   const read = (report: Report) => readAction(found, entry, mapping, defaults, { ...reader, report })
@@ -152,8 +159,8 @@ function readTask(
   const found = lookUpModule(entry.key, reader.customModules)
   const frame = found && taskFrame(mapping, context, reader)
   const late = lateReader(mapping, context, reader)
-  const action = frame && actionOf(found, entry, mapping, frame.keywords.module_defaults, late)
-  if (!action) return undefined
+  if (!frame) return undefined
+  const action = actionOf(found, entry, mapping, frame.keywords.module_defaults, late)
   const produces =
     includedNames(frame, action, context.playbookDir, reader) ??
     (action.module === addHostModule ? action.argumentNames : undefined)
@@ -249,7 +256,7 @@ function readMeta(
   mapping: MappingNode,
   context: ParseContext,
   reader: Reader,
-): PlanNode[] {
+): Meta | undefined {
   const text = expectText(entry.value, "'meta'", reader)
   const action = metaActions.find((known) => known === text)
   if (text !== undefined && !action)
@@ -259,7 +266,7 @@ function readMeta(
       span: entry.value.span,
       hint: `supported: ${metaActions.join(', ')}`,
     })
-  if (!action) return []
+  if (!action) return undefined
   checkFields(mapping, [entry.key, 'name', 'tags', 'vars', 'when'], "'meta'", reader)
   const { when, tags, any_errors_fatal } = inheritKeywords(
     mapping,
@@ -287,5 +294,5 @@ function readMeta(
       span: entry.value.span,
       hint: 'end_play ends the play, end_host ends it for this host',
     })
-  return [meta]
+  return meta
 }

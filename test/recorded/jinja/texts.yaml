@@ -284,6 +284,7 @@ texts:
   - "{{ dict(['a', 'b'] | zip([1, 2])) }}"
   - "{{ [1 is ge(1), 1 is le(0), 1 is lt(2), 1 is gt(2), 1 is ne(1), true is sameas(true), 'x' | float(1.5)] }}"
 conditions:
+  - -n < 0
   - n == 3
   - n is defined and undefined_one is not defined
   - undefined_one is defined and undefined_one.x

@@ -15,8 +15,11 @@ export function parseTemplate(source: string, given: Delimiters): readonly State
 /** A condition: an expression without `{{ }}` around it. @throws JinjaSyntaxError */
 export function parseExpression(source: string, delimiters: Delimiters): Expression {
   const open = delimiters.variable_start_string
-  const { tokens } = tokenize(`${open}${source}${delimiters.variable_end_string}`, delimiters)
-  const shifted = tokens.slice(1).map((token) => ({ ...token, at: Math.max(0, token.at - open.length) }))
+  // Without the blanks, a sign at either end would be read as white space control.
+  const { tokens } = tokenize(`${open} ${source} ${delimiters.variable_end_string}`, delimiters)
+  const shifted = tokens
+    .slice(1)
+    .map((token) => ({ ...token, at: Math.min(source.length, Math.max(0, token.at - open.length - 1)) }))
   const parser = new TemplateParser(shifted, delimiters.hasEscapes)
   const value = parser.tuple()
   parser.expect('close')

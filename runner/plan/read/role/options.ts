@@ -1,6 +1,10 @@
 import { didYouMean } from '../../../errors.js'
 import { isJinja } from '../../../expression/language.js'
-import { type ArgumentOption, argumentTypes } from '../../../modules/control/validate-argument-spec.js'
+import {
+  type ArgumentOption,
+  argumentTypes,
+  refusedFields,
+} from '../../../modules/control/validate-argument-spec.js'
 import type { MappingNode, Node } from '../../../syntax/node.js'
 import { asBoolean, asMapping, asSequence, isNull, toPlain } from '../../../syntax/read.js'
 import type { Reader } from '../context.js'
@@ -21,19 +25,6 @@ export const optionFields = [
   'removed_in_version',
   'removed_at_date',
   'removed_from_collection',
-]
-
-/** What Ansible would check or fill in, and tsplay does not. */
-const refusedFields = [
-  'aliases',
-  'apply_defaults',
-  'deprecated_aliases',
-  'fallback',
-  'mutually_exclusive',
-  'required_by',
-  'required_if',
-  'required_one_of',
-  'required_together',
 ]
 
 /** The options of a spec by name. Each mistake is reported at its place, and the option that it is in left out. */

@@ -1,0 +1,19 @@
+import type { Node } from '../../syntax/node.js'
+import { asMapping, isNull } from '../../syntax/read.js'
+import type { Reader } from './context.js'
+import { argumentWords } from './free-form.js'
+
+/** `include_role: name=web tasks_from=x` and `include_tasks: file=x.yaml` mean the mapping. */
+export function spelledAsMapping(value: Node): Node {
+  const words = value.kind === 'scalar' && typeof value.value === 'string' ? argumentWords(value) : undefined
+  return words ? { kind: 'mapping', entries: words, span: value.span } : value
+}
+
+/** Adds the keyword `args` to the arguments of an include. Its own arguments win. */
+export function withArgs(value: Node, args: Node | undefined, { report }: Reader): Node {
+  const extra = args && !isNull(args) && asMapping(args, "'args'", report)
+  if (!extra) return value
+  const file = isNull(value) ? [] : [{ key: 'file', keySpan: extra.span, value }]
+  const own = value.kind === 'mapping' ? value.entries : file
+  return { ...extra, entries: [...own, ...extra.entries] }
+}
