@@ -111,7 +111,7 @@ describe('however it travels in a run', () => {
         [`files/odd/${name}.yaml`]: 'inner: seven\n',
       },
     })
-    expect(ran.stderr).toBe('')
+    expect(ran.stderr).toMatch(/^warning: -e: the template in 'given' is not evaluated.*\n.*\n$/)
     const first = evil[0]
     expect(ran.messages).toEqual([
       `h1: ${JSON.stringify(evil)}`,
