@@ -25,4 +25,22 @@
     - include_role: { name: k3s_cluster, tasks_from: start-together }
       when: k3s_is_server && k3s_majority_stopped
 
+    - name: Select the nodes of a new cluster
+      group_by: { key: k3s_new_cluster }
+      when: k3sStartsEarly(vars)
+
+# The nodes of a new cluster need only the first server, and etcd admits one member at a time. rollout.yaml waits for each node.
+- name: Start the servers of a new cluster
+  hosts: <%= k3s_servers.filter(host => groups.k3s_new_cluster?.includes(host)) %>
+  become: true
+  serial: [1, 100%]
+  any_errors_fatal: true
+  roles: [{ role: k3s_server, vars: { k3s_start_only: true } }]
+
+- name: Start the agents of a new cluster
+  hosts: <%= k3s_agents.filter(host => groups.k3s_new_cluster?.includes(host)) %>
+  become: true
+  any_errors_fatal: true
+  roles: [{ role: k3s_agent, vars: { k3s_start_only: true } }]
+
 - import_playbook: rollout.yaml

@@ -26,17 +26,7 @@
       vars: { k3s_reset_force: "<%= vars.force ?? false %>" }
       run_once: true
 
-- name: Remove k3s from the agents
-  hosts: <%= k3s_agents %>
-  become: true
-  roles: [k3s_reset]
-
-- name: Remove k3s from the other servers
-  hosts: <%= vars.server_group ?? 'server' %>:!<%= vars.server_group ?? 'server' %>[0]
-  become: true
-  roles: [k3s_reset]
-
-- name: Remove k3s from the first server
-  hosts: <%= vars.server_group ?? 'server' %>[0]
+- name: Remove k3s
+  hosts: <%= [vars.server_group ?? 'server', ...groups[vars.agent_group ?? 'agent'] ?? []] %>
   become: true
   roles: [k3s_reset]

@@ -17,16 +17,23 @@
   any_errors_fatal: true
   roles: [k3s_restore]
 
-- name: Stop the agents
+- name: Check and stop the agents
   hosts: <%= k3s_agents %>
   become: true
   gather_facts: true
-  roles: [{ role: k3s_power, power: stopped }]
+  roles: [k3s_health]
+  tasks:
+    - import_role: { name: k3s_restore, tasks_from: release.yaml }
+      any_errors_fatal: true
+
+    - include_role: { name: k3s_power, tasks_from: stopped.yaml }
+      when: facts.k3s.role !== null
 
 - name: Stop the servers
   hosts: *servers
   become: true
   any_errors_fatal: true
+  vars: &api_is_down { k3s_health_skipped: true }
   roles: [k3s_health]
   tasks:
     - include_role: { name: k3s_restore, tasks_from: stop.yaml }
@@ -35,15 +42,17 @@
   hosts: *servers
   become: true
   any_errors_fatal: true
+  vars: *api_is_down
   roles: [k3s_health]
   tasks:
     - include_role: { name: k3s_restore, tasks_from: data.yaml }
 
 - name: Join the other servers, one at a time
-  hosts: *servers
+  hosts: <%= k3s_servers.filter(host => !String(vars.lost ?? '').split(',').some(name => name.trim() === host)) %>
   become: true
   serial: 1
   any_errors_fatal: true
+  vars: *api_is_down
   roles: [k3s_health]
   tasks:
     - include_role: { name: k3s_restore, tasks_from: join.yaml }
@@ -54,6 +63,7 @@
   roles: [k3s_health]
   tasks:
     - include_role: { name: k3s_restore, tasks_from: agent.yaml }
+      when: facts.k3s.role !== null
 
 - name: Finish the restore
   hosts: *servers

@@ -6,7 +6,7 @@ export interface BatchedAgent {
 }
 
 /** More joins at once are too much for the servers. */
-const largestBatch = 50
+export const largestBatch = 50
 
 /** How many of `total` agents may be restarted at once: a number, or a percentage such as 25%, which is one at least. */
 export function agentsAtOnce(limit: string | number, total: number): number {

@@ -8,6 +8,10 @@ export interface Snapshot {
   readonly bytes: number
   /** Seconds since 1970. */
   readonly time: number
+  /** The release that wrote it; known if an upgrade saved it. */
+  readonly release?: string
+  /** An upgrade saves SQLite as a copy of its directory. */
+  readonly datastore?: 'sqlite'
 }
 
 /** A file of a server, as the module `find` describes it. */

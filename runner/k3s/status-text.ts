@@ -47,7 +47,10 @@ const firstOf = (lines: readonly string[]): string[] => [
 ]
 
 /** What is told below the table. */
-export function statusLines(status: ClusterStatus, options: { asked: boolean; database: boolean }): string[] {
+export function statusLines(
+  status: ClusterStatus,
+  options: { asked: boolean; database: boolean; readonly etcd?: boolean },
+): string[] {
   const { etcd, hosts, nodes, pods_not_running: pods } = status
   const ofPods = pods.map(
     ({ name, state, node }) => `pod ${name}: ${state}${node === null ? '' : ` on ${node}`}`,
@@ -64,7 +67,7 @@ export function statusLines(status: ClusterStatus, options: { asked: boolean; da
   return [
     `nodes: ${nodes.ready} of ${nodes.total} are Ready`,
     etcd === null
-      ? `etcd: none, the data is in ${data}`
+      ? `etcd: ${options.etcd ? 'no members found' : `none, the data is in ${data}`}`
       : `etcd: ${etcd.voting} of ${etcd.members} members vote (quorum: ${etcd.quorum})`,
     pods.length === 0 ? 'pods: all are running' : `pods: ${pods.length} not running`,
     ...common('cgroup driver', hosts, ({ cgroup_driver: driver, runtime }) =>

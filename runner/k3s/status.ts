@@ -150,6 +150,8 @@ export interface StatusRequest {
   readonly items: readonly ClusterItem[] | null
   /** Servers were asked: without any, as with --limit, nothing is known of the nodes. */
   readonly asked: boolean
+  /** Members of etcd that are not nodes. */
+  readonly agentless?: readonly { readonly learner: boolean; readonly healthy: boolean }[]
   readonly minDays: number
   readonly now: Date
 }
@@ -163,7 +165,10 @@ export function statusOf(request: StatusRequest) {
     .map(({ name }) => name)
     .filter((name) => !hosts.some((host) => (host.reachable ? host.name : host.host.toLowerCase()) === name))
   const pods = (items ?? []).filter((item) => item.kind === 'Pod' && !isWell(item)).map(podOf)
-  const members = (nodes ?? []).filter(({ voter }) => voter !== null)
+  const members = [
+    ...(nodes ?? []).filter(({ voter }) => voter !== null),
+    ...(request.agentless ?? []).map(({ learner, healthy }) => ({ voter: !learner, ready: healthy })),
+  ]
   return {
     cluster,
     time: now.toISOString(),

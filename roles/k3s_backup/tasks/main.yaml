@@ -9,7 +9,7 @@
 - name: Detect the datastore of each server
   shell: |
     db=<%= quote(k3s_data_dir) %>/server/db
-    if [ -d "$db/etcd" ]; then echo etcd; elif [ -f "$db/state.db" ]; then echo sqlite; else echo none; fi
+    if [ -d "$db/etcd/member" ]; then echo etcd; elif [ -f "$db/state.db" ]; then echo sqlite; else echo none; fi
   check_mode: false
   changed_when: false
   register: k3s_datastore

@@ -15,7 +15,13 @@
     validate: <%= item.validate ?? omit %>
   loop: <%= k3sReleaseCopies(vars) %>
   loop_control: { label: <%= item.dest %> }
+  when: k3s_copies.stdout !== 'same'
   register: k3s_copied
+
+- name: Record the copies
+  script: copies.sh record <%= k3s_copies_words.map(quote).join(' ') %>
+  changed_when: false
+  when: k3s_copies.stdout !== 'same' && !ansible_check_mode
 
 - include_tasks: images.yaml
   when: k3s_images.length > 0 && container_runtime !== 'k3s'

@@ -1,7 +1,7 @@
 - import_tasks: location.yaml
 
-- include_tasks: channel.yaml
-  when: k3s_version === null && k3s_channel !== null && vars.k3s_channels === undefined
+- include_role: { name: k3s_cluster, tasks_from: release }
+  when: k3s_version === null && k3s_release_undecided
 
 - include_tasks: folder.yaml
   when: airgap_dir !== null

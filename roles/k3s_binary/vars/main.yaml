@@ -9,6 +9,9 @@ k3s_folder: >-
 # The release to look for in it; null: whatever it holds.
 k3s_release_asked: <%= k3s_release %>
 k3s_images: <%= vars.k3s_files_of_release?.images ?? [] %>
+# The arguments of copies.sh.
+k3s_copies_words: >-
+  <%= [k3s_data_dir + '/agent/.tsplay-copies', k3s_files_of_release.stamp, ...k3sReleaseCopies(vars).map(file => file.dest)] %>
 
 # The file must run on the host and print the wanted release before it gets its final name. k3s prints the name of its
 # own file first (`.tsplay.12ab version v1.34.2+k3s1 (…)`), so only the words after it count.

@@ -53,5 +53,6 @@ cgroup_driver: auto
 k3s_upgrade_drain: auto
 k3s_drain: {}
 k3s_upgrade_rollback: false
+k3s_upgrade_snapshot: true
 k3s_upgrade_fetch: null
 k3s_agents_at_once: 25%

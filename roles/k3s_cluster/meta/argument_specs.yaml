@@ -57,5 +57,6 @@ argument_specs:
       k3s_upgrade_drain: { type: str, default: auto, choices: [auto, always, never], description: 'Whether a node is drained before its k3s is replaced. auto: when the minor version changes.' }
       k3s_drain: { type: dict, default: {}, description: 'Options for draining: timeout (300 s), force, grace_period, disable_eviction and others of the module k8s_node.' }
       k3s_upgrade_rollback: { type: bool, default: false, description: 'Whether a node returns to its previous release if the new one does not start.' }
+      k3s_upgrade_snapshot: { type: bool, default: true, description: 'Save the data before an upgrade, and refuse the upgrade if that is not possible.' }
       k3s_upgrade_fetch: { type: path, description: 'Directory on the controller to copy the snapshot and the token to before an upgrade.' }
       k3s_agents_at_once: { type: raw, default: 25%, description: 'Maximum number of running agents to restart at the same time: a number or a percentage.' }

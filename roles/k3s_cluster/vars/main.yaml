@@ -24,6 +24,8 @@ k3s_addresses: >-
 
 # The release that shall run here: the one that is asked for, that of the channel, or what is there already.
 k3s_release: <%= k3sRelease(vars) %>
+k3s_release_undecided: <%= vars.k3s_inherited_release === undefined && (k3s_version === null || k3s_version !== facts.k3s.installed) %>
+k3s_channel_unresolved: <%= k3s_version === null && k3s_channel !== null && k3sChannelRelease(vars) === null %>
 
 # Each release has a file of its own; k3s is a hard link to the one that runs, so that a switch is one rename.
 k3s_release_path: >-
@@ -152,6 +154,8 @@ k3s_disabled: <%= unique([...k3s_disable, ...[k3s_user_server_config['disable'] 
 # A server without an agent is no node of the cluster.
 k3s_is_node: <%= !(k3s_is_server && (k3s_agentless || k3s_settings['disable-agent'] === true)) %>
 k3s_is_voter: <%= k3s_is_server && k3s_has_etcd && k3s_server_role !== 'control-plane' %>
+# Whether etcd has members that the list of nodes does not show.
+k3s_has_agentless_members: <%= k3s_servers.some(host => hostvars[host].k3s_is_voter && !hostvars[host].k3s_is_node) %>
 
 # Nodes by name, as the API told `k3s_upgrade`, and the release that runs here.
 k3s_seen_nodes: <%= k3sSeenNodes(vars) %>

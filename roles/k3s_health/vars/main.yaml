@@ -7,3 +7,6 @@ k3s_speaker: <%= k3s_api_host %>
 k3s_known_nodes: >-
   <%= k3s_api_host === null ? [] : fromJson(hostvars[k3s_api_host].k3s_health_nodes.stdout).items %>
 k3s_known_node: <%= k3s_known_nodes.find(node => node.metadata.name === k3s_node_name) ?? null %>
+# A server with its own API: an etcd-only server answers through another one, and cannot list the members.
+k3s_answering_api_host: >-
+  <%= [k3s_api_host, ...k3s_answering].find(host => k3s_api_servers.includes(host)) ?? k3s_kubectl_host %>

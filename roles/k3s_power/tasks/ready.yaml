@@ -4,11 +4,11 @@
     node: <%= k3s_node_name %>
     ready: true
     since: "<%= ansible_check_mode ? omit : vars.k3s_ready_since ?? vars.k3s_started?.began ?? omit %>"
-    voter: "<%= k3s_is_server && k3s_has_etcd ? true : omit %>"
+    voter: "<%= k3s_is_voter ? true : omit %>"
     kubectl: <%= k3s_kubectl %>
     timeout: <%= k3s_ready_timeout %>
     sleep: 0.5
-  delegate_to: "<%= k3s_is_server || k3s_api_host === null ? k3s_kubectl_host : k3s_api_host %>"
+  delegate_to: "<%= k3s_api_servers.includes(inventory_hostname) ? inventory_hostname : k3s_answering_api_host %>"
   when: k3s_is_node
 
 - name: Wait until the API of the server answers

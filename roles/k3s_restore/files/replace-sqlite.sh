@@ -1,10 +1,11 @@
 #!/bin/sh
-# Replaces the SQLite data of a server: replace-sqlite.sh DATA_DIR FILE SUFFIX. FILE is a tar of server/db. The data from before
+# Replaces the SQLite data of a server: replace-sqlite.sh DATA_DIR FILE SUFFIX. FILE is a tar or a copy of server/db. The data from before
 # is kept as server/db.SUFFIX.
 data=$1 file=$2 suffix=$3
 fresh=$data/server/db.restored
 rm -rf -- "$fresh"
-mkdir -p -- "$fresh" && tar -C "$fresh" -xf "$file" || exit 1
+mkdir -p -- "$fresh" || exit 1
+if [ -d "$file" ]; then cp -a -- "$file" "$fresh/db"; else tar -C "$fresh" -xf "$file"; fi || exit 1
 if [ -e "$data/server/db" ]; then
   # After an interruption, the data that was moved first is the original.
   if [ -e "$data/server/db.$suffix" ]; then rm -rf -- "$data/server/db"; else mv -- "$data/server/db" "$data/server/db.$suffix" || exit 1; fi

@@ -33,6 +33,11 @@ for part in /etc/rancher/k3s/config.yaml /etc/rancher/k3s/config.yaml.d/*.yaml /
   [ -f "$part" ] || continue
   grep -vE "^[\"']?server[\"']?[[:space:]]*:" "$part" >"$folder/${part#/etc/rancher/k3s/}"
 done
+# Without a token in its settings, k3s takes the one in cred/passwd or makes a new one. server/token has that of the data.
+if [ -s "$data/server/token" ]; then
+  IFS= read -r K3S_TOKEN <"$data/server/token"
+  export K3S_TOKEN="${K3S_TOKEN#K10*::server:}"
+fi
 unset K3S_URL
 K3S_CONFIG_FILE=$folder/config.yaml
 export K3S_CONFIG_FILE

@@ -1,3 +1,6 @@
+- include_tasks: switch.yaml
+  when: k3s_restore_switches
+
 - import_tasks: token.yaml
 
 - import_tasks: password.yaml
@@ -6,7 +9,7 @@
   k3s_start: { unit: k3s-agent, timeout: <%= k3s_start_timeout %> }
   register: k3s_started
 
-- include_role: { name: k3s_power, tasks_from: ready.yaml }
+- import_tasks: ready.yaml
 
 - include_role: { name: k3s_power, tasks_from: remember.yaml }
 

@@ -1,14 +1,28 @@
+- name: Check the nodes that started before the API
+  when: k3s_starts_before_api && k3s_is_node
+  block:
+    - import_tasks: ready.yaml
+
+    - import_tasks: password.yaml
+
 - name: List the nodes of the restored data
   command: { argv: [<%= k3s_binary_path %>, kubectl, get, nodes, -o, json] }
-  delegate_to: <%= k3s_restore_server %>
+  delegate_to: <%= k3s_restore_api_host %>
   run_once: true
   changed_when: false
   when: "!ansible_check_mode"
   register: k3s_nodes_after
 
+# The data may be from the middle of an upgrade or a reboot.
+- name: Uncordon nodes that tsplay had cordoned
+  k8s_node: { name: <%= item %>, schedulable: true, labels: { tsplay.dev/cordoned: null }, kubectl: <%= k3s_kubectl %> }
+  delegate_to: <%= k3s_restore_api_host %>
+  run_once: true
+  loop: <%= k3s_restored_nodes.filter(node => node.labels?.['tsplay.dev/cordoned']).map(node => node.name) %>
+
 - name: Delete nodes that no longer exist
   k8s_node: { name: <%= item %>, state: absent, kubectl: <%= k3s_kubectl %> }
-  delegate_to: <%= k3s_restore_server %>
+  delegate_to: <%= k3s_restore_api_host %>
   run_once: true
   loop: <%= k3s_stale_nodes %>
   when: delete_stale
@@ -30,7 +44,7 @@
 
 - name: Remove the record of the restore
   file: { path: <%= item %>, state: absent }
-  loop: <%= [k3s_kept_token, k3s_restore_file] %>
+  loop: <%= [k3s_restore_upload, k3s_kept_token, k3s_restore_file] %>
 
 - name: Show what is left to do
   debug:

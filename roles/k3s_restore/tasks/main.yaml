@@ -31,13 +31,18 @@
 - import_tasks: backup.yaml
   when: backup !== null
 
-- name: Check the installed release
+- name: Check that k3s is installed
   assert:
-    that: facts.k3s.installed !== null && (backup === null || facts.k3s.installed === k3s_restore_manifest.version)
-    fail_msg: >-
-      <%= facts.k3s.installed ?? 'no k3s' %> is installed, and the backup is from <%= k3s_restore_manifest?.version ?? 'k3s' %>:
-      run cluster.yaml -e k3s_version=<%= k3s_restore_manifest?.version ?? 'VERSION' %> first, also on new machines
+    that: facts.k3s.installed !== null && facts.k3s.role === 'server'
+    fail_msg: "<%= inventory_hostname %> is not a k3s server yet: run cluster.yaml first, also on new machines"
     quiet: true
+
+- name: Check that the remaining servers can run the cluster
+  assert:
+    that: k3sRestoreRolesProblem(vars) === null
+    fail_msg: <%= k3sRestoreRolesProblem(vars) ?? '' %>
+    quiet: true
+  run_once: true
 
 - name: Refuse to restore over a working cluster without confirmation
   assert:
@@ -49,7 +54,7 @@
   run_once: true
 
 - name: Look for the data of etcd
-  stat: { path: <%= k3s_data_dir %>/server/db/etcd }
+  stat: { path: <%= k3s_data_dir %>/server/db/etcd/member }
   when: from !== null && k3s_is_restore_server
   register: k3s_survivor_data
 
@@ -61,6 +66,11 @@
   when: from !== null && k3s_is_restore_server
 
 - import_tasks: tokens.yaml
+
+- import_tasks: release.yaml
+
+- include_tasks: check-data.yaml
+  when: k3s_is_restore_server && k3s_restore_stage !== 'reset' && k3s_restore_source === 'file'
 
 - name: Remember the name of the node, and when the restore began
   set_fact:

@@ -1,3 +1,6 @@
+- include_tasks: switch.yaml
+  when: k3s_restore_switches
+
 - import_tasks: token.yaml
 
 - name: Prepare to join the restored cluster
@@ -18,12 +21,17 @@
       diff: false
 
 - import_tasks: password.yaml
+  when: "!k3s_starts_before_api && inventory_hostname !== k3s_restore_api_host"
+
+- include_tasks: first-api.yaml
+  when: k3s_is_node && inventory_hostname === k3s_restore_api_host
 
 - name: Join the cluster
   k3s_start: { unit: k3s, timeout: <%= k3s_start_timeout %> }
   register: k3s_started
 
-- include_role: { name: k3s_power, tasks_from: ready.yaml }
+- import_tasks: ready.yaml
+  when: "!k3s_starts_before_api"
 
 - name: Remove the configuration for joining
   file: { path: <%= k3s_rejoin_file %>, state: absent }

@@ -2,21 +2,24 @@
 - name: Delete the node password that the data has of this host
   command:
     argv: [<%= k3s_binary_path %>, kubectl, -n, kube-system, delete, secret, <%= k3s_node_name %>.node-password.k3s, --ignore-not-found]
-  delegate_to: <%= k3s_restore_server %>
+  delegate_to: <%= k3s_restore_api_host %>
   timeout: 60
   register: k3s_password_secret
+  until: ansible_check_mode || k3s_password_secret.rc === 0
+  retries: 10
+  delay: 2
   changed_when: k3s_password_secret.stdout !== ''
-  when: k3s_restore_stage === 'none' || !k3s_is_server
+  when: k3s_is_node
 
 # Its certificate is valid for that node alone: without the node, k3s refuses it, where it would accept the token.
 - name: Check whether the restored data has the node
   command:
     argv: [<%= k3s_binary_path %>, kubectl, get, node, <%= k3s_node_name %>, --ignore-not-found, -o, name]
-  delegate_to: <%= k3s_restore_server %>
+  delegate_to: <%= k3s_restore_api_host %>
   timeout: 60
   changed_when: false
   register: k3s_restored_node
-  when: k3s_restore_stage === 'none' || !k3s_is_server
+  when: k3s_is_node
 
 - name: Delete the certificate of a node that joined after the backup
   file: { path: '<%= k3s_data_dir %>/agent/client-kubelet.<%= item %>', state: absent }

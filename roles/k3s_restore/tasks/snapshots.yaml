@@ -5,6 +5,10 @@
     hidden: true
   register: k3s_snapshot_files
 
+- name: Find what upgrades have kept
+  find: { paths: <%= k3s_server_data_dir %>/server/tsplay, file_type: any }
+  register: k3s_kept_files
+
 - name: List the snapshots in S3
   k3s_command: { argv: [etcd-snapshot, ls, --output, json], installation: <%= k3s_installation %> }
   timeout: <%= k3s_reset_timeout %>

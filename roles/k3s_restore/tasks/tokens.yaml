@@ -39,3 +39,9 @@
   failed_when: false
   when: k3s_is_restore_server
   register: k3s_kept_token_file
+
+- name: Read the old token of an interrupted token change
+  slurp: { src: <%= k3s_server_data_dir %>/server/.tsplay-token-before }
+  no_log: true
+  failed_when: false
+  register: k3s_previous_token_file

@@ -3,6 +3,9 @@ k3s_restore_servers: <%= k3s_servers.filter(host => !k3s_lost.includes(host)) %>
 # The server that gets the data, and that the others join.
 k3s_restore_server: <%= from ?? k3s_snapshot?.host ?? k3s_restore_servers[0] %>
 k3s_is_restore_server: <%= inventory_hostname === k3s_restore_server %>
+# The first server whose API is back. Servers with only etcd may start before it.
+k3s_restore_api_host: <%= [k3s_restore_server, ...k3s_restore_servers].find(host => k3s_api_servers.includes(host)) ?? null %>
+k3s_starts_before_api: <%= k3s_server_role === 'etcd' && k3s_restore_api_host !== k3s_restore_server %>
 k3s_restore_silent: <%= k3s_restore_servers.filter(host => !ansible_play_hosts.includes(host)) %>
 
 # From a backup.
@@ -27,20 +30,24 @@ k3s_uses_s3: <%= k3s_server_settings['etcd-s3'] === true || Object.keys(snapshot
 k3s_restore_s3_settings: >-
   <%= Object.fromEntries(Object.entries(snapshot_s3).map(([key, value]) => ['etcd-s3-' + key, value])) %>
 
-k3s_restore_kind: <%= k3s_restore_manifest?.datastore ?? 'etcd' %>
+k3s_restore_kind: <%= k3s_restore_manifest?.datastore ?? k3s_snapshot?.datastore ?? 'etcd' %>
+k3s_restore_source: "<%= from !== null ? 'own' : k3s_snapshot?.host === null ? 's3' : 'file' %>"
+k3s_restore_release: <%= k3s_restore_manifest?.version ?? k3s_snapshot?.release ?? null %>
+k3s_restore_switches: <%= k3sRestoreSwitches(vars) %>
+k3s_restore_upload: <%= k3s_data_dir %>/server/tsplay-restore
 k3s_restore_time: >-
   <%= k3s_restore_manifest?.time ?? (k3s_snapshot === null ? null : new Date(k3s_snapshot.time * 1000).toISOString().slice(0, 19) + 'Z') %>
 k3s_restore_id: >-
   <%= from !== null ? 'from-' + from : k3s_restore_manifest?.time ?? 'snapshot-' + k3s_snapshot.name %>
 k3s_restore_suffix: before-<%= k3s_restore_id.replaceAll(':', '') %>
 k3s_restore_file_path: >-
-  <%= backup === null ? k3s_snapshot?.path ?? '' : vars.k3s_restore_temporary?.path + '/' + k3s_restore_data %>
+  <%= backup === null ? k3s_snapshot?.path ?? '' : k3s_restore_upload + '/' + k3s_restore_data %>
 # The arguments of reset-etcd.sh.
 k3s_reset_words:
   - <%= k3s_binary_path %>
   - <%= k3s_data_dir %>
   - "<%= facts.init === 'openrc' ? k3s_config_dir + '/k3s.env' : systemd_dir + '/k3s.service.env' %>"
-  - "<%= from !== null ? 'own' : k3s_snapshot?.host === null ? 's3' : 'file' %>"
+  - <%= k3s_restore_source %>
   - <%= k3s_restore_file_path %>
 
 # How far each server has come: "ID STAGE TIME" in a file. The first server: begun, reset. Others: aside, once their old data is.
@@ -57,6 +64,7 @@ k3s_restore_stops: <%= !['reset', 'aside'].includes(k3s_restore_stage) || facts.
 
 # Tokens in the form K10<hash of the CA>::server:<password>: the one that the data is encrypted with, and the one of the nodes.
 k3s_restore_token: <%= k3sRestoreToken(vars) %>
+k3s_restore_password: <%= (k3s_restore_token ?? '').replace(/^K10[0-9a-f]*::[^:]*:/, '') %>
 # It may lack the hash of the CA, which is corrected later.
 k3s_given_token: <%= k3sGivenToken(vars) %>
 # K10<hash of the CA>, as soon as the server with the data runs.
@@ -73,5 +81,5 @@ k3s_rejoin_file: <%= k3s_config_dir %>/config.yaml.d/99-tsplay-rejoin.yaml
 
 # Hosts that do not answer now are still in the inventory.
 k3s_inventory_names: <%= k3s_nodes.filter(host => !k3s_lost.includes(host)).map(host => hostvars[host].k3s_called ?? host.toLowerCase()) %>
-k3s_stale_nodes: >-
-  <%= fromJson(vars.k3s_nodes_after?.stdout ?? '{"items":[]}').items.map(node => node.metadata.name).filter(name => !k3s_inventory_names.includes(name)) %>
+k3s_restored_nodes: <%= fromJson(vars.k3s_nodes_after?.stdout || '{"items":[]}').items.map(node => node.metadata) %>
+k3s_stale_nodes: <%= k3s_restored_nodes.map(node => node.name).filter(name => !k3s_inventory_names.includes(name)) %>

@@ -18,3 +18,4 @@
 - import_role: { name: k3s_service }
 
 - import_tasks: kubeconfigs.yaml
+  when: vars.k3s_start_only !== true

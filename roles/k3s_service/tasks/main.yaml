@@ -31,25 +31,8 @@
 
 - import_tasks: loaded.yaml
 
-# A node that has joined once starts without it.
-- name: Check that the cluster answers where this node joins it
-  wait_for:
-    host: <%= k3s_joined_at[0] %>
-    port: <%= k3s_joined_at[1] %>
-    timeout: <%= k3s_endpoint_timeout %>
-    msg: >-
-      nothing answers at <%= k3s_joined_at.join(':') %>, where <%= inventory_hostname %> joins the cluster, so its k3s was not started.
-      If this is api_endpoint (<%= api_endpoint %>), start the load balancer or the virtual address first, or remove api_endpoint:
-      nodes then join through the first server. If this is a server, check that k3s runs there and that no firewall blocks the port
-  when: k3s_joined_at !== null && k3s_loaded.stdout_lines[1] === 'nothing' && !ansible_check_mode
+- include_tasks: start-early.yaml
+  when: vars.k3s_start_only === true
 
-- include_tasks: restart.yaml
-  when: k3s_starts
-
-# Cut, or given up, before it was Ready.
-- name: Finish an interrupted start
-  when: "!k3s_starts && k3s_loaded.stdout_lines[2] !== 'ready'"
-  block:
-    - import_tasks: ready.yaml
-  rescue:
-    - import_tasks: failed.yaml
+- import_tasks: run.yaml
+  when: vars.k3s_start_only !== true

@@ -1,6 +1,6 @@
 # A server that is down and one that restarts are two: with three servers, that is one too many.
 - name: Wait until the other members of etcd work
-  k3s_cluster_info: { without: <%= k3s_node_name %>, kubectl: <%= k3s_kubectl %>, port: <%= k3s_listen_port %> }
+  k3s_cluster_info: { without: <%= k3s_node_name %>, kubectl: <%= k3s_kubectl %>, port: <%= k3s_listen_port %>, agentless: <%= k3s_has_agentless_members %> }
   delegate_to: <%= k3s_kubectl_host %>
   register: k3s_spare_server
   until: "!k3s_spare_server.failed"

@@ -3,7 +3,9 @@
   when: facts.k3s.installed !== null && facts.k3s.installed !== k3s_release
 
 - include_role: { name: k3s_upgrade, tasks_from: database }
-  when: k3s_changes_release && k3s_is_server && !k3s_has_etcd && !k3s_external_database && k3s_from_release === facts.k3s.installed
+  when:
+    - k3s_upgrade_snapshot && facts.k3s.role === 'server' && !k3s_has_etcd && !k3s_external_database
+    - k3s_from_release === facts.k3s.installed && ![null, k3s_release].includes(k3s_from_release)
 
 # A run that is cut or fails between here and a Ready node leaves the way back to the next one.
 - name: Record the previous release

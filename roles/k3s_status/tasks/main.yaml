@@ -28,6 +28,13 @@
   when: k3s_status_running.includes(inventory_hostname) && hostvars[k3s_status_first].k3s_says.rc !== 0
   register: k3s_says_too
 
+- name: Read the members of etcd that are not nodes
+  k3s_cluster_info: { kubectl: <%= k3s_kubectl %>, port: <%= k3s_listen_port %>, agentless: true, timeout: 10 }
+  delegate_to: <%= k3s_api_servers.find(host => k3s_status_running.includes(host)) ?? k3s_kubectl_host %>
+  run_once: true
+  when: k3s_has_agentless_members && k3s_status_answered !== null
+  register: k3s_status_members
+
 - name: Read the cgroup drivers
   include_role: { name: cgroup_driver, tasks_from: effective.yaml }
   vars: { cgroup_asked_host: <%= k3s_status_answered ?? inventory_hostname %>, cgroup_kubelet_retries: 0 }
@@ -39,6 +46,8 @@
     hosts: <%= k3s_status_hosts %>
     said: <%= k3s_status_said %>
     asked: <%= k3s_servers.some(host => ansible_play_hosts_all.includes(host)) %>
+    agentless: <%= k3s_status_members.agentless ?? [] %>
+    etcd: <%= k3s_has_etcd %>
     min_days: <%= min_days %>
     database: <%= k3s_external_database %>
   register: k3s_state

@@ -1,3 +1,16 @@
+- name: Prove the token change
+  when: k3s_token_begins && !ansible_check_mode
+  block:
+    - import_tasks: try.yaml
+
+    - name: Check that the old token is refused
+      assert:
+        that: k3sRotationProblem(vars) === null
+        fail_msg: >-
+          <%= inventory_hostname %> <%= k3sRotationProblem(vars) ?? '' %>. Check that k3s runs there and where its service gets the token from,
+          then run the same command again
+        quiet: true
+
 - name: Remove the record of the token change
   file: { path: <%= item %>, state: absent }
   loop: <%= [k3s_token_next_file, k3s_token_before_file] %>

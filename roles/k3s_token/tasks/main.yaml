@@ -1,3 +1,11 @@
+- name: Check that all servers take part
+  assert:
+    that: k3s_servers.every(host => ansible_play_hosts.includes(host))
+    fail_msg: >-
+      the old token would stay valid on <%= k3s_servers.filter(host => !ansible_play_hosts.includes(host)).join(', ') %>: run token.yaml
+      for all servers, without --limit
+    quiet: true
+
 - name: Check that a server answers
   assert:
     that: k3s_answering.length > 0

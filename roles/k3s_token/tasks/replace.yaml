@@ -15,9 +15,13 @@
   changed_when: false
   register: k3s_token_places
 
+# k3s reads its passwords only at its start, also on the server where it has written the new token itself.
+- import_tasks: try.yaml
+  when: k3s_is_server && k3s_token_places.stdout === ''
+
 - name: Record that k3s must restart
   copy: { content: '', dest: <%= k3s_token_pending_file %>, mode: '0600' }
-  when: k3s_token_places.stdout !== ''
+  when: k3s_token_places.stdout !== '' || (k3s_is_server && k3sRotationProblem(vars) !== null)
 
 - name: Replace the token
   script:

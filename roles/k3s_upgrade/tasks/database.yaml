@@ -9,8 +9,10 @@
 - name: Copy the database
   shell: |
     set -e
+    [ -d "$db" ] || exit 0
     rm -rf "$kept.new"
     cp -a "$db" "$kept.new"
+    touch "$kept.new"
     rm -rf "$kept"
     mv "$kept.new" "$kept"
   environment:

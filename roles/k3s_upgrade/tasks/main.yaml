@@ -1,6 +1,12 @@
+- include_role: { name: k3s_cluster, tasks_from: release }
+  when: k3s_release_undecided
+
 # The running cluster is queried once, on one server, for all hosts.
 - include_tasks: query-cluster.yaml
   when: k3s_api_host !== null
+
+- include_tasks: check-restore.yaml
+  when: k3s_is_server && k3s_running !== null && k3s_running !== k3s_release
 
 - name: Check that the change is possible
   k3s_upgrade_check:
@@ -9,7 +15,7 @@
     servers: "<%= [...k3s_server_releases, ...k3s_other_releases] %>"
     settings: "<%= k3s_is_server ? k3s_upgrade_settings : omit %>"
     encryption: <%= vars.k3s_encryption_state?.stdout?.trim() || 'none' %>
-    problems: <%= k3s_token_problems %>
+    problems: "<%= [...k3s_token_problems, ...k3sUnknownReleases(vars)] %>"
   register: k3s_upgrade_check
 
 - name: Show what to know about the new release

@@ -45,6 +45,9 @@ k3s_token_problems: <%= k3sTokenProblems(vars) %>
 
 # Before the first server of an upgrade: none of them runs the new release yet.
 k3s_upgrade_saves: <%= k3sUpgradeSaves(vars) %>
+k3s_saver: <%= k3sUpgradeSaver(vars) %>
+k3s_saver_dir: <%= hostvars[k3s_saver].k3s_data_dir %>/server
+k3s_saved_token: <%= k3s_saver_dir %>/tsplay/token-<%= hostvars[k3s_saver].facts.k3s.installed %>
 
 # Where this run has started no k3s, the nodes are still as they were when it began.
 k3s_steady_hosts: >-

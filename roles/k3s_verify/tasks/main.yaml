@@ -23,7 +23,9 @@
       loop: [servers, clients, result]
       loop_control: { loop_var: k3s_verify_stage }
   always:
+    # Kubernetes finishes the deletion by itself; the next test waits for it.
     - import_tasks: delete.yaml
+      vars: { k3s_verify_done: true }
 
 - name: Report what does not work
   assert:

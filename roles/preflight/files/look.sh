@@ -24,8 +24,12 @@ owner() { # PROTOCOL PORT: the program, where ss is there to tell
 taken=$(listening)
 for port in $ports; do
   case " $(echo "$taken" | tr '\n' ' ') " in
-    *" $(printf '%04X' "${port%/*}")/${port#*/} "*) echo "port $port $(owner "${port#*/}" "${port%/*}")" ;;
+    *" $(printf '%04X' "${port%/*}")/${port#*/} "*) program=$(owner "${port#*/}" "${port%/*}") ;;
+    *) continue ;;
   esac
+  # The UDP sockets of flannel's tunnels belong to the kernel, and stay open while k3s is stopped.
+  if [ "${port#*/}" = udp ] && [ -z "$program" ] && grep -q '^ *flannel[.-]' /proc/net/dev; then continue; fi
+  echo "port $port $program"
 done
 
 # A refused connection has reached the host: nothing listens there yet. No answer means a packet filter, or no host.

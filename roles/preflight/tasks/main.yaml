@@ -1,3 +1,6 @@
+- include_role: { name: k3s_cluster, tasks_from: release }
+  when: k3s_release_undecided
+
 - name: Choose the node's address and interface
   import_role: { name: k3s_cluster, tasks_from: node-network }
 

@@ -73,12 +73,27 @@ interface RawMember {
   readonly isLearner?: boolean
 }
 
-/** Members without a node: servers that run no agent. */
-export const membersWithoutNode = (
-  members: readonly EtcdMember[],
+/**
+ * Why the members of etcd are unknown; undefined if they are known, or the cluster has no etcd.
+ * @param info the answer to `/db/info`, or the error
+ * @param hasAgentless whether the inventory has members that are not nodes
+ */
+export function membersProblem(
+  info: string,
   nodes: readonly KnownNode[],
-): EtcdMember[] =>
-  members.filter(
-    ({ name, address }) =>
-      !nodes.some((node) => node.name === name.slice(0, -9) || node.addresses.includes(address)),
-  )
+  hasAgentless: boolean,
+): string | undefined {
+  if (parseMembers(info).length > 0 || /BadRequest|etcd datastore disabled/.test(info)) return undefined
+  // With bind-address, k3s always forbids this request. The nodes then show the members.
+  if (!hasAgentless && (/forbidden/i.test(info) || !nodes.some(({ etcd }) => etcd))) return undefined
+  return `the members of etcd cannot be read: ${info.trim() || 'no answer'}`
+}
+
+export const isMemberOf = ({ name, address }: EtcdMember, node: KnownNode): boolean =>
+  node.name === name.slice(0, -9) || node.addresses.includes(address)
+
+/** Members without a node: servers that run no agent. */
+export const membersWithoutNode = <Member extends EtcdMember>(
+  members: readonly Member[],
+  nodes: readonly KnownNode[],
+): Member[] => members.filter((member) => !nodes.some((node) => isMemberOf(member, node)))

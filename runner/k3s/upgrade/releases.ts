@@ -13,3 +13,8 @@ export function hasChange(release: Release, first: readonly Release[]): boolean 
   const same = first.find((each) => minorOf(each) === minorOf(release))
   return same === undefined ? first.every((each) => isOlder(each, release)) : !isOlder(release, same)
 }
+
+export const oldestFirst = (releases: readonly Release[]): Release[] => releases.toSorted(versionCompare)
+
+/** The release in the output of `k3s --version`. */
+export const parseRelease = (output = ''): Release | null => / version (v\d\S+)/.exec(output)?.[1] ?? null

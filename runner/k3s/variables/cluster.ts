@@ -1,3 +1,4 @@
+import { largestBatch } from '../batches.js'
 import { decision } from './decision.js'
 
 /** Servers in the order of an upgrade: those that keep the data come first, those that only use it last. */
@@ -37,12 +38,28 @@ export const k3sMajorityStopped = decision(
   },
 )
 
-/** The release to run: the requested one, that of the channel, or what is installed. */
-export const k3sRelease = decision(['k3s_version', 'k3s_channel', 'facts'], (vars) => {
-  if (vars.k3s_version !== null) return vars.k3s_version
-  const channel = (vars.k3s_channels?.json?.data ?? []).find(({ id }) => id === vars.k3s_channel)
-  return channel?.latest ?? vars.facts.k3s.installed ?? null
-})
+/** Whether this host starts without waiting for other nodes to be Ready. Only in a new cluster: it has no data to lose. */
+export const k3sStartsEarly = decision(
+  [
+    'inventory_hostname',
+    'ansible_check_mode',
+    'facts',
+    'hostvars',
+    'k3s_nodes',
+    'k3s_servers',
+    'k3s_api_servers',
+  ],
+  (vars) => {
+    const { k3s_servers: servers, inventory_hostname: name } = vars
+    const isNew = (facts: typeof vars.facts | null) => facts?.k3s.role === null && facts.init === 'systemd'
+    if (vars.ansible_check_mode || !isNew(vars.facts) || vars.k3s_nodes.length === 1) return false
+    if (!servers.every((host) => isNew(vars.hostvars[host]!.k3s_own_facts))) return false
+    // Agents need the API, which an etcd-only first server does not have.
+    return vars.k3s_api_servers.includes(servers[0]!)
+      ? vars.k3s_nodes.indexOf(name) < largestBatch
+      : servers.includes(name)
+  },
+)
 
 /** The address of this host that decides the family of k3s's default networks. */
 export const k3sDefaultAddress = decision(['k3s_node_ip', 'k3s_settings', 'k3s_own_facts'], (vars) => {

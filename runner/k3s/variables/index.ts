@@ -10,6 +10,7 @@ import * as host from './host.js'
 import * as labels from './labels.js'
 import * as node from './node.js'
 import * as release from './release.js'
+import * as releaseChoice from './release-choice.js'
 import * as remove from './remove.js'
 import * as reset from './reset.js'
 import * as restore from './restore.js'
@@ -35,6 +36,7 @@ export const decisions: Readonly<Record<string, Decision>> = {
   ...labels,
   ...node,
   ...release,
+  ...releaseChoice,
   ...remove,
   ...reset,
   ...restore,

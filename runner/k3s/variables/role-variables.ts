@@ -119,6 +119,7 @@ export interface RoleVariables {
   readonly k3s_running: Text
 
   readonly k3s_api_host: Text
+  readonly k3s_other_releases: readonly ServerRelease[]
   readonly k3s_server_config: Settings
   readonly k3s_upgrade_hosts: Hosts
   readonly k3s_server_releases: readonly ServerRelease[]
@@ -195,6 +196,9 @@ export interface RoleVariables {
   readonly k3s_restore_servers: Hosts
   readonly k3s_restore_server: string
   readonly k3s_restore_resumes: boolean
+  readonly k3s_restore_release: Text
+  readonly k3s_restore_api_host: Text
+  readonly k3s_restore_kind: string
   readonly k3s_restore_time: Text
   readonly k3s_restore_token: Text
   readonly k3s_present_token: Text
@@ -280,6 +284,10 @@ export interface OptionalVariables {
   readonly ansible_host?: string
   readonly ansible_failed_result?: { readonly msg?: string; readonly stderr?: string }
   readonly k3s_channels?: { readonly json?: { readonly data?: readonly { id: string; latest?: string }[] } }
+  readonly k3s_inherited_release?: Text
+  readonly k3s_server_versions?: LoopResult<string>
+  readonly k3s_started_early?: boolean
+  readonly k3s_token_tried?: LoopResult
   readonly k3s_node_network?: { readonly node_ip: Text; readonly flannel_iface: Text }
   readonly k3s_loaded?: TaskResult
   readonly k3s_config_file?: TaskResult
@@ -302,6 +310,8 @@ export interface OptionalVariables {
   readonly k3s_cluster_info?: ClusterInfo
   readonly k3s_outside_info?: { readonly results?: readonly (ClusterInfo & { readonly item: string })[] }
   readonly k3s_snapshot_files?: { readonly files: readonly unknown[] }
+  readonly k3s_kept_files?: { readonly files: readonly unknown[] }
+  readonly k3s_previous_token_file?: TaskResult
   readonly k3s_restore_state?: TaskResult
   readonly k3s_backup_token?: TaskResult
   readonly k3s_snapshot_token?: TaskResult

@@ -76,6 +76,7 @@ export const k3sServiceFiles = decision(
 /** Whether k3s must restart: something that it reads at its start has changed since, or in this run. */
 export const k3sRestart = decision([], (vars) => {
   const [wanted, loaded] = vars.k3s_loaded!.stdout_lines!
+  if (vars.k3s_started_early) return wanted !== loaded
   const hostFiles = [
     ...(vars.node_prep_written?.results ?? []).map(({ changed, item }) => ({ changed, path: item.path })),
     ...(vars.node_prep_gone?.results ?? []).map(({ changed, item }) => ({ changed, path: item })),

@@ -42,3 +42,12 @@ export const k3sTokenNew = decision(
           '',
         ),
 )
+
+/** What is wrong with a server's answers to the old and the new token; `null` if it refuses only the old one. */
+export const k3sRotationProblem = decision([], (vars) => {
+  const [old, next] = vars.k3s_token_tried?.results ?? []
+  const isRefusal = (stderr = '') => /not authorized|Unauthorized/.test(stderr)
+  if (old?.rc === 0) return 'still accepts the old token'
+  if (!isRefusal(old?.stderr)) return 'gave no answer to the old token, which may still be valid'
+  return isRefusal(next?.stderr) ? 'refuses the new token' : null
+})

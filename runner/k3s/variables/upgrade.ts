@@ -1,3 +1,4 @@
+import { parseRelease } from '../upgrade/releases.js'
 import { decision } from './decision.js'
 import type { NodeObject, ServerRelease } from './value-types.js'
 
@@ -40,7 +41,7 @@ export const k3sOtherReleases = decision(
   ['k3s_seen_nodes', 'k3s_server_releases', 'hostvars'],
   (vars): ServerRelease[] => {
     const own = new Set(vars.k3s_server_releases.map(({ name }) => vars.hostvars[name]!.k3s_node_name))
-    return Object.values(vars.k3s_seen_nodes)
+    const nodes = Object.values(vars.k3s_seen_nodes)
       .filter(({ metadata: { labels } }) => labels['node-role.kubernetes.io/control-plane'] !== undefined)
       .filter(({ metadata }) => !own.has(metadata.name))
       .map(({ metadata, status: { nodeInfo } }) => ({
@@ -48,6 +49,36 @@ export const k3sOtherReleases = decision(
         from: nodeInfo.kubeletVersion,
         to: nodeInfo.kubeletVersion,
       }))
+    // Servers without an agent are not nodes, and the API may be down.
+    const asked = (vars.k3s_server_versions?.results ?? []).flatMap(({ item: name, stdout }) => {
+      const release = parseRelease(stdout)
+      return release === null || nodes.some(({ to }) => to === release)
+        ? []
+        : [{ name, from: release, to: release }]
+    })
+    return [...nodes, ...asked]
+  },
+)
+
+/** Why the version skew cannot be checked: a release is unknown. */
+export const k3sUnknownReleases = decision(
+  ['inventory_hostname', 'facts', 'k3s_running', 'k3s_release', 'k3s_other_releases', 'hostvars'],
+  (vars): string[] => {
+    const { k3s_running: from, k3s_release: to } = vars
+    if (from === to) return []
+    if (from === null && vars.facts.k3s.service === 'active')
+      return [
+        `k3s runs on ${vars.inventory_hostname}, but its release cannot be read: check k3s --version there`,
+      ]
+    // A new node restarts nothing, so one known server is enough.
+    if (from === null && vars.k3s_other_releases.length > 0) return []
+    const isListed = (host: string) => vars.k3s_upgrade_nodes?.rc === 0 && vars.hostvars[host]!.k3s_is_node
+    return (vars.k3s_server_versions?.results ?? [])
+      .filter(({ item, rc }) => rc !== 0 && !isListed(item))
+      .map(
+        ({ item }) =>
+          `the release of server ${item} cannot be read: repair it, or remove it from the inventory`,
+      )
   },
 )
 
@@ -106,14 +137,31 @@ export const k3sTokenProblems = decision(
   },
 )
 
-/** Whether this host saves a snapshot: before the first server of an upgrade, when none runs the new release yet. */
+/** Whether the data is saved now: this is the first server of an upgrade, and none has the new release yet. */
 export const k3sUpgradeSaves = decision(
-  ['inventory_hostname', 'k3s_api_host', 'k3s_external_database', 'k3s_server_releases'],
+  ['inventory_hostname', 'k3s_external_database', 'k3s_server_releases', 'k3s_other_releases', 'hostvars'],
   (vars) => {
     const { k3s_server_releases: servers } = vars
-    if (vars.inventory_hostname !== vars.k3s_api_host || vars.k3s_external_database) return false
-    return (
-      servers.some(({ from, to }) => from !== null && from !== to) && !servers.some((s) => s.from === s.to)
-    )
+    if (vars.inventory_hostname !== servers[0]?.name || vars.k3s_external_database) return false
+    const target = servers.find(({ from, to }) => from !== null && from !== to)?.to
+    if (target === undefined) return false
+    const installed = servers.flatMap(({ name }) => {
+      const { role, installed } = vars.hostvars[name]!.facts.k3s
+      return role === 'server' ? [installed] : []
+    })
+    return ![...installed, ...vars.k3s_other_releases.map(({ from }) => from)].includes(target)
+  },
+)
+
+/** The server that saves the data: a running member of etcd in this run, or the server with SQLite. */
+export const k3sUpgradeSaver = decision(
+  ['k3s_has_etcd', 'inventory_hostname', 'k3s_server_releases', 'hostvars'],
+  (vars) => {
+    if (!vars.k3s_has_etcd) return vars.inventory_hostname
+    const member = vars.k3s_server_releases.find(({ name }) => {
+      const host = vars.hostvars[name]!
+      return host.k3s_is_voter && host.facts.k3s.service === 'active'
+    })
+    return member?.name ?? null
   },
 )

@@ -33,6 +33,7 @@ export interface TaskResult {
   readonly changed?: boolean
   readonly rc?: number
   readonly stdout?: string
+  readonly stderr?: string
   readonly stdout_lines?: readonly string[]
   readonly text?: string
   readonly content?: string

@@ -32,7 +32,7 @@ facts_firewall() {
 }
 facts_k3s() {
   say k3s
-  k3s=$(command -v k3s)
+  k3s=$(command -v k3s || sed -n 's|^ExecStart=\\(/[^ ]*/k3s\\) .*|\\1|p' /etc/systemd/system/k3s*.service 2>/dev/null | head -n 1)
   release=
   for file in "\${k3s%/*}"/k3s-v*; do
     # A release has this name once it has said its version. To start it costs more than all other facts together. One that
@@ -42,7 +42,7 @@ facts_k3s() {
   done
   if [ -n "$release" ]; then echo "k3s version $release"
   elif [ -n "$k3s" ]; then
-    if has timeout; then timeout 10 k3s --version 2>/dev/null; else k3s --version 2>/dev/null; fi
+    if has timeout; then timeout 10 "$k3s" --version 2>/dev/null; else "$k3s" --version 2>/dev/null; fi
   fi
   say k3s_config; grep -E '^(server|node-ip|flannel-iface): ' /etc/rancher/k3s/config.yaml 2>/dev/null
   say k3s_service

@@ -1,6 +1,8 @@
 import { z } from 'zod'
 import {
   type EtcdMember,
+  isMemberOf,
+  membersProblem,
   membersWithoutNode,
   nodeColumns,
   parseMembers,
@@ -10,7 +12,7 @@ import { restartProblem } from '../../k3s/nodes/quorum.js'
 import { type ServerAnswer, viewCluster } from '../../k3s/nodes/view.js'
 import { defineModule, ModuleFailure, type ProbeHost } from '../kit/module.js'
 import { outputText } from '../kit/outcome.js'
-import { port, seconds } from '../kit/schema.js'
+import { bool, port, seconds } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { kubectl, kubectlFunction, kubectlLine, nodeName } from '../kubernetes/lib/args.js'
 
@@ -18,9 +20,10 @@ const args = z.strictObject({
   kubectl,
   without: nodeName
     .optional()
-    .describe(
-      'A server that will restart. `spare` of the result is true if the cluster keeps working without it.',
-    ),
+    .describe('A server that will restart. The task fails unless all other members of etcd work.'),
+  agentless: bool
+    .default(false)
+    .describe('Whether etcd has members without an agent, which the nodes do not show.'),
   port: port.default(6443).describe('`https-listen-port` of the servers.'),
   timeout: seconds.default(15).describe('Time limit of each request, in seconds.'),
 })
@@ -36,14 +39,14 @@ trap 'rm -f -- "$err"' EXIT
 if nodes=$(kube get nodes "--request-timeout=$limit" -o "jsonpath=$columns" 2>"$err"); then
   printf 'nodes\\n%s\\n' "$nodes"
   printf 'members\\n'
-  kube get --raw /db/info "--request-timeout=$limit" 2>/dev/null || :
+  kube get --raw /db/info "--request-timeout=$limit" 2>"$err" || tail -n 1 "$err"
 else
   printf 'error\\n'
   tail -n 1 "$err"
 fi`,
 )
 
-/** A server without an agent has no node that tells how it is: it is asked itself. */
+/** Asks servers directly: one without an agent has no node, and a node stays Ready for a while after k3s has stopped. */
 const pings = shellScript(
   'k3s-ping',
   'probe',
@@ -62,7 +65,7 @@ export const k3sClusterInfo = defineModule({
     summary: 'Get the nodes of a cluster and its etcd members',
     description:
       'Runs on a server. Returns `nodes`, and `agentless`: the etcd members whose server runs no agent. If the server does not ' +
-      'answer, the task does not fail: `answered` is false, and `error` has the reason. Changes nothing.',
+      'answer, or cannot list the members, the task does not fail: `answered` is false, and `error` has the reason. Changes nothing.',
     examples: [
       '- k3s_cluster_info: {}\n  register: cluster',
       '- name: Wait until the cluster can work without this server\n  k3s_cluster_info: { without: server-1 }\n  register: cluster\n  until: "!cluster.failed"\n  retries: 30',
@@ -91,8 +94,20 @@ async function readCluster(host: ProbeHost, args: Args): Promise<Answer> {
     return { nodes: [], agentless: [], error: said.slice('error\n'.length).trim() || 'k3s does not answer' }
   const at = said.lastIndexOf('\nmembers\n')
   const nodes = parseNodes(said.slice(0, at))
-  const members = membersWithoutNode(parseMembers(said.slice(at + 9)), nodes)
-  return { nodes, agentless: await withHealth(host, members, run, args), error: null }
+  const info = said.slice(at + 9)
+  const error = membersProblem(info, nodes, args.agentless)
+  if (error !== undefined) return { nodes: [], agentless: [], error }
+  const members = parseMembers(info)
+  const asked = args.without === undefined ? membersWithoutNode(members, nodes) : members
+  const checked = await withHealth(host, asked, run, args)
+  const down = checked.filter(({ healthy }) => !healthy)
+  return {
+    nodes: nodes.map((node) =>
+      down.some((member) => isMemberOf(member, node)) ? { ...node, ready: false } : node,
+    ),
+    agentless: membersWithoutNode(checked, nodes),
+    error: null,
+  }
 }
 
 /** Why the others cannot do without a server. */

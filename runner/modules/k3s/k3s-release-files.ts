@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import { readdir, stat } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { z } from 'zod'
@@ -20,7 +21,7 @@ export const k3sReleaseFilesModule = defineControl({
     summary: 'Select the files of a k3s release in a directory of the controller, and verify them',
     description:
       'Returns `release`, `folder` (the directory of the release), `listed` (the files that have a ' +
-      'checksum) and, with `arch`, `binary`, `images` and `scripts` for hosts of that architecture.',
+      'checksum), `stamp` (changes when a file does) and, with `arch`, `binary`, `images` and `scripts` for hosts of that architecture.',
     examples: ['- k3s_release_files: { root: /srv/k3s, release: v1.35.0+k3s1 }\n  register: release'],
   },
   args: z.strictObject({
@@ -65,6 +66,7 @@ export const k3sReleaseFilesModule = defineControl({
         fields: {
           folder,
           release,
+          ...(given === undefined ? { stamp: await stampOf(inFolder) } : {}),
           listed: listedFiles(known, inFolder),
           ...(arch === undefined ? {} : releaseFiles(folder, inFolder, arch)),
         },
@@ -113,3 +115,14 @@ const readLists = (files: readonly string[], { readFile }: Control['files']): Pr
 /** Computed once a run: `copy` asks for the same. */
 const sumsOf = (files: readonly string[], { digest }: Control['files']) =>
   Promise.all(files.map(async (path) => ({ path, sum: (await digest(path)).sha256 })))
+
+/** Identifies the state of files without reading them. */
+async function stampOf(files: readonly string[]): Promise<string> {
+  const states = files.map(async (path) => {
+    const { size, ino, ctimeMs } = await stat(path)
+    return [path, size, ino, ctimeMs]
+  })
+  return createHash('sha256')
+    .update(JSON.stringify(await Promise.all(states)))
+    .digest('hex')
+}

@@ -9,6 +9,7 @@ import {
   snapshotsOnDisk,
   tokenFileAt,
 } from '../../k3s/snapshots.js'
+import { databaseCopies, withRelease } from '../../k3s/upgrade/saved-data.js'
 import { defineControl } from '../control/control.js'
 import { ModuleFailure } from '../kit/module.js'
 import { bool, int, text } from '../kit/schema.js'
@@ -48,6 +49,7 @@ export const k3sSnapshotsModule = defineControl({
   run({ servers, s3, bucket, uses_s3, choose, now }) {
     const all = [
       ...servers.flatMap(({ host, directory, files }) => snapshotsOnDisk(host, directory, files)),
+      ...servers.flatMap(({ host, files }) => databaseCopies(host, files)),
       ...snapshotsInS3(s3),
       ...snapshotsInListing(bucket),
     ]
@@ -62,7 +64,14 @@ export const k3sSnapshotsModule = defineControl({
     if (!chosen) throw new ModuleFailure(missing(wanted, snapshots), listed)
     const tokens = servers.find(({ host }) => host === chosen.host) ?? servers[0]
     return {
-      fields: { ...listed, chosen, token_file: tokenFileAt(chosen.time, tokens?.files ?? []) ?? null },
+      fields: {
+        ...listed,
+        chosen: withRelease(
+          chosen,
+          servers.flatMap(({ files }) => files),
+        ),
+        token_file: tokenFileAt(chosen.time, tokens?.files ?? []) ?? null,
+      },
     }
   },
 })
@@ -74,10 +83,10 @@ function missing(wanted: string, snapshots: readonly Snapshot[]): string {
 }
 
 function table(snapshots: readonly Snapshot[]): string[] {
-  const rows = snapshots.map(({ name, host, bytes, time }) => [
+  const rows = snapshots.map(({ name, host, bytes, time, datastore }) => [
     new Date(time * 1000).toISOString().replace('.000', ''),
     host ?? 'S3',
-    `${(bytes / 1_048_576).toFixed(1)} MiB`,
+    datastore === 'sqlite' ? '-' : `${(bytes / 1_048_576).toFixed(1)} MiB`,
     name,
   ])
   return alignColumns([['TIME', 'ON', 'SIZE', 'NAME'], ...rows])

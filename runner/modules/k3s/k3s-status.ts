@@ -35,18 +35,23 @@ export const k3sStatusModule = defineControl({
     hosts: z.array(host).describe('The hosts of the cluster, each with the data that was read there.'),
     said: z.string().nullable().default(null).describe('Nodes and pods as JSON, from a server.'),
     asked: bool.default(true).describe('Whether the run includes a server.'),
+    agentless: z
+      .array(z.looseObject({ learner: bool, healthy: bool }))
+      .default([])
+      .describe('Members of etcd that are not nodes, from `k3s_cluster_info`.'),
+    etcd: bool.default(false).describe('Whether the inventory describes a cluster with etcd.'),
     min_days: int.default(30).describe('Report certificates that expire within this number of days.'),
     database: bool.default(false).describe('Whether the cluster uses an external database.'),
   }),
   once: true,
   readOnly: true,
-  run({ cluster, hosts, said, asked, min_days: minDays, database }) {
+  run({ cluster, hosts, said, asked, min_days: minDays, database, agentless, etcd }) {
     const items = said === null ? null : (JSON.parse(said) as { items: ClusterItem[] }).items
-    const status = statusOf({ cluster, hosts, items, asked, minDays, now: new Date() })
+    const status = statusOf({ cluster, hosts, items, agentless, asked, minDays, now: new Date() })
     return {
       fields: {
         status,
-        lines: [...alignColumns(statusRows(status)), ...statusLines(status, { asked, database })],
+        lines: [...alignColumns(statusRows(status)), ...statusLines(status, { asked, database, etcd })],
       },
     }
   },

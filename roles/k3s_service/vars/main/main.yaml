@@ -35,7 +35,7 @@ k3s_config_secret: <%= k3sConfigSecret(vars) %>
 
 # Also where only loaded.yaml is used, by roles that change files themselves.
 k3s_restart: <%= k3sRestart(vars) %>
-k3s_starts: <%= k3s_restart || k3s_loaded.stdout_lines[3] !== 'running' %>
+k3s_starts: <%= k3s_restart || vars.k3s_started_early === true || k3s_loaded.stdout_lines[3] !== 'running' %>
 # k3s keeps its own containerd and kubelet in step, unless it is told otherwise.
 k3s_drivers_may_differ: <%= k3sDriversMayDiffer(vars) %>
 # A node that runs one release, or ran it until an upgrade failed or was cut, and shall run another.

@@ -70,9 +70,18 @@ describe('tokens', () => {
     expect(k3sPresentToken(vars({ ...given, k3s_restore_resumes: false }))).toBe('new')
   })
 
+  it('of an interrupted token change are both replaced', () => {
+    const hostvars = { s1: { k3s_previous_token_file: { text: 'K10a::server:old\n' } } }
+    const tokens = { k3s_present_token: 'K10a::server:new', k3s_restore_token: 'K10a::server:backup' }
+    expect(k3sTokenChanges(vars({ ...tokens, k3s_servers: ['s1'], hostvars }))).toEqual([
+      ['new', 'backup'],
+      ['old', 'backup'],
+    ])
+  })
+
   it('change by their password, by the hash of the CA, or not', () => {
     const changes = (present: string | null, next: string | null) =>
-      k3sTokenChanges(vars({ k3s_present_token: present, k3s_restore_token: next }))
+      k3sTokenChanges(vars({ k3s_present_token: present, k3s_restore_token: next, k3s_servers: [] }))
     expect(changes('K10a::server:x', 'K10b::server:y')).toEqual([
       ['x', 'y'],
       ['K10a', 'K10b'],

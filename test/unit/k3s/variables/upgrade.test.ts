@@ -98,10 +98,14 @@ it.each([
   ['not for a new cluster', [[null, 'v2']], false],
   ['not where nothing changes', [['v2', 'v2']], false],
 ])('a snapshot is saved %s', (_, releases, expected) => {
-  const servers = releases.map(([from, to]) => ({ name: 's', from, to }))
-  const given = { inventory_hostname: 's1', k3s_api_host: 's1', k3s_external_database: false }
-  expect(k3sUpgradeSaves(vars({ ...given, k3s_server_releases: servers }))).toBe(expected)
-  expect(k3sUpgradeSaves(vars({ ...given, k3s_api_host: 's2', k3s_server_releases: servers }))).toBe(false)
+  const servers = releases.map(([from, to], at) => ({ name: `s${at + 1}`, from, to }))
+  const hostvars = Object.fromEntries(
+    servers.map(({ name, from }) => [name, { facts: { k3s: { role: 'server', installed: from } } }]),
+  )
+  const given = { inventory_hostname: 's1', k3s_server_releases: servers, k3s_other_releases: [], hostvars }
+  expect(k3sUpgradeSaves(vars(given))).toBe(expected)
+  expect(k3sUpgradeSaves(vars({ ...given, inventory_hostname: 's2' }))).toBe(false)
+  expect(k3sUpgradeSaves(vars({ ...given, k3s_other_releases: [{ from: 'v2' }] }))).toBe(false)
 })
 
 it('settings are compared with another server, and with one that runs', () => {

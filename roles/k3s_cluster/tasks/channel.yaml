@@ -1,0 +1,13 @@
+- name: Look up the release of the channel
+  uri: { url: <%= k3s_channel_url %>, timeout: 30 }
+  delegate_to: localhost
+  become: false
+  run_once: true
+  check_mode: false
+  register: k3s_channels
+
+- name: Check that the channel has a release
+  assert:
+    that: k3sChannelRelease(vars) !== null
+    fail_msg: <%= k3s_channel_url %> has no channel <%= k3s_channel %>; use stable, latest or a minor release such as v1.34, or set k3s_version
+    quiet: true

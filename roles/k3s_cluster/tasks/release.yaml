@@ -1,0 +1,17 @@
+# Decides k3s_release. Every role that checks or installs a release includes this first; it runs once for each host.
+- name: Read the releases of the servers that this run does not change
+  inspect:
+    script: '[ ! -e "$1" ] || exec "$1" --version'
+    argv: ['<%= hostvars[item].k3s_binary_path %>']
+  delegate_to: <%= item %>
+  loop: <%= k3sUnchangedServers(vars) %>
+  run_once: true
+  ignore_unreachable: true
+  failed_when: false
+  register: k3s_server_versions
+
+- name: Choose the release of a new node
+  set_fact: { k3s_inherited_release: <%= k3sInheritedRelease(vars) %> }
+
+- include_tasks: channel.yaml
+  when: k3s_channel_unresolved && k3s_inherited_release === null

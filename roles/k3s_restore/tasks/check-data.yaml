@@ -1,0 +1,28 @@
+# While the cluster still runs: a full disk, a damaged snapshot or a wrong token must not cause an outage.
+- name: Create a directory for the backup
+  file: { path: <%= k3s_restore_upload %>, state: directory, mode: '0700' }
+  when: backup !== null
+
+- name: Copy the backup to the server
+  copy: { src: '<%= k3s_backup_path %>/<%= k3s_restore_data %>', dest: <%= k3s_restore_file_path %>, mode: '0600' }
+  diff: false
+  when: backup !== null
+
+- name: Examine the data
+  script:
+    cmd: check-data.sh <%= quote(k3s_restore_file_path) %> <%= quote(k3s_data_dir) %>
+    stdin: <%= k3s_restore_password %>
+  timeout: <%= k3s_reset_timeout %>
+  check_mode: false
+  changed_when: false
+  when: backup === null || !ansible_check_mode
+  register: k3s_data_problem
+
+- name: Refuse data that cannot be restored
+  when: (k3s_data_problem.stdout ?? '') !== ''
+  block:
+    - name: Remove the copy of the backup
+      file: { path: <%= k3s_restore_upload %>, state: absent }
+
+    - name: Report the problem
+      fail: { msg: '<%= backup ?? k3s_snapshot.name %> <%= k3s_data_problem.stdout %>. No node was stopped' }

@@ -1,0 +1,19 @@
+# A machine that was installed again has another node password than the restored data, so this start ends only once that
+# password is deleted.
+- name: Begin to start k3s
+  command: { argv: [systemctl, start, --no-block, k3s] }
+  when: facts.init === 'systemd'
+
+- name: Begin to start k3s (OpenRC)
+  service: { name: k3s, state: started, timeout: <%= k3s_start_timeout %> }
+  when: facts.init !== 'systemd'
+
+- name: Delete the node password that the data has of this server
+  command:
+    argv: [<%= k3s_binary_path %>, kubectl, -n, kube-system, delete, secret, <%= k3s_node_name %>.node-password.k3s, --ignore-not-found, --request-timeout=10s]
+  timeout: 30
+  register: k3s_password_secret
+  until: k3s_password_secret.rc === 0
+  retries: <%= k3s_start_timeout %>
+  delay: 1
+  when: "!ansible_check_mode"

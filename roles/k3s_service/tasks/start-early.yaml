@@ -1,0 +1,28 @@
+# Starts a node of a new cluster. The next use of this role waits until it is Ready, and reports a failure.
+- name: Start the first server
+  when: k3s_is_first_server
+  block:
+    - import_tasks: start.yaml
+  rescue:
+    - import_tasks: failed.yaml
+
+# A virtual address may need a Ready server. The node then starts in its turn.
+- name: Check whether the cluster answers already
+  wait_for: { host: "<%= k3s_joined_at[0] %>", port: "<%= k3s_joined_at[1] %>", timeout: 2, msg: no answer }
+  failed_when: false
+  when: k3s_joined_at !== null
+  register: k3s_early_endpoint
+
+- name: Start without waiting
+  when: k3s_joined_at === null || k3s_early_endpoint.msg !== 'no answer'
+  block:
+    - name: Begin to start k3s
+      command: { argv: [systemctl, enable, --now, --no-block, <%= k3s_unit %>] }
+      when: "!k3s_is_first_server"
+
+    - name: Record what k3s reads
+      copy: { content: "<%= k3s_loaded.stdout_lines[0] + '\\nstarted\\n' %>", dest: <%= k3s_loaded_file %>, mode: '0600' }
+      diff: false
+
+    - name: Remember that k3s has the files of this run
+      set_fact: { k3s_started_early: true }

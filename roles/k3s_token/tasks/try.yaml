@@ -1,0 +1,10 @@
+# A read-only request that needs the token of the servers.
+- name: Try the old and the new token
+  k3s_command: { argv: [secrets-encrypt, status], installation: <%= k3s_installation %> }
+  environment: { K3S_TOKEN: "<%= item === 'old' ? k3s_token_old : k3s_token_new %>" }
+  loop: [old, new]
+  timeout: 60
+  no_log: true
+  changed_when: false
+  failed_when: false
+  register: k3s_token_tried
