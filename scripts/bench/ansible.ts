@@ -8,6 +8,9 @@ export interface AnsibleOptions {
   readonly forks: number
   readonly mitogen?: boolean
   readonly timeoutMs?: number
+  /** Another ansible-playbook, for content that needs collections. */
+  readonly program?: string
+  readonly env?: Readonly<Record<string, string>>
 }
 
 /**
@@ -31,9 +34,10 @@ export async function runAnsible(args: readonly string[], options: AnsibleOption
     ANSIBLE_LOCAL_TEMP: join(folder, 'tmp'),
     ANSIBLE_NOCOLOR: '1',
     ...mitogen,
+    ...options.env,
   }
   try {
-    return await runProcess([peerProgram('ansible-playbook'), ...args], {
+    return await runProcess([options.program ?? peerProgram('ansible-playbook'), ...args], {
       env,
       timeoutMs: options.timeoutMs ?? 600_000,
     })

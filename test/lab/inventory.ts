@@ -27,7 +27,7 @@ const hostsOf = (indent: number, hosts: HostRecord[]): string[] => {
 }
 
 /** Hosts have the control groups of the machine. From v1.35 on a kubelet refuses version 1 unless told otherwise. */
-const hasCgroupV1 = (): boolean => !existsSync('/sys/fs/cgroup/cgroup.controllers')
+export const hasCgroupV1 = (): boolean => !existsSync('/sys/fs/cgroup/cgroup.controllers')
 
 /** The inventory of a lab, in the shape of k3s-ansible's: groups server and agent under k3s_cluster, and its variables. */
 export const renderInventory = (dir: string, state: LabState, cgroupV1 = hasCgroupV1()): string => {
@@ -44,8 +44,6 @@ export const renderInventory = (dir: string, state: LabState, cgroupV1 = hasCgro
     ['ansible_become', true],
     ['k3s_version', version],
     ...(isHere ? [['airgap_dir', join(k3s, version)] as [string, string]] : []),
-    ['token', state.token],
-    ['api_endpoint', of('server')[0]?.address ?? ''],
     ['cluster_context', 'tsplay-lab'],
     ...(state.k3s && cgroupV1 ? KUBELET_ON_V1 : []),
   ]

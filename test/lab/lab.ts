@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs'
 import pLimit from 'p-limit'
 import { busyboxImage } from './busybox.js'
@@ -78,7 +77,7 @@ export const labUp = async (size: LabSize = {}, say: Say = silent, dir = labDir(
       systemd: await systemdImage(say, debian),
       busybox: busybox > 0 ? await busyboxImage() : '',
     }
-    const claimed = before ?? (await claimNetwork(dir, randomBytes(16).toString('hex')))
+    const claimed = before ?? (await claimNetwork(dir))
     const state = k3s ? withK3s(dir, claimed, k3s) : claimed
     await networkUp(dir, state)
     await ensureLabKey(dir)

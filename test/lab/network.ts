@@ -38,7 +38,7 @@ const rulesOf = (bridge: string, subnet: string): LabState['rules'] => {
 const onMachine = <T>(work: () => Promise<T>): Promise<T> => withLock(join(MACHINE_DIR, 'lock'), 60_000, work)
 
 /** The state of a lab without hosts yet: names, and a subnet that nothing on the machine uses. Written at once. */
-export const claimNetwork = (dir: string, token: string): Promise<LabState> =>
+export const claimNetwork = (dir: string): Promise<LabState> =>
   onMachine(async () => {
     const { bridge, mac, seed } = labNames(dir)
     const inUse = (await must('ip', ['-4', '-o', 'addr'])) + (await must('ip', ['-4', 'route']))
@@ -49,7 +49,6 @@ export const claimNetwork = (dir: string, token: string): Promise<LabState> =>
       mac,
       subnet,
       rules: rulesOf(bridge, subnet),
-      token,
       hosts: [],
     }
     writeState(dir, state)
@@ -85,6 +84,30 @@ export const networkUp = async (dir: string, state: LabState): Promise<void> => 
     const present = await run('iptables', ['-w', '-t', table, '-C', chain, ...rule])
     if (present.code !== 0) await must('iptables', ['-w', '-t', table, '-I', chain, ...rule])
   }
+}
+
+/** Keeps the hosts from reaching anything but each other and the controller, until the lab goes down. */
+export const isolateNetwork = async (dir: string, state: LabState): Promise<void> => {
+  const { bridge } = state
+  const rule = [
+    '-i',
+    bridge,
+    '!',
+    '-o',
+    bridge,
+    '-m',
+    'comment',
+    '--comment',
+    `tsplay-lab ${bridge}`,
+    '-j',
+    'REJECT',
+  ]
+  const isolated = {
+    ...state,
+    rules: [...rulesOf(bridge, state.subnet), { table: 'filter', chain: 'FORWARD', rule }],
+  }
+  writeState(dir, isolated)
+  await networkUp(dir, isolated)
 }
 
 /** The host's end of its network on the controller, as systemd-nspawn names it. */

@@ -32,7 +32,6 @@ const labState = z.object({
   /** iptables rules: table, chain, and the rule itself. */
   rules: z.array(z.object({ table: z.string(), chain: z.string(), rule: z.array(z.string()) })),
   /** The k3s token of this lab's cluster. */
-  token: z.string(),
   /** The releases of the real k3s that it runs; without them, stand-ins. */
   k3s: z.object({ versions: z.array(z.string()).min(1), folder: z.string().optional() }).optional(),
   hosts: z.array(hostRecord),

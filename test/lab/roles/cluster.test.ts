@@ -25,7 +25,6 @@ const ready = async (): Promise<string[]> => {
 
 beforeAll(async () => {
   lab = openLab(ourLabDir())
-  token = String(readInventory(lab).k3s_cluster.vars.token)
   await freshHosts()
   await everywhere('sudo sh -c "ufw allow 22/tcp; ufw allow 8080/tcp comment mine; ufw --force enable"')
 })
@@ -35,11 +34,18 @@ afterAll(freshHosts)
 describe('the first cluster', () => {
   it('is foretold on fresh hosts, and nothing is written', async () => {
     const touched = await watchDisks(lab, nodes)
-    const foretold = await play(lab.inventoryPath, 'cluster', '--check', '--diff')
+    const foretold = await play(
+      lab.inventoryPath,
+      'cluster',
+      '--check',
+      '--diff',
+      '-e',
+      'token=a-given-token',
+    )
     expect(failures(foretold)).toBe('')
     for (const name of nodes) expect(foretold.stats[name]).toMatchObject({ failed: 0, unreachable: 0 })
     expect(Math.min(...Object.values(changes(foretold)))).toBeGreaterThan(5)
-    expect(foretold.output).not.toContain(token)
+    expect(foretold.output).not.toContain('a-given-token')
     expect(await touched()).toEqual([])
   })
 
@@ -48,6 +54,7 @@ describe('the first cluster', () => {
     expect(failures(made)).toBe('')
     expect(made.code).toBe(0)
     expect(await ready()).toEqual([...nodes].sort())
+    token = (await lab.exec('server-1', 'sudo cut -d : -f 4 /var/lib/rancher/k3s/server/token')).stdout.trim()
     expect(made.output).not.toContain(token)
   })
 

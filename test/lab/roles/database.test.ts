@@ -17,6 +17,7 @@ const inventoryOf = (endpoint: string): string => {
   for (const { hosts } of [server, agent])
     for (const name of Object.keys(hosts)) if (!nodes.includes(name)) delete hosts[name]
   inventory.k3s_cluster.vars.k3s_datastore_endpoint = endpoint
+  inventory.k3s_cluster.vars.token = 'the-token-of-all-servers'
   return writeInventory(lab, 'database', inventory)
 }
 const inventory = (): string => inventoryOf(`http://${k3s.address(database)}:2379`)

@@ -14,7 +14,6 @@ const EMPTY: LabState = {
   mac: '02:00:00:00:00:01',
   subnet: '10.213.7',
   rules: [],
-  token: 'secret',
   hosts: [],
 }
 const IMAGES = { systemd: '/image/debian', busybox: '/image/busybox' }
@@ -106,8 +105,6 @@ describe('renderInventory', () => {
           ansible_ssh_common_args: '-o UserKnownHostsFile=/lab/known_hosts',
           k3s_version: 'v1.33.10+k3s1',
           airgap_dir: '/lab/k3s/v1.33.10+k3s1',
-          token: 'secret',
-          api_endpoint: '10.213.7.11',
           cluster_context: 'tsplay-lab',
         },
       },

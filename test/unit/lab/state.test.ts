@@ -9,7 +9,6 @@ const state = {
   mac: '02:00:00:00:00:01',
   subnet: '10.213.7',
   rules: [],
-  token: 't',
   hosts: [],
 }
 

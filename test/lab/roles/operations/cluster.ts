@@ -50,6 +50,7 @@ export function operatedCluster(): OperatedCluster {
   const vars: Record<string, unknown> = {
     // On a machine that is busy, an answer takes its time.
     k3s_health_timeout: 60,
+    token: 'the-token-of-the-inventory',
     server_config_yaml: 'secrets-encryption: true\n',
   }
   const inventory = (): string => {

@@ -45,8 +45,9 @@ export async function authenticate(
 function basic(context: ServerContext, text: string): User {
   const colon = text.indexOf(':')
   const [user, password] = [text.slice(0, colon), text.slice(colon + 1)]
-  if (user === 'server' && same(password, context.token)) return { name: 'server', groups: [serverGroup] }
-  if (user === 'node' && same(password, context.agentToken ?? context.token))
+  if (user === 'server' && same(password, context.acceptedToken))
+    return { name: 'server', groups: [serverGroup] }
+  if (user === 'node' && same(password, context.agentToken ?? context.acceptedToken))
     return { name: 'node', groups: [agentGroup] }
   throw notAuthorized
 }

@@ -22,6 +22,8 @@ export interface ServerContext {
   port: number
   /** The cluster's secret, without CA hash and user. Changes when it is rotated here. */
   token: string
+  /** Passwords are read at the start: a rotation does not change this one. */
+  readonly acceptedToken: string
   /** A secret for agents alone; undefined when none is set. */
   agentToken: string | undefined
   critical: Critical

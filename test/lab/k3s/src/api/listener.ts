@@ -10,6 +10,7 @@ import { version, versionNumbers } from '../core/version.js'
 import { mustReadPair } from '../pki/serverPki.js'
 import { authenticate, type User } from './auth.js'
 import type { ServerContext } from './context.js'
+import { requireOtherApi } from './etcdOnly.js'
 import { ApiError } from './objects.js'
 import { rest } from './rest.js'
 import { forbidden, statusOf, unauthorized } from './status.js'
@@ -96,6 +97,8 @@ async function route(context: ServerContext, incoming: IncomingMessage): Promise
     if (isOwn && !(local && pathname === '/db/info')) throw error
     return undefined
   })
+  if (context.config.bool('disable-apiserver') && user?.groups.includes('system:masters'))
+    await requireOtherApi(context, pathname)
   const text = await readBody(incoming)
   const body: unknown = text === '' ? undefined : JSON.parse(text)
   if (isOwn) return { status: 200, body: await supervise(context, user, pathname, body, local) }

@@ -2,6 +2,7 @@ import fs from 'node:fs'
 import net from 'node:net'
 import path from 'node:path'
 import type { Dirs, ServerContext } from '../api/context.js'
+import { announceApi } from '../api/etcdOnly.js'
 import { serveApi } from '../api/listener.js'
 import type { Config } from '../config/config.js'
 import { loadConfig } from '../config/config.js'
@@ -69,13 +70,15 @@ async function during<T>(part: string, run: () => Promise<T>): Promise<T> {
 }
 
 function newContext(config: Config, dirs: Dirs, port: number): ServerContext {
+  const token = serverSecret(config, dirs)
   return {
     config,
     dirs,
     nodeName: nodeName(config),
     nodeIp: nodeIp(config),
     port,
-    token: serverSecret(config, dirs),
+    token,
+    acceptedToken: token,
     agentToken: configuredToken(config, 'agent-token'),
     critical: criticalValues(config),
     store: undefined as never,
@@ -108,6 +111,7 @@ export async function server(argv: readonly string[]): Promise<void> {
   await passFault('api-ready', context.nodeName)
   await waitForSecrets(context)
   await ensureNamespaces(context)
+  await announceApi(context)
   fs.rmSync(path.join(dirs.db, 'reset-flag'), { force: true })
   writeKubeconfig(context)
   stageManifests(context)

@@ -56,7 +56,7 @@ export async function startKubelet(options: KubeletOptions): Promise<() => void>
   if (refusal !== undefined) shutDown(`kubelet exited: ${refusal}`)
   logNodeStart(options.name, options.agentDir)
   const api = client(options.base, { ca: given.serverCa, cert: given.client.cert, key: given.client.key })
-  const stopNetwork = await startNetwork(given.network, options.agentDir)
+  await startNetwork(given.network, options.agentDir)
   const stopServer = await serveKubelet(given)
   const closePorts = openLocalPorts(portsOf(options.config, given))
   await ensureNode(options, api, given.network.backend)
@@ -71,7 +71,6 @@ export async function startKubelet(options: KubeletOptions): Promise<() => void>
   return () => {
     running = false
     clearTimeout(next)
-    stopNetwork()
     stopServer()
     closePorts()
     api.stop()

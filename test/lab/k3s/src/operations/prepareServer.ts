@@ -7,6 +7,7 @@ import { configuredToken } from '../node/access.js'
 import { ensureCas, ensureLeaves } from '../pki/serverPki.js'
 import { etcdDisk, sqliteDisk } from '../store/disk.js'
 import { openExternal } from '../store/external.js'
+import { thisMember } from '../store/identity.js'
 import { etcdExists, openStore } from '../store/open.js'
 import { openRemote } from '../store/remote.js'
 import { localKv, type Store } from '../store/store.js'
@@ -108,6 +109,8 @@ export async function prepareServer(context: ServerContext): Promise<() => Promi
     await reconcileMember(context)
   } else takeOver(context, joins ? await joinCluster(context, server) : localFiles(context, false))
   makeOwnFiles(context)
+  // k3s names its member of etcd even if it uses SQLite.
+  if (!restart && !joins) thisMember(dirs.db, context.nodeName, context.nodeIp)
   const learn = server === undefined ? undefined : () => learnMembers(context, server)
   if (joins && config.bool('disable-etcd') && learn !== undefined)
     return () => openRemote(dirs.tls, dirs.db, learn)

@@ -7,13 +7,18 @@ import { readText, writeFile, writeIfChanged } from '../core/files.js'
 import { Fatal } from '../core/log.js'
 import { formatToken, parseToken } from '../core/tokens.js'
 import { configuredToken } from '../node/access.js'
+import { serverPassword } from './users.js'
 
 /**
  * The cluster's secret for this start: from the configuration, else from the file of an earlier start, else a
  * fresh random one. A CA hash in it counts for who joins; the first server does not look at it. @throws Fatal
  */
 export function serverSecret(config: Config, dirs: Dirs): string {
-  const text = configuredToken(config) ?? readText(path.join(dirs.server, 'token'))?.trim()
+  // A reset makes its users before it reads the data, so server/token does not count for it.
+  const kept = config.bool('cluster-reset')
+    ? serverPassword(dirs.server)
+    : readText(path.join(dirs.server, 'token'))?.trim()
+  const text = configuredToken(config) ?? kept
   if (text === undefined) return randomBytes(16).toString('hex')
   const password = passwordOf(text)
   if (password === undefined)

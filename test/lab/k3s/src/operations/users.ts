@@ -15,3 +15,7 @@ export function writeUsers(serverDir: string, token: string, agentToken: string 
   const psk = path.join(serverDir, 'cred/ipsec.psk')
   if (!fs.existsSync(psk)) writeFile(psk, `${randomBytes(48).toString('hex')}\n`, 0o600)
 }
+
+/** The password of the user `server` in server/cred/passwd. */
+export const serverPassword = (serverDir: string): string | undefined =>
+  /^(.*),server,server,/m.exec(readText(path.join(serverDir, passwdFile)) ?? '')?.[1]

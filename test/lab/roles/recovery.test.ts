@@ -1,0 +1,27 @@
+import { afterAll, beforeAll, describe, it } from 'vitest'
+import { Cluster } from '../../real/cluster.js'
+import { runStep } from '../../real/steps.js'
+import { openLab } from '../lab.js'
+import { ourLabDir } from '../ours.js'
+import { program } from '../program.js'
+import { root } from './play.js'
+
+// The steps of `npm run test:real` that need no containers. These inventories have no token.
+describe.each([
+  ['init', ['create', 'stopped', 'backup', 'token', 'channel', 'rollback', 'move']],
+  ['split', ['create', 'quorum', 'stopped', 'backup', 'upgrade', 'token', 'rollback', 'move']],
+] as const)('the inventory %s', (name, steps) => {
+  const lab = openLab(ourLabDir())
+  const cluster = new Cluster(lab, name, { root, program }, ['v1.34.2+k3s1', 'v1.35.0+k3s1'])
+  const freshHosts = () =>
+    Promise.all([...new Set([...cluster.hosts, 'agent-2'])].map((host) => lab.fresh(host)))
+
+  beforeAll(async () => {
+    await freshHosts()
+    await cluster.configure()
+    return cluster.serve()
+  })
+  afterAll(freshHosts)
+
+  it.each(steps)('passes the step %s', (step) => runStep(cluster, step))
+})

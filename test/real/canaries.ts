@@ -1,0 +1,75 @@
+import assert from 'node:assert/strict'
+import { setTimeout } from 'node:timers/promises'
+import { stateOf } from '../lab/lab.js'
+import type { Cluster } from './cluster.js'
+
+/** The stand-in has no images and runs no containers. */
+export const isReal = ({ lab }: Cluster): boolean => stateOf(lab.dir).k3s !== undefined
+
+/** Repeats a check for up to three minutes. */
+export async function eventually<T>(check: () => Promise<T>): Promise<T> {
+  for (const end = Date.now() + 180_000; Date.now() < end; await setTimeout(2000)) {
+    const [result] = await Promise.allSettled([check()])
+    if (result.status === 'fulfilled') return result.value
+  }
+  return check()
+}
+
+/** The busybox of the release's images. */
+export const busybox = async (cluster: Cluster): Promise<string> =>
+  isReal(cluster)
+    ? cluster.sh(cluster.topology.agent, "k3s ctr images ls -q | grep -m 1 'busybox:'")
+    : 'busybox'
+
+const secret = 'must-survive'
+const encoded = Buffer.from(secret).toString('base64')
+
+/** Creates a Secret, and a Deployment that reads it. */
+export async function createCanaries(cluster: Cluster): Promise<void> {
+  await cluster.kubectl(`apply -f - <<END
+apiVersion: v1
+kind: Secret
+metadata: { name: canary }
+data: { CANARY: ${encoded} }
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: canary }
+spec:
+  replicas: 2
+  selector: { matchLabels: { app: canary } }
+  template:
+    metadata: { labels: { app: canary } }
+    spec:
+      terminationGracePeriodSeconds: 1
+      containers:
+        - { name: main, image: "${await busybox(cluster)}", command: [sleep, "86399"], envFrom: [{ secretRef: { name: canary } }] }
+END`)
+}
+
+/** Every API server reads the Secret, all nodes are Ready, and a pod runs with the Secret. */
+export async function checkCanaries(cluster: Cluster): Promise<void> {
+  for (const read of await cluster.onAll(
+    'k3s kubectl get secret canary -o jsonpath={.data.CANARY}',
+    cluster.topology.api,
+  ))
+    assert.equal(read, encoded)
+  await eventually(async () => {
+    assert.doesNotMatch(await cluster.kubectl('get nodes'), /NotReady|SchedulingDisabled/)
+    assert.equal((await cluster.kubectl('get pods -l app=canary')).match(/Running/g)?.length, 2)
+    // Restored data says Running whether or not a container runs.
+    if (isReal(cluster))
+      assert.equal(await cluster.kubectl("exec deployment/canary -- sh -c 'echo $CANARY'"), secret)
+  })
+}
+
+/** The hosts have this release installed, and all nodes run it. */
+export async function checkRelease(cluster: Cluster, release: string): Promise<void> {
+  for (const printed of await cluster.onAll('k3s --version')) assert.ok(printed.includes(release), printed)
+  await eventually(async () => {
+    const running = await cluster.kubectl(
+      "get nodes -o 'jsonpath={.items[*].status.nodeInfo.kubeletVersion}'",
+    )
+    assert.deepEqual([...new Set(running.split(' '))], [release])
+  })
+}

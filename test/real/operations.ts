@@ -1,0 +1,99 @@
+import assert from 'node:assert/strict'
+import { busybox, checkRelease, createCanaries } from './canaries.js'
+import type { Cluster } from './cluster.js'
+
+export async function create(cluster: Cluster): Promise<void> {
+  await cluster.play('cluster')
+  await createCanaries(cluster)
+  assert.match(await cluster.play('cluster'), /^no changes on /m)
+  const data = { etcd: /3 of 3 members vote/, sqlite: /is in SQLite/, external: /is in an external database/ }
+  assert.match(await cluster.play('status'), data[cluster.topology.datastore])
+}
+
+export async function verify(cluster: Cluster): Promise<void> {
+  await cluster.play('verify', `k3s_verify_image=${await busybox(cluster)}`)
+}
+
+/** cluster.yaml starts stopped nodes. An upgrade of stopped etcd is refused, because it could take no snapshot. */
+export async function stopped(cluster: Cluster): Promise<void> {
+  await cluster.play('stop')
+  if (cluster.topology.datastore === 'etcd')
+    await cluster.refuses(
+      /an upgrade begins with a snapshot/,
+      'upgrade',
+      `k3s_version=${cluster.releases[1]}`,
+    )
+  await cluster.play('cluster')
+}
+
+/** While one member of etcd is down, no other one is rebooted. */
+export async function quorum(cluster: Cluster): Promise<void> {
+  await cluster.sh('server-3', 'systemctl stop k3s')
+  await cluster.refuses(
+    /etcd also needs server-3/,
+    'reboot',
+    '--limit=server-1',
+    'k3s_spare_timeout=1',
+    'k3s_health_timeout=30',
+  )
+  await cluster.play('start')
+}
+
+const leftovers = `ls -d /etc/rancher /var/lib/rancher /var/lib/kubelet /run/k3s /run/flannel /usr/local/bin/k3s* 2>/dev/null
+ip -o link | grep -E 'cni0|flannel|veth'
+iptables-save | grep -iE 'KUBE-|CNI-|flannel'
+ps -eo args= | grep -E '[c]ontainerd|[s]leep 86399|[k]3s (server|agent)'
+exit 0`
+
+/** An agent joins with the release of the servers, and leaves a clean host. */
+export async function scale(cluster: Cluster): Promise<void> {
+  const { pool, agent, spare } = cluster.topology
+  const release = (await cluster.sh('server-1', 'k3s --version')).split(' ')[2]!
+  cluster.place({ [pool]: [agent, spare] })
+  await cluster.play('scale')
+  assert.match(await cluster.kubectl(`get node ${spare}`), / Ready /)
+  await checkRelease(cluster, release)
+  await cluster.play('scale', `pool=${pool}`, 'replicas=1')
+  assert.ok(!(await cluster.kubectl('get nodes')).includes(spare))
+  assert.equal(await cluster.sh(spare, leftovers), '')
+  cluster.place({})
+}
+
+/** A reboot with a drain replaces all pods of the Deployment. */
+export async function drain(cluster: Cluster): Promise<void> {
+  const pods = async () => (await cluster.kubectl('get pods -l app=canary -o name')).split('\n')
+  const before = await pods()
+  await cluster.play('reboot', 'drain=true')
+  assert.deepEqual(
+    (await pods()).filter((pod) => before.includes(pod)),
+    [],
+  )
+}
+
+export async function upgrade(cluster: Cluster): Promise<void> {
+  cluster.want(cluster.releases[1])
+  const output = await cluster.play('upgrade')
+  if (cluster.topology.datastore === 'etcd')
+    assert.equal(/Take a snapshot|Switch to the new release/.exec(output)?.[0], 'Take a snapshot')
+  await checkRelease(cluster, cluster.releases[1])
+}
+
+/** The checks of versions also hold for a channel that moves. */
+export async function channel(cluster: Cluster): Promise<void> {
+  const [old, next] = cluster.releases
+  await cluster.refuses(/has no channel unknown/, 'upgrade', 'k3s_channel=unknown')
+  cluster.want(`v1.${Number(old.split('.')[1]) + 2}.0+k3s1`)
+  await cluster.refuses(/would skip a minor release/, 'cluster')
+  cluster.want(next)
+  await cluster.refuses(/upgrade the servers first/, 'upgrade', `--limit=${cluster.topology.agent}`)
+  await scale(cluster)
+  await upgrade(cluster)
+  cluster.want(old)
+  await cluster.refuses(/cannot go back/, 'upgrade')
+  cluster.want(next)
+}
+
+export async function reset(cluster: Cluster): Promise<void> {
+  await cluster.play('reset', 'confirm=yes')
+  assert.equal((await cluster.onAll(leftovers)).join(''), '')
+}

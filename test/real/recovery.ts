@@ -1,0 +1,96 @@
+import assert from 'node:assert/strict'
+import { readdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { checkRelease } from './canaries.js'
+import type { Cluster } from './cluster.js'
+
+const server = '/var/lib/rancher/k3s/server'
+
+const contextOf = (cluster: Cluster): string => String(cluster.vars.cluster_context ?? 'k3s-ansible')
+const password = (cluster: Cluster): Promise<string> =>
+  cluster.sh('server-1', `cut -d : -f 4 ${server}/token`)
+
+function lastBackup(cluster: Cluster): string {
+  const folder = join(cluster.dir, 'backups', contextOf(cluster))
+  return join(folder, readdirSync(folder).sort().at(-1)!)
+}
+
+/** As the playbooks advise after the token has changed. */
+async function updateToken(cluster: Cluster): Promise<void> {
+  if (cluster.vars.token) cluster.set({ token: await password(cluster) })
+}
+
+/** Restores data of the first release. Later changes are gone, and cluster.yaml has nothing to repair. */
+async function goBack(cluster: Cluster, source: string): Promise<void> {
+  // After a failure the API may be down, and this step must be able to continue.
+  await cluster.kubectl(
+    'create namespace later --request-timeout=20s || [ -e /etc/rancher/k3s/.tsplay-restore ]',
+  )
+  await cluster.play('restore', source, `confirm=${contextOf(cluster)}`)
+  assert.doesNotMatch(await cluster.kubectl('get namespaces'), /later/)
+  await checkRelease(cluster, cluster.releases[0])
+  cluster.want(cluster.releases[0])
+  await updateToken(cluster)
+  assert.match(await cluster.play('cluster'), /^no changes on /m)
+}
+
+export async function backup(cluster: Cluster): Promise<void> {
+  if (cluster.topology.datastore !== 'external') return void (await cluster.play('backup', 'sqlite=stop'))
+  await cluster.refuses(/Back up the database with its own tools.*server\/token/, 'backup')
+  await cluster.refuses(/restore the database with its own tools/, 'restore', 'snapshot=latest')
+}
+
+/** After a rotation, every server refuses the old token and accepts the new one. */
+export async function token(cluster: Cluster): Promise<void> {
+  const old = await password(cluster)
+  const output = await cluster.play('token')
+  const next = await password(cluster)
+  assert.ok(!output.includes(old) && !output.includes(next), 'a token is in the output')
+  const ask = (token: string) =>
+    `curl -s --cacert ${server}/tls/server-ca.crt -o /dev/null -w '%{http_code} ' -u node:${token} https://127.0.0.1:6443/v1-k3s/config`
+  for (const codes of await cluster.onAll(`${ask(old)}; ${ask(next)}`, cluster.topology.servers))
+    assert.equal(codes, '401 200')
+  await updateToken(cluster)
+}
+
+/** A truncated snapshot and a wrong token are found before a node stops. */
+export async function refusals(cluster: Cluster): Promise<void> {
+  const confirm = `confirm=${contextOf(cluster)}`
+  await cluster.sh(
+    'server-1',
+    `k3s etcd-snapshot save --name cut && cd ${server}/db/snapshots && mv cut-* cut && truncate -s -4096 cut`,
+  )
+  await cluster.refuses(/cut is damaged/, 'restore', 'snapshot=cut', confirm)
+  const file = join(cluster.dir, 'wrong-token')
+  writeFileSync(file, 'a-wrong-token\n')
+  await cluster.refuses(
+    /encrypted with another token/,
+    'restore',
+    `backup=${lastBackup(cluster)}`,
+    `snapshot_token_file=${file}`,
+    confirm,
+  )
+}
+
+export const restore = (cluster: Cluster): Promise<void> => goBack(cluster, `backup=${lastBackup(cluster)}`)
+
+/** Restores what the upgrade has saved, on the first server. */
+export async function rollback(cluster: Cluster): Promise<void> {
+  const listed = await cluster.play('snapshots')
+  const name = /server-1 .* ((?:before|db)-v\S+)/.exec(listed)?.[1]
+  assert.ok(name, listed)
+  await goBack(cluster, `snapshot=${name}`)
+}
+
+/** Restores the backup on new machines. */
+export async function move(cluster: Cluster): Promise<void> {
+  await cluster.freshHosts()
+  await cluster.play('cluster')
+  await restore(cluster)
+}
+
+/** Continues with the data of one server after etcd has lost its majority. */
+export async function survivor(cluster: Cluster): Promise<void> {
+  await cluster.onAll('systemctl stop k3s', ['server-1', 'server-3'])
+  await cluster.play('restore', 'from=server-2', `confirm=${contextOf(cluster)}`)
+}

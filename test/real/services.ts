@@ -1,0 +1,72 @@
+import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import { createServer as createHttpServer } from 'node:http'
+import { connect, createServer, type Server, type Socket } from 'node:net'
+import { k3sHosts } from '../lab/k3s/hosts.js'
+import type { Lab } from '../lab/lab.js'
+import { databaseHost } from './topologies.js'
+
+export const balancerPort = 16444
+export const channelPort = 16480
+
+/** Returns the function that stops the server. */
+async function listen(server: Server, address: string, port: number): Promise<() => void> {
+  const sockets = new Set<Socket>()
+  server.on('connection', (socket) => sockets.add(socket.on('close', () => sockets.delete(socket))))
+  await once(server.listen(port, address), 'listening')
+  return () => {
+    server.close()
+    for (const socket of sockets) socket.destroy()
+  }
+}
+
+function forward(client: Socket, [address, ...others]: readonly string[]): void {
+  if (address === undefined) return void client.destroy()
+  const server = connect(6443, address)
+  const tryNext = () => forward(client, others)
+  client.on('error', () => server.destroy()).on('close', () => server.destroy())
+  server.on('error', tryNext).on('connect', () => {
+    server.off('error', tryNext).on('error', () => client.destroy())
+    client.pipe(server).pipe(client)
+  })
+}
+
+/** A load balancer for `api_endpoint`: it uses the first server that accepts the connection. */
+export const startBalancer = (address: string, servers: readonly string[]) =>
+  listen(
+    createServer((client) => forward(client, servers)),
+    address,
+    balancerPort,
+  )
+
+/** A channel server: the path of the URL is the release that `stable` has. */
+export const startChannels = (address: string) =>
+  listen(
+    createHttpServer(({ url = '' }, response) => {
+      const data = [{ id: 'stable', latest: url.slice(1) }]
+      response.setHeader('content-type', 'application/json').end(JSON.stringify({ data }))
+    }),
+    address,
+    channelPort,
+  )
+
+/** Installs PostgreSQL from Debian's mirror, so it comes before the lab is isolated. */
+export async function installDatabase(lab: Lab): Promise<void> {
+  const { code, text } = await k3sHosts(lab).sh(
+    databaseHost,
+    `set -e
+    { apt-get update -q && DEBIAN_FRONTEND=noninteractive apt-get install -qy --no-install-recommends postgresql; } </dev/null
+    cd /etc/postgresql/*/main
+    echo "listen_addresses = '*'" >>postgresql.conf
+    echo 'host all k3s samenet scram-sha-256' >>pg_hba.conf
+    systemctl restart postgresql
+    runuser -u postgres -- psql -c "create user k3s createdb password 'lab-password'"`,
+  )
+  assert.equal(code, 0, text)
+}
+
+/** Replaces the name server of hosts with their own address. With none, or a loopback one, k3s would use a public server. */
+export function removeNameServers(lab: Lab, hosts: readonly string[]): void {
+  const { write, address } = k3sHosts(lab)
+  for (const host of hosts) write(host, '/etc/resolv.conf', `nameserver ${address(host)}\n`, 0o644)
+}

@@ -1,0 +1,84 @@
+/** A cluster of the matrix: an inventory that users start from, on hosts of the lab. */
+export interface Topology {
+  /** The hosts of each group of the inventory. Other groups are empty. */
+  readonly groups: Readonly<Record<string, readonly string[]>>
+  readonly servers: readonly string[]
+  /** The servers with an API. */
+  readonly api: readonly string[]
+  readonly agent: string
+  /** The group that the step `scale` adds the host `spare` to. */
+  readonly pool: string
+  readonly spare: string
+  readonly datastore: 'sqlite' | 'etcd' | 'external'
+  readonly steps: readonly string[]
+}
+
+const three = ['server-1', 'server-2', 'server-3']
+const plain = (servers: string[], pool = 'agent') => ({
+  groups: { server: servers, [pool]: ['agent-1'] },
+  servers,
+  api: servers,
+  agent: 'agent-1',
+  pool,
+  spare: 'agent-2',
+})
+
+/** The host of PostgreSQL. */
+export const databaseHost = 'server-3'
+
+/** `init` is the inventory of `tsplay init`; the others are files in inventories/. A step runs where its topology matters. */
+export const topologies = {
+  single: {
+    ...plain(['server-1']),
+    datastore: 'sqlite',
+    steps: [
+      'create',
+      'verify',
+      'stopped',
+      'scale',
+      'drain',
+      'backup',
+      'token',
+      'upgrade',
+      'rollback',
+      'restore',
+      'move',
+      'reset',
+    ],
+  },
+  ha: {
+    ...plain(three, 'general'),
+    datastore: 'etcd',
+    steps: [
+      'create',
+      'verify',
+      'quorum',
+      'backup',
+      'refusals',
+      'token',
+      'upgrade',
+      'restore',
+      'move',
+      'survivor',
+      'reset',
+    ],
+  },
+  split: {
+    groups: { keepers: three, front: ['agent-1'], zone_a: ['agent-2'] },
+    servers: [...three, 'agent-1'],
+    api: ['agent-1'],
+    agent: 'agent-2',
+    pool: 'zone_a',
+    spare: 'agent-3',
+    datastore: 'etcd',
+    steps: ['create', 'quorum', 'scale', 'backup', 'upgrade', 'token', 'rollback', 'move', 'reset'],
+  },
+  database: {
+    ...plain(['server-1', 'server-2']),
+    datastore: 'external',
+    steps: ['create', 'backup', 'token', 'upgrade', 'reset'],
+  },
+  init: { ...plain(['server-1']), datastore: 'sqlite', steps: ['create', 'channel'] },
+} as const satisfies Record<string, Topology>
+
+export type TopologyName = keyof typeof topologies
