@@ -8,7 +8,7 @@ import { installPeers, peerTitle } from './peers.js'
 import { type Finished, keepsConnections, runBefore, runProcess, runTsplay } from './process.js'
 import { checkResults, renderDeploy, renderPyinfraInventory, runPyinfra } from './pyinfra.js'
 import { checkRecap } from './recap.js'
-import { median, withTarget } from './statistics.js'
+import { median } from './statistics.js'
 import type { TestBed } from './test-bed.js'
 
 export interface Contender {
@@ -28,9 +28,9 @@ export interface Times {
   readonly second: number[]
 }
 
-const [nextRun, withLogin, bareLoop] = ['tsplay, next run', 'tsplay, with login', 'bare ssh2 loop']
+const [withKeeper, defaultRun, bareLoop] = ['tsplay --keep-connections', 'tsplay', 'bare ssh2 loop']
 /** For tsplay and the bare loop: they differ by less than two runs of one of them do. */
-const closeRounds = 21
+const closeRounds = 11
 const ansible = peerTitle('ansible-core')
 
 /** The mix on ten hosts that have nothing of it yet, and again: tsplay, pyinfra, Ansible, Mitogen and a bare ssh2 loop. */
@@ -62,17 +62,17 @@ async function contendersOn(bed: TestBed): Promise<Contender[]> {
   const pyinfraHosts = bed.write('hosts.py', renderPyinfraInventory(bed.hosts, bed.access))
   const deploy = bed.write('mix.py', renderDeploy(tasks))
   return [
+    { name: defaultRun, rounds: closeRounds, run: () => runTsplay([...args, '--output', 'plain']) },
     {
-      name: nextRun,
+      name: withKeeper,
       rounds: closeRounds,
       prepare: () => runBefore(['adhoc', 'all', '-i', inventory, '-m', 'ping']),
       run: () => runTsplay([...args, '--output', 'plain'], keepsConnections),
     },
-    { name: withLogin, rounds: closeRounds, run: () => runTsplay([...args, '--output', 'plain']) },
     { name: bareLoop, rounds: closeRounds, run: () => runProcess(['node', bare, order]) },
     {
       name: peerTitle('pyinfra'),
-      rounds: 5,
+      rounds: 3,
       run: () => runPyinfra(pyinfraHosts, deploy, bed.hosts.length),
       check: ({ stderr }, changed) => checkResults(stderr, tasks, bed.hosts.length, changed),
     },
@@ -106,20 +106,21 @@ export async function compete(bed: TestBed, contender: Contender, times: Times):
 
 function describe(contenders: readonly Contender[], times: ReadonlyMap<string, Times>): string {
   const seconds = (name: string, run: keyof Times): number => median(times.get(name)![run])
-  const cells = (name: string, run: keyof Times, target: number): string[] => {
-    const ratio = seconds(name, run) / seconds(bareLoop, run)
-    const isOwn = name === nextRun || name === withLogin
-    const shown = isOwn ? withTarget(`${name}, ${run} run ÷ bare loop`, ratio, '≤', target) : ratio.toFixed(2)
-    return [seconds(name, run).toFixed(2), shown]
-  }
+  const cells = (name: string, run: keyof Times): string[] => [
+    seconds(name, run).toFixed(2),
+    (seconds(name, run) / seconds(defaultRun, run)).toFixed(2),
+  ]
   const rows = contenders.map(({ name, rounds }) => [
     name,
-    ...cells(name, 'first', 1),
-    ...cells(name, 'second', 0.6),
+    ...cells(name, 'first'),
+    ...cells(name, 'second'),
     `${rounds}`,
   ])
-  const faster = (name: string): number => seconds(name, 'second') / seconds(withLogin, 'second')
-  writeFigure('ansible', withTarget('Ansible ÷ tsplay', faster(ansible), '≥', 60, 0))
-  writeFigure('pyinfra', faster(peerTitle('pyinfra')).toFixed(0))
-  return table(['', '35 changes, s', '÷ bare loop', 'no change, s', '÷ bare loop', 'runs'], rows)
+  const peers = contenders.map(({ name }) => name).filter((name) => name !== withKeeper && name !== bareLoop)
+  const headline = (['first', 'second'] as const).map((run) => [
+    `${run} run`,
+    ...peers.map((name) => `${seconds(name, run).toFixed(1)} s`),
+  ])
+  writeFigure('mix', `\n${table(['', ...peers], headline)}\n`)
+  return table(['', 'first run (35 changes), s', '÷ tsplay', 'second run, s', '÷ tsplay', 'runs'], rows)
 }

@@ -1,5 +1,4 @@
 import { spawn } from 'node:child_process'
-import { setTimeout as sleep } from 'node:timers/promises'
 
 /** What a process of tsplay used, itself alone. */
 export interface Usage {
@@ -27,7 +26,7 @@ export interface ProcessOptions {
 /** The built command as it is. */
 export const tsplay = ['node', 'dist/runner/cli.cjs'] as const
 
-/** For runs that go on with the connections of the last one, as users have it. */
+/** For runs that reuse the connections of the last one. */
 export const keepsConnections = { env: { TSPLAY_KEEP_CONNECTIONS: '60' } }
 
 const root = new URL('../../', import.meta.url).pathname
@@ -54,7 +53,7 @@ export function runAnyway(command: readonly string[], options: ProcessOptions = 
     const child = spawn(program, args, {
       cwd: root,
       // Programs are compared with their logins; where they are not, the benchmark says so.
-      env: { ...inherited, TSPLAY_KEEP_CONNECTIONS: '0', ...env },
+      env: { ...inherited, TSPLAY_KEEP_CONNECTIONS: '', ...env },
       // A group of its own, so that all of it can be ended.
       detached: true,
       stdio: ['ignore', 'pipe', 'pipe'],
@@ -88,13 +87,9 @@ process.on('exit', () => {
   writeSync(2, '\\n${usageMark}' + [(userCPUTime + systemCPUTime) / 1e6, maxRSS, disk].join(' ') + '\\n')
 })`
 
-/** How long people take between two commands, at least. The process that keeps the connections loads the program meanwhile. */
-const betweenCommandsMs = 1500
-
-/** Runs the built tsplay, whose connections and process the next run uses. */
+/** Runs the built tsplay, and keeps its connections for the next run. */
 export async function runBefore(args: readonly string[]): Promise<void> {
   await runTsplay(args, keepsConnections)
-  await sleep(betweenCommandsMs)
 }
 
 /** Runs the built tsplay. @throws Error when it fails */

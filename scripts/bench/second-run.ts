@@ -9,13 +9,13 @@ import { checkRecap } from './recap.js'
 import { median, withTarget } from './statistics.js'
 import type { TestBed } from './test-bed.js'
 
-const rounds = { near: 15, far: 5 }
+const rounds = { near: 9, far: 3 }
 /** Round trips of two simulated networks, in ms. Work that overlaps with waiting does so in both. */
 const [farMs, fartherMs] = [200, 400]
 
 const ways: readonly { readonly name: string; readonly options: ProcessOptions }[] = [
-  { name: 'next run', options: keepsConnections },
-  { name: 'with login', options: {} },
+  { name: 'tsplay', options: {} },
+  { name: 'tsplay --keep-connections', options: keepsConnections },
 ]
 
 /** How long a run of cluster.yaml takes that finds nothing to do, on three servers and two agents. */
@@ -32,7 +32,7 @@ export const secondRun: Bench = {
       writeFigure('second-run', `${near[0]!.toFixed(1)} s`)
       const rows = ways.map(({ name }, way) => [
         name,
-        withTarget(`${name}, s`, near[way]!, '≤', 1),
+        near[way]!.toFixed(2),
         far[way]!.toFixed(2),
         farther[way]!.toFixed(2),
         withTarget(

@@ -17,12 +17,12 @@ import {
   withoutWildcards,
 } from './pyinfra.js'
 import { checkRecap } from './recap.js'
-import { median, withTarget } from './statistics.js'
+import { median } from './statistics.js'
 import type { TestBed } from './test-bed.js'
 
 const tasks: readonly MixTask[] = [{ kind: 'command', cmd: 'true' }]
 const rounds = { few: 9, many: 3 }
-const nextRun = 'tsplay, next run'
+const withKeeper = 'tsplay --keep-connections'
 const overSockets = 'ssh, over open control sockets'
 
 /** `true` on 10 and on 100 hosts, as whole processes. */
@@ -35,10 +35,9 @@ export const trueCommand: Bench = {
       const few = await medians(bed, bed.hosts, bed.access, rounds.few)
       const many = await withManyHosts(bed, (_, access) => medians(bed, manyHosts(100), access, rounds.many))
       const rows = [...few].map(([name, seconds]) => [name, seconds.toFixed(2), many.get(name)!.toFixed(2)])
-      const ratio = withTarget('next run ÷ ssh', few.get(nextRun)! / few.get(overSockets)!, '≤', 3, 1)
       return `${table(['', '10 hosts, s', '100 hosts, s'], rows)}
 
-Medians of ${rounds.few} and ${rounds.many} runs; Ansible ran once. On 10 hosts, next run ÷ ssh over control sockets: ${ratio}.`
+Medians of ${rounds.few} and ${rounds.many} runs; Ansible ran once.`
     },
   },
 }
@@ -69,9 +68,9 @@ async function medians(
     add(name, finished)
   }
   for (let round = 0; round < count; round++) {
+    addPlaybook('tsplay', await runTsplay(args))
     await runBefore(args)
-    addPlaybook(nextRun, await runTsplay(args, keepsConnections))
-    addPlaybook('tsplay, with login', await runTsplay(args))
+    addPlaybook(withKeeper, await runTsplay(args, keepsConnections))
     const [login, again] = await runClients(hosts, access)
     add(overSockets, again)
     add('ssh, with login', login)

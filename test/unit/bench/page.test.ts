@@ -15,7 +15,7 @@ describe('replaceBetween', () => {
 
   const sections = ['mix', 'round-trips', 'true', 'scale', 'upload', 'start-up', 'second-run']
   const places = sections.map((name) => [pageOf(name), name] as const)
-  const figures = ['second-run', 'ansible', 'pyinfra'].map((name) => ['README.md', name] as const)
+  const figures = ['second-run', 'mix'].map((name) => ['README.md', name] as const)
   it.each([...places, ...figures])('finds in %s the place %s', (file, name) => {
     const text = readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8')
     expect(replaceBetween(text, name, 'measured')).toContain(`<!-- ${name} -->measured<!-- /${name} -->`)
