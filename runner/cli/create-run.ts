@@ -2,7 +2,6 @@ import { setMaxListeners } from 'node:events'
 import type { Run } from '../engine/context.js'
 import { createCustomStats } from '../engine/custom-stats.js'
 import { createQueryHost, queryDirectly } from '../engine/host/batched-queries.js'
-import { withKnownAnswers } from '../engine/host/known-answers.js'
 import { createLimit } from '../engine/limits.js'
 import { createHosts } from '../engine/play/play.js'
 import { createStepGate } from '../engine/play/step-gate.js'
@@ -77,7 +76,7 @@ export function createRun(plan: Plan, options: CliOptions, context: ProcessConte
     inventory: createLiveInventory(plan.inventory, hosts),
     customStats: createCustomStats(),
     connections: parts.connections,
-    queryHost: options.noPrefetch ? queryDirectly : withKnownAnswers(createQueryHost()),
+    queryHost: options.noPrefetch ? queryDirectly : createQueryHost(),
     store: new RunStore(),
     appliers: createAppliers(),
     forks: createLimit(options.forks),

@@ -6,8 +6,6 @@ import type { ScriptBuilder } from './script.js'
 export interface Query extends Script {
   /** How it is asked in one script with others of its kind that are asked of a host at the same time. */
   readonly batch?: BatchedQuery
-  /** What the host would answer to a query now, as far as that is known from what this script has printed. */
-  readonly tells?: ((stdout: Buffer) => { readonly query: Script; readonly stdout: Buffer }) | undefined
 }
 
 /** A kind of questions that are cheaper in a batch: what each would start a program for, starts one for all of them. */

@@ -184,6 +184,24 @@ describe('the keeper', () => {
     expect(readFileSync(`/proc/${await keeperPid()}/environ`, 'utf8')).not.toContain('secret')
   })
 
+  it('asks for a passphrase at the terminal of the run', async () => {
+    await must('ssh-keygen', ['-p', '-a', '1', '-N', 'open sesame', '-f', keyFile])
+    const child = spawn('script', ['-qec', [process.execPath, ...commandLine(ping)].join(' '), '/dev/null'], {
+      cwd,
+    })
+    let output = ''
+    child.stdout.on('data', (chunk) => (output += chunk))
+    try {
+      await expect.poll(() => output).toMatch(/passphrase/i)
+      child.stdin.write('open sesame\r')
+      expect((await once(child, 'exit'))[0], output).toBe(0)
+      await play(ping)
+    } finally {
+      child.kill()
+      folder.write('key', privateKey)
+    }
+  })
+
   it('leaves standard input to each run', async () => {
     const tasks = `${ping}    - debug: { msg: "got {{ lookup('file', '/dev/stdin') }}" }\n`
     for (const text of ['one', 'two'])

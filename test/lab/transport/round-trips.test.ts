@@ -87,20 +87,13 @@ describe('round trips', { timeout: 240_000 }, () => {
     expect(await trips(tasks)).toBeLessThanOrEqual(alone + 2 * tasks.length + login)
   })
 
-  it('a task that writes takes one, if those before it have written other files, or the same one', async () => {
+  it('a task that writes takes one, if those before it have written other files', async () => {
     const tasks = [
       ...numbers(8).map((n) => `file: { path: ${place}/new-folder-${n}, state: directory }`),
       ...numbers(8).map((n) => `copy: { dest: ${place}/other-${n}, content: new, mode: "0644" }`),
-      ...numbers(8).map((n) => `lineinfile: { path: ${place}/edited, create: true, line: line ${n} }`),
     ]
-    // One more for what is read ahead, and one where the edits begin.
-    expect(await trips(tasks)).toBeLessThanOrEqual(alone + tasks.length + 2 + login)
-    const edited = await lab.exec(host.name, `cat ${place}/edited`, 'root')
-    expect(edited.stdout).toBe(
-      numbers(8)
-        .map((n) => `line ${n}\n`)
-        .join(''),
-    )
+    // One more for what is read ahead.
+    expect(await trips(tasks)).toBeLessThanOrEqual(alone + tasks.length + 1 + login)
   })
 
   it('a loop of 100 items that finds nothing to do takes one', async () => {
@@ -108,8 +101,8 @@ describe('round trips', { timeout: 240_000 }, () => {
     expect(await trips([loop, loop, loop, loop, loop])).toBeLessThanOrEqual(alone + 5 + login)
   })
 
-  it('a loop that writes files takes one for nine of them', async () => {
-    const loop = `{ copy: { dest: "${place}/looped-<%= item %>", content: new }, loop: [${numbers(45).join(', ')}] }`
-    expect(await trips([loop])).toBeLessThanOrEqual(alone + 1 + 5 + login)
+  it('a loop that writes files takes one for each', async () => {
+    const loop = `{ copy: { dest: "${place}/looped-<%= item %>", content: new }, loop: [${numbers(12).join(', ')}] }`
+    expect(await trips([loop])).toBeLessThanOrEqual(alone + 1 + 12 + login)
   })
 })

@@ -105,12 +105,6 @@ export const editQuestion = (path: string, policy = false): FileQuestion => ({
   policy,
 })
 
-/** What the host would answer to that question. @param state what `fs_state` has printed of the file, which is no link */
-export function editAnswer(path: string, state: Buffer, content: Buffer) {
-  const stdout = Buffer.concat([Buffer.from('\nno\n'), state, Buffer.from('content\n'), content])
-  return { query: script(fileValues(editQuestion(path))), stdout }
-}
-
 /** One round trip. Something that cannot be looked at is a failure, never absence. */
 export async function probeFile(host: ProbeHost, question: FileQuestion): Promise<FileAnswer> {
   const own = script(fileValues(question))

@@ -54,11 +54,6 @@ export class Reader {
 
   constructor(readonly bytes: Buffer) {}
 
-  /** How many bytes were read. */
-  get at(): number {
-    return this.#at
-  }
-
   /** The next line, without its end; undefined at the end. */
   line(): string | undefined {
     if (this.#at >= this.bytes.length) return undefined

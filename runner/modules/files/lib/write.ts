@@ -1,7 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { Secret } from '../../../secrets/secret.js'
 import type { Script } from '../../../transport/transport.js'
-import type { Query } from '../../kit/batched-query.js'
 import type { ApplyHost, ResultFields } from '../../kit/module.js'
 import { mustRun } from '../../kit/outcome.js'
 import { shellScript, yesNo } from '../../kit/script.js'
@@ -10,7 +9,7 @@ import { type Content, isInline, largeBytes } from './content.js'
 import { type Download, webOptions, webVars } from './download.js'
 import { expandHome, findPath, printState } from './fragments.js'
 import { makeDirectory } from './path-scripts.js'
-import { editAnswer, parentOf } from './probe.js'
+import { parentOf } from './probe.js'
 import { inheritAttributes, takePlace } from './replace-file.js'
 import { fileFields } from './result.js'
 import { keepContext, setContext } from './selinux-context.js'
@@ -189,34 +188,13 @@ export async function writeFile(host: ApplyHost, spec: WriteSpec): Promise<Resul
     const values = { path: parentOf(path), mode: '', owner: '', group: '', label: '' }
     await mustRun(host, makeDirectory(values), `create ${parentOf(path)}`)
   }
-  const completed = await mustRun(host, withEditAnswer(await scriptFor(host, spec), spec), `write ${path}`)
+  const completed = await mustRun(host, await scriptFor(host, spec), `write ${path}`)
   const reader = new Reader(completed.stdout)
   const saved = reader.must('backup') === 'saved'
   const checksum = reader.must('checksum')
   const state = readState(reader)
   const backup = saved ? { backup_file: reader.rest().toString('utf8') } : {}
   return { ...fileFields(path, state), checksum, ...backup }
-}
-
-/** The next task often edits the same file. */
-function withEditAnswer(
-  script: Script,
-  { path, content, before, edited, validate, finish }: WriteSpec,
-): Query {
-  const isKnown = edited && 'bytes' in content && content.bytes && path.startsWith('/')
-  if (!isKnown || before.target !== undefined || validate || finish) return script
-  const bytes = content.bytes
-  return {
-    ...script,
-    tells(stdout) {
-      const reader = new Reader(stdout)
-      reader.must('backup')
-      reader.must('checksum')
-      const from = reader.at
-      readState(reader)
-      return editAnswer(path, stdout.subarray(from, reader.at), bytes)
-    },
-  }
 }
 
 async function scriptFor(host: ApplyHost, spec: WriteSpec): Promise<Script> {
