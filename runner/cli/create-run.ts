@@ -70,7 +70,7 @@ export function createRun(plan: Plan, options: CliOptions, context: ProcessConte
     emit: parts.emit,
     redactor: parts.redactor,
     secretNames: new Set(),
-    effects: new AllowedEffects(),
+    effects: new AllowedEffects((text) => parts.emit({ type: 'message', level: 'warning', text })),
     ask: parts.ask,
     hosts,
     inventory: createLiveInventory(plan.inventory, hosts),

@@ -37,16 +37,6 @@ export interface VaultSources {
   readonly 'vault-id'?: readonly string[] | undefined
 }
 
-/** Where vault passwords come from: files, or somebody who is asked, also by a program. */
-export function vaultOrigin(sources: VaultSources): 'none' | 'files' | 'asked' {
-  const own = process.env.ANSIBLE_VAULT_PASSWORD_FILE
-  const files = [...(sources['vault-password-file'] ?? []), ...(own ? [own] : [])]
-  const all = [...files, ...sourcesOf(sources).map(({ source }) => source)]
-  const isAsked = (source: string): boolean => source === 'prompt' || isProgram(expanded(source))
-  if (sources['ask-vault-password'] || all.some(isAsked)) return 'asked'
-  return all.length > 0 ? 'files' : 'none'
-}
-
 /**
  * The vault passwords of the command line, else that of ANSIBLE_VAULT_PASSWORD_FILE.
  * @throws InputError for a source that gives none

@@ -16,6 +16,8 @@ export type Impurity = 'volatile' | 'effect'
 export interface Effects {
   /** @throws if the call must not happen now */
   before(impurity: Impurity): void
+  /** Shows a warning to the user. Call `before` first. */
+  readonly warn?: ((text: string) => void) | undefined
   /** The number of calls that had effects, or were forbidden. */
   readonly count: number
 }

@@ -4,6 +4,8 @@ import { type Effects, EvaluationError, type Impurity } from './compiled.js'
 export class AllowedEffects implements Effects {
   count = 0
 
+  constructor(readonly warn?: Effects['warn']) {}
+
   before(impurity: Impurity): void {
     if (impurity === 'effect') this.count++
   }

@@ -50,12 +50,6 @@ function commandOf([name, ...argv]: readonly string[]): CommandName | undefined 
 const asksForHelp = (argv: readonly string[]): boolean =>
   argv.some((word) => word === '--help' || word === '-h')
 
-/** Whether a command line runs tasks. @throws InputError for a word that was probably meant to be a command */
-export function isRun(argv: readonly string[]): boolean {
-  const name = commandOf(argv)
-  return !asksForHelp(argv) && (name === undefined || commands[name] === undefined)
-}
-
 /**
  * Runs the command that a command line begins with.
  * @returns its exit code; nothing where the command line is a run

@@ -34,7 +34,7 @@ export const templateNames: ReadonlySet<string> = new Set([
 ])
 
 /** Words that JavaScript (strict) keeps for itself. */
-export const javascriptWords: ReadonlySet<string> = new Set(
+const javascriptWords: ReadonlySet<string> = new Set(
   (
     'await break case catch class const continue debugger default delete do else enum export extends false finally ' +
     'for function if implements import in instanceof interface let new null package private protected public return ' +

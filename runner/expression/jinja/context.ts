@@ -6,7 +6,7 @@ import { isLazy, reveal, seal } from '../data.js'
 import { fromYaml } from '../helpers/data.js'
 import { hostVarsName, ownFactsName, varsName } from '../javascript/names.js'
 import { resolveName } from '../javascript/run.js'
-import { beforeCall } from '../purity.js'
+import { beforeCall, beforeImpure } from '../purity.js'
 import { keyringFor } from '../vault.js'
 import { controller } from './controller.js'
 import { ansibleConstant, ansibleFact, ansibleFacts, factNameOf, isPlainFact } from './facts.js'
@@ -36,6 +36,10 @@ export function contextOf(scope: Scope, file: SourceFile, search?: Search): Cont
   const context: Context = {
     variable: (name) => variable(scope, name),
     beforeCall: (kind, name) => beforeCall(scope, kind, name),
+    warn(text) {
+      beforeImpure(scope, 'volatile')
+      scope.effects?.warn?.(`${file.path}: ${text}`)
+    },
     lookup(name) {
       beforeCall(scope, 'lookup', name)
       return lookupOf(name, {

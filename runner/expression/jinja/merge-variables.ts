@@ -1,7 +1,7 @@
 import type { Context } from './run/frame.js'
 import { isEqual } from './values/compare.js'
 import { toText } from './values/text.js'
-import { fail, isMapping, type Mapping, mappingOf, toList, truth } from './values/values.js'
+import { fail, isMapping, type Mapping, mappingOf, toList, truth, ValueError } from './values/values.js'
 
 type Matches = (name: string, pattern: string) => boolean
 
@@ -38,7 +38,15 @@ export function mergeVariables(
   if (all.length === 0) return null
   if (all.every(Array.isArray)) return all.flat(1)
   if (!all.every(isMapping)) return fail('merge_variables: the variables must be all lists or all mappings')
-  return all.reduce((merged, value) => merge(merged, value, override === 'error'), {})
+  const mergeAll = (isStrict: boolean): Mapping =>
+    all.reduce((merged, value) => merge(merged, value, isStrict), {})
+  try {
+    return mergeAll(override !== 'ignore')
+  } catch (error) {
+    if (override !== 'warn' || !(error instanceof ValueError)) throw error
+    context.warn?.("merge_variables overrides a value; override='error' shows which")
+    return mergeAll(false)
+  }
 }
 
 interface Source {

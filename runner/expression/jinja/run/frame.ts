@@ -16,6 +16,8 @@ export interface Context {
   variable(name: string): { readonly value: unknown } | undefined
   /** @throws if the function must not run now */
   beforeCall?(kind: CallKind, name: string): void
+  /** The text must contain no values: the task may have `no_log`. */
+  warn?(text: string): void
   lookup?(name: string): Lookup | undefined
   /** The text of a template that is included or imported. */
   readTemplate?(name: string): string | undefined

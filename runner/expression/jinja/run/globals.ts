@@ -72,6 +72,8 @@ function lookupFunction(frame: Frame, isQuery: boolean): Callable {
     // Outside of `attempt`: an unsupported option must not become an empty result.
     checkOptions(`the lookup ${name}`, options, find.options)
     const items = attempt(() => find.run(terms, options), errors !== 'strict')
+    if (!items && errors === 'warn')
+      frame.context.warn?.(`the lookup ${name} failed; errors='strict' shows why`)
     if (isQuery || truth(wantlist)) return items ?? []
     if (!items) return null
     if (items.length === 1) return items[0]

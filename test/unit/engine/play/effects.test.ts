@@ -130,3 +130,29 @@ it.each([
   const { read } = await runTasks([{ block: [stat, guard, probe], rescue: [{ ping: {} }] }], {}, { args })
   expect(read('probed')).toBe(probed)
 })
+
+it.each([
+  ["lookup('vars', 'absent', errors='warn')", 'the lookup vars failed'],
+  ["lookup('community.general.merge_variables', '^part', override='warn')", 'overrides a value'],
+])('warns once for %s', async (call, warning) => {
+  const { events, exitCode } = await runTasks([stat, write(`is {{ ${call} }}`)], {
+    vars: { part1: { a: 1 }, part2: { a: 2 } },
+  })
+  expect(exitCode).toBe(0)
+  expect(events.filter(({ type }) => type === 'message')).toMatchObject([
+    { text: expect.stringContaining(warning) },
+  ])
+})
+
+it('reports no clock offset after a playbook that takes long to read', async () => {
+  const { messages } = await play(
+    `- { hosts: web, gather_facts: true, tasks: [debug: { msg: "<%= facts.time.offset_ms %>" }] }\n${'- { hosts: web, tasks: [] }\n'.repeat(50)}- import_playbook: slow.yaml`,
+    {
+      files: {
+        'slow.yaml': `- import_playbook: "{{ lookup('pipe', 'sleep 2; echo empty.yaml') }}"`,
+        'empty.yaml': '[]',
+      },
+    },
+  )
+  expect(messages).toEqual(['h1: 0'])
+})
