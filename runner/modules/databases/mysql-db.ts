@@ -159,7 +159,7 @@ const dumpWords = (args: Args): string[] => [
   ...charset(args),
   ...when(args.force, '--force'),
   ...when(args.single_transaction, '--single-transaction'),
-  ...when(args.quick, '--quick'),
+  args.quick ? '--quick' : '--skip-quick',
   ...args.ignore_tables.map((one) => `--ignore-table=${one}`),
   ...when(args.hex_blob, '--hex-blob'),
   ...when(args.skip_lock_tables, '--skip-lock-tables'),

@@ -14,6 +14,7 @@ import {
   readsOnly,
   refuseBothKinds,
 } from './lib/queries.js'
+import { maskSql } from './lib/sql-text.js'
 
 const args = z
   .strictObject({
@@ -76,7 +77,7 @@ function resultsOf(
       )
   }
   const changed = statements.some((statement, at) => {
-    const start = statement.trimStart().slice(0, 8)
+    const start = maskSql(statement, 'mysql').trimStart().slice(0, 8)
     return (
       /CREATE|DROP|ALTER|RENAME|TRUNCATE/i.test(start) ||
       (/INSERT|UPDATE|DELETE|REPLACE/i.test(start) && counts[at]! > 0)
@@ -104,7 +105,7 @@ export const mysqlQuery = defineModule({
   aliases: mysqlAliases,
   async probe(host, values: Args): Promise<QueryState> {
     const statements = filled(values, literal)
-    if (!statements.every(readsOnly)) return { read: undefined }
+    if (!statements.every((one) => readsOnly(one, 'mysql'))) return { read: undefined }
     const mark = newMark()
     const answer = await hiding(values, () => askMysql(host, values, session(values, statements, mark)))
     return isUnavailable(answer) ? answer : { read: resultsOf(values, statements, answer, mark) }

@@ -7,6 +7,14 @@ import { mysqlAliases, mysqlClient, mysqlLogin, mysqlText } from './lib/mysql.js
 import { type Grants, grantStatement, planGrants, readGrants, readPrivileges } from './lib/mysql-grants.js'
 import { isHashOf, isNativeHash, nativeHash } from './lib/mysql-password.js'
 
+const passwordPlugins = [
+  'mysql_native_password',
+  'caching_sha2_password',
+  'sha256_password',
+  'ed25519',
+  'parsec',
+]
+
 const args = z
   .strictObject({
     name: z.union([name, z.literal('')]).describe('User name. Empty: the anonymous user.'),
@@ -45,6 +53,21 @@ const args = z
   })
   .superRefine((value, context) => {
     const issue = (message: string, at: string) => context.addIssue({ code: 'custom', message, path: [at] })
+    const hasPassword = reveal(value.password ?? '') !== ''
+    const strings = (['plugin_hash_string', 'plugin_auth_string'] as const).filter(
+      (key) => reveal(value[key] ?? '') !== '',
+    )
+    if (value.state === 'present') {
+      if (strings.length > 1) issue('cannot be used together with plugin_hash_string', 'plugin_auth_string')
+      if (strings[0] && !hasPassword && value.plugin === undefined) issue('needs plugin', strings[0])
+      if (strings[0] && hasPassword && reveal(value[strings[0]]!) !== reveal(value.password!))
+        issue('differs from password: set only one', strings[0])
+      const plugins = value.encrypted ? ['mysql_native_password'] : passwordPlugins
+      if (hasPassword && value.plugin !== undefined && !plugins.includes(value.plugin))
+        issue(`cannot use this password: omit one of them, or use ${plugins.join(', ')}`, 'plugin')
+    }
+    if (Object.keys(value.tls_requires ?? {}).some((key) => !/^(SSL|X509|CIPHER|ISSUER|SUBJECT)$/i.test(key)))
+      issue('takes only SSL, X509, CIPHER, ISSUER and SUBJECT', 'tls_requires')
     if (value.append_privs && value.subtract_privs)
       issue('cannot be used together with append_privs', 'subtract_privs')
     if (value.encrypted && value.password !== undefined && !isNativeHash(reveal(value.password)))
@@ -57,6 +80,7 @@ interface State {
   readonly accounts: readonly Row[]
   readonly grants: Grants
   readonly hasNative: boolean
+  readonly isMariadb: boolean
 }
 
 /** MySQL and MariaDB write the names of columns in their own ways. */
@@ -72,7 +96,7 @@ export const mysqlUser = defineDatabaseModule({
   doc: {
     summary: 'Manage users of MySQL and MariaDB, and their privileges',
     description:
-      'The host needs the client `mariadb` or `mysql`, and no Python. Only the hash of a password is sent.',
+      'The host needs the client `mariadb` or `mysql`, and no Python. With `mysql_native_password`, only the hash of a password is sent.',
     examples: [
       '- name: Create the user of the shop\n  mysql_user: { name: shop, password: <%= shop_password %>, priv: "shop.*:ALL" }',
       '- name: Remove the anonymous users\n  mysql_user: { name: "", host_all: true, state: absent }',
@@ -85,12 +109,14 @@ export const mysqlUser = defineDatabaseModule({
   questions: ({ name: user, host, host_all, priv }) => [
     `SELECT * FROM mysql.user WHERE User = ${mysqlText(user)}`,
     "SELECT PLUGIN_NAME FROM information_schema.PLUGINS WHERE PLUGIN_NAME = 'mysql_native_password' AND PLUGIN_STATUS = 'ACTIVE'",
+    'SELECT VERSION() AS version',
     // The last one: it fails where there is no such account.
     ...(priv === undefined || host_all ? [] : [`SHOW GRANTS FOR ${accountOf(user, host.toLowerCase())}`]),
   ],
-  read: (_args, [accounts = [], native = [], grants = []]): State => ({
+  read: (_args, [accounts = [], native = [], server = [], grants = []]): State => ({
     accounts: accounts.map(lower),
     grants: readGrants(grants),
+    isMariadb: /mariadb/i.test(String(server[0]?.version)),
     hasNative: native.length > 0,
   }),
   plan(args, state): Plan | undefined {
@@ -175,28 +201,29 @@ function isOther(
   account: Row,
 ): boolean {
   const hash = hashIn(account)
-  if (plugin !== undefined)
+  const wanted = reveal(password ?? '')
+  if (plugin !== undefined && account.plugin !== plugin) return true
+  if (plugin !== undefined && wanted === '')
     return (
-      account.plugin !== plugin ||
       plugin_auth_string !== undefined ||
       (plugin_hash_string !== undefined && reveal(plugin_hash_string) !== account.authentication_string)
     )
-  const wanted = reveal(password ?? '')
   return wanted !== '' && (encrypted ? hash.toUpperCase() !== wanted.toUpperCase() : !isHashOf(hash, wanted))
 }
 
-function identifiedBy(args: Args, { hasNative }: State): string {
+function identifiedBy(args: Args, { hasNative, isMariadb }: State): string {
   const { password, plugin, plugin_hash_string: hash, plugin_auth_string: auth } = args
   const wanted = reveal(password ?? '')
-  if (plugin !== undefined) {
-    if (hash !== undefined) return ` IDENTIFIED WITH ${plugin} AS ${mysqlText(reveal(hash))}`
-    if (auth === undefined) return ` IDENTIFIED WITH ${plugin}`
-    const value = mysqlText(reveal(auth))
+  if (plugin !== undefined && (wanted === '' || plugin !== 'mysql_native_password')) {
+    const text = wanted || reveal(auth ?? '')
+    if (text === '')
+      return ` IDENTIFIED WITH ${plugin}${hash === undefined ? '' : ` AS ${mysqlText(reveal(hash))}`}`
+    const value = mysqlText(text)
     if (plugin === 'pam') return ` IDENTIFIED WITH ${plugin} USING ${value}`
-    return ` IDENTIFIED WITH ${plugin} ${plugin === 'ed25519' ? `USING PASSWORD(${value})` : `BY ${value}`}`
+    return ` IDENTIFIED WITH ${plugin} ${isMariadb ? `USING PASSWORD(${value})` : `BY ${value}`}`
   }
   if (wanted === '') return ''
-  if (!hasNative && !args.encrypted) return ` IDENTIFIED BY ${mysqlText(wanted)}`
+  if (!hasNative && !args.encrypted && plugin === undefined) return ` IDENTIFIED BY ${mysqlText(wanted)}`
   return ` IDENTIFIED WITH mysql_native_password AS ${mysqlText(args.encrypted ? wanted : nativeHash(wanted))}`
 }
 

@@ -126,7 +126,7 @@ export const postgresqlDb = defineDatabaseModule({
       ...(format === undefined ? [] : [`--format=${format}`]),
       ...splitShellWords(args.target_opts ?? ''),
       ...(state === 'dump' ? splitShellWords(args.dump_extra_args ?? '') : []),
-      ...(args.session_role === undefined || program === 'psql' ? [] : [`--role=${args.session_role}`]),
+      ...roleOptions(program, args.session_role),
     ])
     const values = { ...pgValues({ ...args, login_db: args.name }), target, program, words }
     const script = moveScript(values, { timeoutMs: 24 * 60 * 60_000 })
@@ -200,4 +200,9 @@ function changes(args: Args, found: Row): (readonly [phrase: string, statement: 
       : [[phrase('tablespace', tablespace), `${alter} SET TABLESPACE ${pgName(tablespace!)}`] as const]),
     ...(is('comment', comment) ? [] : [[`set the comment of ${db}`, commentOn(db, comment!)] as const]),
   ]
+}
+
+function roleOptions(program: string, role: string | undefined): string[] {
+  if (role === undefined) return []
+  return program === 'psql' ? [`--command=SET ROLE ${pgName(role)}`, '--file=-'] : [`--role=${role}`]
 }

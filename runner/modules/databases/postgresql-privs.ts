@@ -230,7 +230,7 @@ function memberships(
 
 function defaults(args: Args, state: State, wanted: Wanted, granteeList: string): string[] {
   const owners = args.target_roles.length > 0 ? args.target_roles : [state.user]
-  const objects = args.state === 'absent' ? defaultObjects(['ALL_DEFAULT']) : defaultObjects(args.objs)
+  const objects = defaultObjects(args.objs)
   const rows = state.rows as readonly unknown[] as readonly DefaultRow[]
   if (!owners.some((owner) => changesDefaults(rows, owner, objects, wanted))) return []
   const schema = schemaOf(args)
@@ -238,7 +238,7 @@ function defaults(args: Args, state: State, wanted: Wanted, granteeList: string)
   const alter = `ALTER DEFAULT PRIVILEGES${roles}${schema === undefined ? '' : ` IN SCHEMA ${pgName(schema)}`}`
   const option = args.grant_option ? ' WITH GRANT OPTION' : ''
   return objects.flatMap((object) => [
-    `${alter} REVOKE ALL ON ${object} FROM ${granteeList}`,
+    `${alter} REVOKE ${args.state === 'absent' ? wanted.privileges.join(', ') : 'ALL'} ON ${object} FROM ${granteeList}`,
     ...(args.state === 'absent'
       ? []
       : [`${alter} GRANT ${wanted.privileges.join(', ')} ON ${object} TO ${granteeList}${option}`]),

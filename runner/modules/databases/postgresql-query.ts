@@ -1,8 +1,9 @@
 import { z } from 'zod'
 import { defineModule } from '../kit/module.js'
 import { bool, name, textList } from '../kit/schema.js'
-import { hiding, type Row } from './lib/define.js'
+import { hiding } from './lib/define.js'
 import { askPsql, pgName, pgText, postgresqlAliases, postgresqlLogin, runPsql } from './lib/postgresql.js'
+import { outputFormat, readResult, readStatement } from './lib/postgresql-statement.js'
 import {
   fieldsOfQuery,
   filled,
@@ -37,23 +38,7 @@ function literal(value: unknown): string {
 const sent = (statement: string) =>
   `SELECT convert_from(decode('${Buffer.from(statement).toString('hex')}', 'hex'), 'UTF8') \\gexec`
 
-const bare = (statement: string) => statement.trim().replace(/(?:\s*;)+$/, '')
-const isTable = (statement: string) => /^[\s(]*(?:select|values|table|with)\b/i.test(statement)
-const isChange = /^\s*(?:insert|update|delete|merge)\b/i
-
-/** A statement whose rows come as JSON, one a line; any other as it is. */
-function asJson(statement: string): string {
-  const plain = bare(statement)
-  const [, setting] = /^\s*show\s+(?!all\b)"?([\w.]+)"?$/i.exec(plain) ?? []
-  if (setting !== undefined)
-    return `SELECT json_build_object(${pgText(setting)}, current_setting(${pgText(setting)}))`
-  if (isChange.test(plain) && /\breturning\b/i.test(plain))
-    return `WITH tsplay AS (${plain}\n) SELECT row_to_json(tsplay) FROM tsplay`
-  const isRead =
-    isTable(plain) && !/\binto\b/i.test(plain) && !/\b(?:insert|update|delete|merge)\b/i.test(plain)
-  return isRead ? `SELECT row_to_json(tsplay) FROM (${plain}\n) AS tsplay` : statement
-}
-
+const start = 'tsplay: start of a statement'
 const end = 'tsplay: end of a statement'
 
 function session(args: Args, statements: readonly string[]): string[] {
@@ -61,8 +46,16 @@ function session(args: Args, statements: readonly string[]): string[] {
   return [
     ...(path === '' ? [] : [`SET search_path TO ${path};`]),
     ...(args.autocommit ? [] : ['BEGIN;']),
+    ...outputFormat,
     '\\set QUIET off',
-    ...statements.flatMap((statement) => [sent(asJson(statement)), `\\echo '${end}'`]),
+    ...statements
+      .map(readStatement)
+      .flatMap(({ before, sql }) => [
+        ...(before === '' ? [] : [sent(before)]),
+        `\\echo '${start}'`,
+        sent(sql),
+        `\\echo '${end}'`,
+      ]),
     '\\set QUIET on',
     ...(args.autocommit ? [] : ['COMMIT;']),
   ]
@@ -85,19 +78,8 @@ function resultsOf({ query }: Args, statements: readonly string[], printed: stri
 
 /** The rows, or the word with which the server says what it did. */
 function resultOf(statement: string, output: string) {
-  const lines = output.split('\n').filter((line) => line !== '')
-  const rows = lines.flatMap((line) => (line.startsWith('{') ? [JSON.parse(line) as Row] : []))
-  const verb = /^[\s(]*(\w+)/.exec(statement)?.[1]?.toUpperCase() ?? ''
-  const wasAsked = asJson(statement) !== statement
-  const tag = lines.at(-1) ?? ''
-  const status = !wasAsked
-    ? tag
-    : isChange.test(statement)
-      ? `${verb}${verb === 'INSERT' ? ' 0' : ''} ${rows.length}`
-      : verb === 'SHOW'
-        ? verb
-        : `SELECT ${rows.length}`
-  const count = wasAsked ? rows.length : Number(/ (\d+)$/.exec(tag)?.[1] ?? 0)
+  const { rows, status } = readResult(readStatement(statement), output.split(`${start}\n`).at(-1)!)
+  const count = Number(/ (\d+)$/.exec(status)?.[1] ?? rows.length)
   const changed = !/SELECT|SHOW/.test(status) && (!/INSERT|UPDATE|DELETE|MERGE/.test(status) || count > 0)
   return { rows: rows.length > 0 ? rows : {}, status, count, changed }
 }
@@ -109,7 +91,8 @@ export const postgresqlQuery = defineModule({
   doc: {
     summary: 'Run SQL statements in PostgreSQL',
     description:
-      'Statements that only read are also run in check mode. `query_result` has the rows of the last statement. The host needs ' +
+      'Statements that only read are also run in check mode. `query_result` has the rows of the last statement. For ' +
+      '`EXPLAIN`, `CALL` and a `WITH` that writes, their values are text. The host needs ' +
       '`psql`, and no Python. A local server usually lets only the user `postgres` in: set `become_user`.',
     examples: [
       '- name: Count the orders\n  postgresql_query: { login_db: shop, query: "SELECT count(*) AS orders FROM orders" }\n  become_user: postgres\n  register: counted',
@@ -119,7 +102,7 @@ export const postgresqlQuery = defineModule({
   aliases: { ...postgresqlAliases, db: 'login_db' },
   async probe(host, values: Args): Promise<QueryState> {
     const statements = filled(values, literal)
-    if (!statements.every(readsOnly)) return { read: undefined }
+    if (!statements.every((one) => readsOnly(one, 'postgresql'))) return { read: undefined }
     const answer = await hiding(values, () => askPsql(host, values, session(values, statements)))
     return typeof answer === 'string' ? { read: resultsOf(values, statements, answer) } : answer
   },

@@ -258,3 +258,57 @@ test('a server that does not run is told as such', async () => {
     await expect(play(module, { name: 'x' })).rejects.toThrow('the database server does not answer')
   }
 })
+
+test('mysql_user sets a password together with a plugin', async () => {
+  const login = (password: string) =>
+    play('mysql_query', { query: 'SELECT 1', login_user: 'both', login_password: password })
+  await converges('mysql_user', { name: 'both', password: 'one', plugin: 'mysql_native_password' })
+  await expect(login('')).rejects.toThrow('Access denied')
+  await login('one')
+  await play('mysql_query', { query: "INSTALL SONAME 'auth_ed25519'" })
+  await play('mysql_user', { name: 'both', password: 'two', plugin: 'ed25519' })
+  await login('two')
+})
+
+test('mysql_db does not use the socket of a server with another port', async () => {
+  await expect(play('mysql_db', { name: 'x', state: 'absent', login_port: 3307 })).rejects.toThrow(
+    'login_port is 3307',
+  )
+})
+
+test.each([
+  ['-- all\nSELECT 1 AS a; -- done', [{ a: 1 }]],
+  [
+    "/* x /* ; */ */ SELECT 'INSERT INTO; x' AS a, $q$;'$q$ /* y */ AS \"update\"",
+    [{ a: 'INSERT INTO; x', update: ";'" }],
+  ],
+  ['SELECT 1 AS a; SELECT 2 AS a', [{ a: 2 }]],
+  ['SELECT json_agg(v) AS a FROM (VALUES (1), (2)) v(n)', [{ a: [{ n: 1 }, { n: 2 }] }]],
+  ['CREATE TEMP TABLE t AS SELECT 1 AS a; SELECT a FROM t FOR UPDATE', [{ a: 1 }]],
+  [
+    "CREATE TEMP TABLE t (a text, b text); WITH n AS (SELECT 'x') INSERT INTO t SELECT * FROM n RETURNING *",
+    [{ a: 'x', b: null }],
+  ],
+  ['EXPLAIN (COSTS OFF) SELECT 1', [{ 'QUERY PLAN': 'Result' }]],
+])('postgresql_query returns the rows of %j', async (query, rows) => {
+  expect((await play('postgresql_query', { query })).fields).toMatchObject({
+    query_result: rows,
+    rowcount: 1,
+  })
+})
+
+test('postgresql_privs revokes only the named default privileges', async () => {
+  const args = { login_db: 'postgres', roles: 'pg_monitor', type: 'default_privs' }
+  await converges('postgresql_privs', { ...args, objs: 'TABLES,SEQUENCES', privs: 'SELECT,UPDATE' })
+  await converges('postgresql_privs', { ...args, objs: 'TABLES', privs: 'UPDATE', state: 'absent' })
+  expect(await summary('postgresql_privs', { ...args, objs: 'TABLES', privs: 'SELECT' })).toBeUndefined()
+  expect(
+    await summary('postgresql_privs', { ...args, objs: 'SEQUENCES', privs: 'SELECT,UPDATE' }),
+  ).toBeUndefined()
+})
+
+test('postgresql_db restores SQL as session_role', async () => {
+  await sh("echo 'SELECT current_user;' >/tmp/role.sql")
+  const args = { name: 'postgres', state: 'restore', target: '/tmp/role.sql', session_role: 'pg_monitor' }
+  expect((await play('postgresql_db', args)).fields.msg).toContain('pg_monitor')
+})

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { z } from 'zod'
 import { expandHome } from '../../files/lib/fragments.js'
-import type { ApplyHost, ProbeHost } from '../../kit/module.js'
+import { type ApplyHost, ModuleFailure, type ProbeHost } from '../../kit/module.js'
 import { mustRun } from '../../kit/outcome.js'
 import { bool, int, name, path, port, reveal, secretLine } from '../../kit/schema.js'
 import { type ScriptValue, shellScript, yesNo } from '../../kit/script.js'
@@ -41,7 +41,7 @@ export const mysqlText = (value: string) => `'${value.replaceAll('\\', '\\\\').r
 export const mysqlName = (value: string) => `\`${value.replaceAll('`', '``')}\``
 
 /** Variables of the scripts that call a program of MySQL. */
-export const mysqlVars = ['own', 'config', 'settings', 'options'] as const
+export const mysqlVars = ['own', 'config', 'settings', 'options', 'verify'] as const
 
 /**
  * sh: `mysql_call PROGRAM WORD…` with the login. A password is neither an argument nor in the environment: the program reads it from
@@ -52,6 +52,12 @@ mysql_call() {
   mysql_program=$1
   shift
   eval "set -- $options \\"\\$@\\""
+  if [ "$verify" = yes ]; then
+    case $("$mysql_program" --version) in
+      *MariaDB*) set -- --ssl-verify-server-cert "$@" ;;
+      *) set -- --ssl-mode=VERIFY_IDENTITY "$@" ;;
+    esac
+  fi
   if [ "$own" != yes ]; then
     "$mysql_program" "$@"
     return
@@ -88,7 +94,8 @@ export function mysqlValues(args: Login): Record<(typeof mysqlVars)[number], Scr
     own: yesNo(password !== undefined || config !== usualConfig),
     config,
     settings: password === undefined ? '' : `password="${reveal(password).replace(/[\\"]/g, '\\$&')}"`,
-    options: joinWords([...given, ...(args.check_hostname ? ['--ssl-verify-server-cert'] : [])]),
+    options: joinWords(given),
+    verify: yesNo(args.check_hostname ?? false),
   }
 }
 
@@ -162,6 +169,8 @@ export async function askMysql(
   args: MysqlLogin,
   statements: readonly string[],
 ): Promise<Row[][] | Unavailable> {
+  const unavailable = await checkPort(host, args)
+  if (unavailable) return unavailable
   const local = yesNo(args.login_host === 'localhost' || args.login_unix_socket !== undefined)
   const values = { ...mysqlValues(args), local }
   const { stdout } = await host.query(askScript(values, { stdin: mysqlInput(statements) }))
@@ -180,6 +189,7 @@ export async function runMysql(
   statements: readonly string[],
   doing: string,
 ): Promise<Row[][]> {
+  await checkPort(host, args)
   const script = runScript(mysqlValues(args), { stdin: mysqlInput(statements), timeoutMs: 60 * 60_000 })
   return readMysql((await mustRun(host, script, doing)).stdout.toString('utf8'))
 }
@@ -190,4 +200,19 @@ export const mysqlClient: Client<MysqlLogin> = {
   async run(host, args, statements, doing) {
     await runMysql(host, args, [plainSession, ...statements], doing)
   },
+}
+
+/** The client ignores the port for `localhost`, and the socket may belong to another server. */
+async function checkPort(host: ProbeHost, args: MysqlLogin): Promise<Unavailable | undefined> {
+  if (args.login_host !== 'localhost' || args.login_unix_socket !== undefined || args.login_port === 3306)
+    return undefined
+  const answer = await askMysql(host, { ...args, login_port: 3306 }, ['SELECT @@port AS port'])
+  if (!Array.isArray(answer)) return answer
+  const port = Number(answer[0]?.[0]?.port)
+  if (port === args.login_port) return undefined
+  throw new ModuleFailure(
+    `login_port is ${args.login_port}, but the socket of localhost leads to the server with port ${port}`,
+    {},
+    'set login_host: 127.0.0.1, or login_unix_socket',
+  )
 }

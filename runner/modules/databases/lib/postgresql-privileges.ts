@@ -76,7 +76,8 @@ export function changesDefaults(
     const entries = rows.find((row) => row.owner === owner && row.letter === letter)?.entries ?? []
     return wanted.grantees.some((grantee) => {
       const own = entries.filter(isOf(grantee))
-      if (wanted.state === 'absent') return own.length > 0
+      if (wanted.state === 'absent')
+        return own.some(({ name }) => expanded(wanted.privileges, all).includes(name))
       // Older servers have no MAINTAIN.
       const names = expanded(wanted.privileges, all)
       const missing = names.filter((name) => !own.some((entry) => entry.name === name))

@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { type Change, ModuleFailure, type ResultFields } from '../../kit/module.js'
 import { text, withoutNul } from '../../kit/schema.js'
 import { isUnavailable, type Unavailable, unavailable } from './define.js'
+import { type Dialect, maskSql } from './sql-text.js'
 
 /** The arguments of a module that runs statements of the user. */
 export const queryArgs = {
@@ -89,11 +90,11 @@ const writing =
  * Whether a statement only reads, as far as its text shows: then check mode can run it, too. A function that is not known may do
  * anything.
  */
-export function readsOnly(statement: string): boolean {
-  const plain = statement.replace(/'(?:[^'\\]|''|\\.)*'/gs, "''").replace(/--.*$|\/\*.*?\*\//gms, ' ')
+export function readsOnly(statement: string, dialect: Dialect): boolean {
+  const plain = maskSql(statement, dialect)
   if (!/^[\s(]*(?:select|show|values|table|with|explain|describe|desc)\b/i.test(plain)) return false
   if (writing.test(plain) || /;\s*\S/.test(plain)) return false
-  return [...plain.matchAll(/([\w.]+)\s*\(/g)].every(([, name = '']) => harmless.has(name.toLowerCase()))
+  return [...plain.matchAll(/([\w.?]+)\s*\(/g)].every(([, name = '']) => harmless.has(name.toLowerCase()))
 }
 
 /** One statement for the title of a task. */

@@ -13,9 +13,13 @@ test.each([
   ['SELECT 1; DROP TABLE a', false],
   ['SELECT pg_terminate_backend(1)', false],
   ['SELECT public.own_function(1)', false],
+  ['-- all\nSELECT 1', true],
+  ['SELECT 1 -- one\n; DROP TABLE a', false],
+  ["SELECT 1 /* it's */; DELETE FROM a WHERE b = 'c'", false],
+  ['SELECT "own"(1)', false],
   ['UPDATE a SET b = 1', false],
 ])('%s only reads: %s', (statement, expected) => {
-  expect(readsOnly(statement)).toBe(expected)
+  for (const dialect of ['mysql', 'postgresql'] as const) expect(readsOnly(statement, dialect)).toBe(expected)
 })
 
 test('values take the places of their marks', () => {
