@@ -112,6 +112,8 @@ export interface Module<A = unknown, S = unknown, C = unknown> {
    * Scripts of other modules take turns, because they could change the same file, user or package.
    */
   readonly canOverlap?: true
+  /** Its `apply` only waits. */
+  readonly neverChanges?: true
   /** Its `apply` needs no lock on the host: it works while another run holds it. */
   readonly ignoresLock?: true
   /** It waits for the host itself: a connection that cannot be opened is an error of a script, not of the task. */
@@ -165,8 +167,8 @@ export function canPrefetch(module: Pick<AnyModule, 'canPrefetch' | 'readsAhead'
 }
 
 /** Whether it only reads: a `diff` that looks at nothing never finds a change. */
-export function readsOnly({ diff }: Pick<AnyModule, 'diff'>): boolean {
-  return diff.length === 0
+export function readsOnly({ diff, neverChanges }: Pick<AnyModule, 'diff' | 'neverChanges'>): boolean {
+  return neverChanges === true || diff.length === 0
 }
 
 /** Declares a module, inferring the types of its arguments, state and change. */

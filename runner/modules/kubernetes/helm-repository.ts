@@ -4,7 +4,7 @@ import { mustRun, outputText } from '../kit/outcome.js'
 import { bool, name, reveal, secretLine } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { withoutEffect } from '../kit/without-effect.js'
-import { useKubeconfig } from './lib/connection.js'
+import { helmBinary, useKubeconfig } from './lib/connection.js'
 
 const args = z
   .strictObject({
@@ -24,12 +24,19 @@ const args = z
       .enum(['present', 'absent'])
       .default('present')
       .describe('`present` adds or changes it, `absent` removes it.'),
-    force_update: bool.default(false).describe('Replace a repository with another URL.'),
+    force_update: bool
+      .default(false)
+      .describe(
+        'Replace a repository with another URL. With credentials or TLS settings, replace it in every run.',
+      ),
     pass_credentials: bool.default(false).describe('Also send the password to other servers.'),
     insecure_skip_tls_verify: bool.default(false).describe('Do not verify the TLS certificate.'),
-    ...withoutEffect('kubeconfig', 'context', 'binary_path', 'validate_certs'),
+    binary_path: helmBinary,
+    ...withoutEffect('kubeconfig', 'context', 'validate_certs'),
   })
   .superRefine((value, context) => {
+    if (reveal(value.repo_password ?? '') !== '' && value.repo_username === undefined)
+      context.addIssue({ code: 'custom', message: 'needs repo_username', path: ['repo_password'] })
     if (value.repo_state === 'present' && value.repo_url === undefined)
       context.addIssue({ code: 'custom', message: 'is required', path: ['repo_url'] })
   })
@@ -40,7 +47,7 @@ type Args = z.output<typeof args>
 const probeScript = shellScript(
   'probe-helm-repositories',
   'probe',
-  ['kubeconfig'],
+  ['binary', 'kubeconfig'],
   `${useKubeconfig}if said=$(helm repo list -o json 2>&1); then printf '%s\\n' "$said"
 else
   case $said in *'no repositories'*) echo '[]' ;; *) printf '%s\\n' "$said" >&2; exit 1 ;; esac
@@ -50,7 +57,7 @@ fi`,
 const applyScript = shellScript(
   'apply-helm-repository',
   'apply',
-  ['kubeconfig', 'name', 'url', 'user', 'options'],
+  ['binary', 'kubeconfig', 'name', 'url', 'user', 'options'],
   `${useKubeconfig}if [ -z "$url" ]; then helm repo remove "$name" >&2; exit; fi
 eval "set -- $options"
 if [ -n "$user" ]; then set -- "$@" --username "$user" --password-stdin; fi
@@ -78,8 +85,10 @@ export const helmRepository = defineModule({
     kubeconfig_path: 'kubeconfig',
     verify_ssl: 'validate_certs',
   },
-  async probe(host, _args: Args): Promise<ReadonlyMap<string, string>> {
-    const printed = outputText((await host.query(probeScript({ kubeconfig: '' }))).stdout)
+  async probe(host, args: Args): Promise<ReadonlyMap<string, string>> {
+    const printed = outputText(
+      (await host.query(probeScript({ binary: args.binary_path, kubeconfig: '' }))).stdout,
+    )
     const found = JSON.parse(printed.slice(printed.indexOf('['))) as { name: string; url: string }[]
     return new Map(found.map((one) => [one.name, one.url]))
   },
@@ -90,7 +99,11 @@ export const helmRepository = defineModule({
       if (now === undefined) return undefined
       return { summary: [`remove the repository ${name}`], data: undefined }
     }
-    if (now?.replace(/\/+$/, '') === repo_url.replace(/\/+$/, '')) return undefined
+    // helm does not show these settings, so they cannot be compared.
+    const hasSettings =
+      args.repo_username !== undefined || args.pass_credentials || args.insecure_skip_tls_verify
+    if (!(force_update && hasSettings) && now?.replace(/\/+$/, '') === repo_url.replace(/\/+$/, ''))
+      return undefined
     if (now !== undefined && !force_update)
       throw new ModuleFailure(
         `the repository ${name} has the URL ${now}`,
@@ -112,7 +125,7 @@ export const helmRepository = defineModule({
     ].join(' ')
     const url = repo_state === 'absent' ? '' : repo_url!
     const script = applyScript(
-      { kubeconfig: '', name, url, user, options },
+      { binary: args.binary_path, kubeconfig: '', name, url, user, options },
       { stdin: reveal(password), timeoutMs: 300_000 },
     )
     await mustRun(host, script, `${url === '' ? 'remove' : 'add'} the repository ${name}`)

@@ -3,10 +3,10 @@ import { z } from 'zod'
 import { type Change, defineModule } from '../kit/module.js'
 import { mustRun, outputText, readJson } from '../kit/outcome.js'
 import { bool, int, name, nameList, text, withoutNul, word } from '../kit/schema.js'
-import { shellScript } from '../kit/script.js'
+import { shellScript, yesNo } from '../kit/script.js'
 import { joinWords } from '../kit/shell-words.js'
 import { withoutEffect } from '../kit/without-effect.js'
-import { connectionArgs, useKubeconfig } from './lib/connection.js'
+import { connectionArgs, helmBinary, useKubeconfig } from './lib/connection.js'
 
 const duration = text
   .refine((v) => /^(\d+[hms]?)+$/.test(v), 'must be a duration: 5m')
@@ -46,7 +46,11 @@ const args = z
     purge: bool.default(true).describe('With `absent`: also remove the release history.'),
     history_max: int.optional().describe('Number of revisions to keep.'),
     ...connectionArgs,
-    ...withoutEffect('binary_path', 'reset_values', 'replace'),
+    binary_path: helmBinary,
+    reset_values: bool
+      .default(true)
+      .describe('With `false`, a task without values keeps those of the release.'),
+    ...withoutEffect('replace'),
   })
   .superRefine((value, context) => {
     if (value.release_state === 'present' && value.chart_ref === undefined)
@@ -55,7 +59,7 @@ const args = z
 
 type Args = z.output<typeof args>
 
-const vars = ['kubeconfig', 'connection', 'namespace'] as const
+const vars = ['binary', 'update', 'kubeconfig', 'connection', 'namespace'] as const
 
 // The newest version of a chart is asked for only where the release is there.
 const probeScript = shellScript(
@@ -63,11 +67,18 @@ const probeScript = shellScript(
   'probe',
   [...vars, 'name', 'chart'],
   `${useKubeconfig}eval "set -- $connection"
-list=$(helm list --all -o json -n "$namespace" --filter "^$name\\$" "$@") || exit 1
+list=$(helm list --deployed --failed --pending --superseded --uninstalled --uninstalling -o json -n "$namespace" --filter "^$name\\$" "$@") || exit 1
 printf '%s\\n' "$list"
 case $list in *'"name"'*) ;; *) exit 0 ;; esac
 helm get values "$name" -o json -n "$namespace" "$@" || exit 1
 [ -n "$chart" ] || exit 0
+if [ "$update" = yes ]; then
+  # A probe must not change the cache of the host.
+  HELM_REPOSITORY_CACHE=$(mktemp -d) || exit 1
+  export HELM_REPOSITORY_CACHE
+  trap 'rm -rf -- "$HELM_REPOSITORY_CACHE"' EXIT
+  helm repo update >&2 || exit 1
+fi
 eval "set -- $chart"
 helm show chart "$@" || exit 1`,
 )
@@ -75,9 +86,15 @@ helm show chart "$@" || exit 1`,
 const applyScript = shellScript(
   'apply-helm-release',
   'apply',
-  [...vars, 'update', 'words'],
+  [...vars, 'force', 'words'],
   `${useKubeconfig}if [ "$update" = yes ]; then helm repo update >&2 || exit 1; fi
 eval "set -- $words $connection"
+if [ "$force" = yes ]; then
+  case $(helm version --short) in
+    v3*) set -- "$@" --force ;;
+    *) set -- "$@" --force-replace --server-side=false ;;
+  esac
+fi
 helm "$@" -n "$namespace" >&2`,
 )
 
@@ -103,6 +120,8 @@ const chartWords = ({ chart_ref, chart_repo_url, chart_version }: Args) => [
 ]
 
 const baseOf = (args: Args) => ({
+  binary: args.binary_path,
+  update: yesNo(args.update_repo_cache),
   kubeconfig: args.kubeconfig ?? '',
   connection: joinWords([
     ...(args.context === undefined ? [] : ['--kube-context', args.context]),
@@ -147,10 +166,11 @@ export const helm = defineModule({
     return { release, values: readJson('helm', values), chart: version && `${told('name')}-${version}` }
   },
   diff(args, { release, values, chart }): Change<readonly string[]> | undefined {
-    const { name, release_values: wanted } = args
+    const { name, release_values: given } = args
+    const wanted = args.reset_values || Object.keys(given).length > 0 ? given : (values ?? {})
     const isThere = release !== undefined && !release.status.startsWith('uninstall')
     if (args.release_state === 'absent') {
-      if (!isThere) return undefined
+      if (!isThere && !(release && args.purge)) return undefined
       const keep = args.purge ? [] : ['--keep-history']
       return { summary: [`uninstall ${name}`], data: ['uninstall', name, ...keep, ...runOptions(args)] }
     }
@@ -175,7 +195,11 @@ export const helm = defineModule({
     }
   },
   async apply(host, args, { data }) {
-    const values = { ...baseOf(args), update: args.update_repo_cache ? 'yes' : 'no', words: joinWords(data) }
+    const values = {
+      ...baseOf(args),
+      force: yesNo(args.force && args.release_state === 'present'),
+      words: joinWords(data),
+    }
     const use = { stdin: JSON.stringify(args.release_values), timeoutMs: 60 * 60_000 }
     await mustRun(host, applyScript(values, use), `${data[0]} ${args.name}`)
     return {}
@@ -190,13 +214,18 @@ const runOptions = (args: Args): string[] => [
 ]
 
 const upgradeWords = (args: Args): string[] => [
-  ...['upgrade', '--install', '--reset-values', args.name, ...chartWords(args)],
+  ...[
+    'upgrade',
+    '--install',
+    ...(args.reset_values ? ['--reset-values'] : []),
+    args.name,
+    ...chartWords(args),
+  ],
   ...args.values_files.flatMap((one) => ['-f', one]),
   ...(Object.keys(args.release_values).length === 0 ? [] : ['-f', '-']),
   ...runOptions(args),
   ...(args.create_namespace ? ['--create-namespace'] : []),
   ...(args.atomic ? ['--atomic'] : []),
-  ...(args.force ? ['--force'] : []),
   ...(args.skip_crds ? ['--skip-crds'] : []),
   ...(args.dependency_update ? ['--dependency-update'] : []),
   ...(args.history_max === undefined ? [] : ['--history-max', `${args.history_max}`]),

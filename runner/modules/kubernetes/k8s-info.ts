@@ -65,6 +65,7 @@ export const k8sInfo = defineModule({
   },
   args,
   aliases: { api: 'api_version', version: 'api_version', verify_ssl: 'validate_certs' },
+  neverChanges: true,
   canOverlap: true,
   probe: read,
   diff: (args, found) =>

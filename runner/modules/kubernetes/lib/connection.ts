@@ -1,3 +1,4 @@
+import { expandPath } from '../../files/lib/fragments.js'
 import type { ProbeHost } from '../../kit/module.js'
 import { bool, name, path } from '../../kit/schema.js'
 import { joinExpandedWords, joinWords } from '../../kit/shell-words.js'
@@ -37,11 +38,16 @@ export function clientOf(host: ProbeHost, { kubeconfig, context, validate_certs 
 }
 
 /** helm finds the cluster by the same file; on a server of k3s it has to be told where that is. */
-export const useKubeconfig = `if [ -n "$kubeconfig" ]; then
-  KUBECONFIG=$kubeconfig
+export const useKubeconfig = `${expandPath}if [ -n "$kubeconfig" ]; then
+  fs_expand "$kubeconfig"
+  KUBECONFIG=$fs_path
 elif [ -z "\${KUBECONFIG-}" ] && [ ! -e "\${HOME-}/.kube/config" ] && [ -r /etc/rancher/k3s/k3s.yaml ]; then
   KUBECONFIG=/etc/rancher/k3s/k3s.yaml
 fi
 [ -z "\${KUBECONFIG-}" ] || export KUBECONFIG
-command -v helm >/dev/null 2>&1 || { echo 'helm is not installed on this host' >&2; exit 1; }
+fs_expand "$binary"
+binary=$(command -v "$fs_path") || { printf '%s\\n' "$fs_path is not installed on this host" >&2; exit 1; }
+helm() { "$binary" "$@"; }
 `
+
+export const helmBinary = name.default('helm').describe('Name or path of helm on the host.')

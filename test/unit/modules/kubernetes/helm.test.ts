@@ -1,0 +1,60 @@
+import { execFile } from 'node:child_process'
+import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { basename, join } from 'node:path'
+import { promisify } from 'node:util'
+import { expect, onTestFinished, test } from 'vitest'
+import { kubernetesTools } from '../../../support/api-server.js'
+import { useApiServer } from '../../../support/kubernetes.js'
+import { temporaryFolder } from '../../../support/playbook.js'
+
+const { run, converge, get } = useApiServer()
+
+/** A repository on loopback with the chart `web`. */
+async function startRepository(helm: string) {
+  const cwd = temporaryFolder({
+    'web/Chart.yaml': 'apiVersion: v2\nname: web\nversion: 0.0.0\n',
+    'web/templates/a.yaml':
+      'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {{ .Release.Name }}\ndata:\n  a: {{ .Values.a }} {{ .Chart.Version }}\n',
+  })
+  const server = createServer(({ url }, response) =>
+    response.end(readFileSync(join(cwd, basename(url!)))),
+  ).listen(0, '127.0.0.1')
+  onTestFinished(() => void server.close())
+  await once(server, 'listening')
+  return {
+    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    async publish(version: string) {
+      await promisify(execFile)(helm, ['package', 'web', '--version', version], { cwd })
+      await promisify(execFile)(helm, ['repo', 'index', '.'], { cwd })
+    },
+  }
+}
+
+test.each(['helm3', 'helm4'])(
+  '%s installs, upgrades to a new version, replaces and uninstalls',
+  async (name) => {
+    const binary_path = join(kubernetesTools, name, 'bin/helm')
+    const repository = await startRepository(binary_path)
+    await repository.publish('1.0.0')
+    await converge('helm_repository', { binary_path, name, repo_url: repository.url })
+    const args = {
+      binary_path,
+      name,
+      kubeconfig: '~/kubeconfig',
+      release_namespace: 'default',
+      chart_ref: `${name}/web`,
+    }
+    await converge('helm', { ...args, release_values: { a: 'one' }, atomic: true })
+    await repository.publish('2.0.0')
+    await converge('helm', { ...args, chart_version: '2.0.0', update_repo_cache: true, reset_values: false })
+    expect((await get(`cm/${name}`)).data).toEqual({ a: 'one 2.0.0' })
+    await run('helm', { ...args, release_values: { a: 'two' }, force: true })
+    expect((await get(`cm/${name}`)).data).toEqual({ a: 'two 2.0.0' })
+    await converge('helm', { ...args, release_state: 'absent', purge: false })
+    await converge('helm', { ...args, release_state: 'absent' })
+    await converge('helm_repository', { binary_path, name, repo_state: 'absent' })
+  },
+)
