@@ -26,6 +26,8 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
     const { action } = context.task
     const values = action.args.evaluate(scope)
     if (action.kind === 'control') return controlAttempt(context, action, values, scope, effective, label)
+    if (effective.checkMode && isSkippedCommand(context, values))
+      return overAttempt(skippedCommand(label, effective))
     if (action.module.probeHasEffects) context.run.effects.before('effect')
     const background = backgroundOf(context.task, scope)
     const host = await openHost(context, scope, effective, background !== undefined)
@@ -211,4 +213,30 @@ export function failedItem(label: string | undefined, error: unknown): ItemOutco
     return { ...base, status: 'failed', message, hint: error.hint, result: { msg: message } }
   }
   throw error
+}
+
+/** As in Ansible, a command that `check_mode: true` keeps from running is no change: in a real run, its handlers would run. */
+function isSkippedCommand({ run, task }: TaskRun, values: unknown): boolean {
+  if (
+    run.options.check ||
+    !isJinja(task.span.file) ||
+    !['command', 'shell', 'script'].includes(task.action.module.name)
+  )
+    return false
+  const { creates, removes } = values as Readonly<Record<string, unknown>>
+  return !creates && !removes
+}
+
+function skippedCommand(label: string | undefined, effective: Effective): ItemOutcome {
+  const message = 'not run: check_mode is true'
+  const result = {
+    skipped: true,
+    msg: message,
+    rc: 0,
+    stdout: '',
+    stderr: '',
+    stdout_lines: [],
+    stderr_lines: [],
+  }
+  return { ...skippedItem(label, message), message, result, effective }
 }

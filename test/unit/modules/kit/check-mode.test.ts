@@ -60,3 +60,15 @@ test('one that an earlier task would create is no failure', async () => {
   )
   expect(statuses).toEqual(['changed', 'changed'])
 })
+
+test('a command with check_mode: true is no change in a real run of Ansible content', async () => {
+  const { messages } = await play(`
+- hosts: web
+  gather_facts: false
+  tasks:
+    - { command: "true", check_mode: true, register: plain }
+    - { command: true creates=/nonexistent, check_mode: true, register: guarded }
+    - debug: { msg: "{{ plain is changed }} {{ plain is skipped }} {{ plain.rc }} {{ guarded is changed }}" }
+`)
+  expect(messages).toEqual(['h1: False True 0 True'])
+})
