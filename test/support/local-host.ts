@@ -61,7 +61,7 @@ function spawned(argv: readonly string[], env: NodeJS.ProcessEnv, script: Script
   return new Promise((resolve, reject) => {
     const child = spawn(argv[0]!, argv.slice(1), {
       env,
-      timeout: script.timeoutMs ?? 20_000,
+      timeout: script.timeoutMs ?? 60_000,
       killSignal: 'SIGKILL',
     })
     const stdout: Buffer[] = []

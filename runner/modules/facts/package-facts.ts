@@ -1,34 +1,38 @@
 import { z } from 'zod'
-import { defineModule } from '../kit/module.js'
+import { defineModule, ModuleFailure } from '../kit/module.js'
+import { outputLines } from '../kit/outcome.js'
 import { textList } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 
 const args = z.strictObject({
   manager: textList
+    .transform((names) => names.map((name) => name.toLowerCase().replace(/^(dnf5?|yum|zypper)$/, 'rpm')))
     .default(['auto'])
-    .describe('Accepted for compatibility: the package manager is detected.'),
-  strategy: z.enum(['first', 'all']).default('first').describe('Accepted for compatibility.'),
+    .describe(
+      'Package managers to try, in this order: `apt`, `rpm`, `apk`, `pacman`, or `auto` for all of them.',
+    ),
+  strategy: z
+    .enum(['first', 'all'])
+    .default('first')
+    .describe('Read the first of them that the host has, or all.'),
 })
 
 const script = shellScript(
   'package_facts',
   'probe',
-  [],
-  `if command -v dpkg-query >/dev/null 2>&1; then
+  ['manager'],
+  `if [ "$manager" = apt ] && command -v dpkg-query >/dev/null 2>&1; then
   echo apt
   dpkg-query -W -f '\${Status}|\${Package}|\${Version}|\${Architecture}|\${Section}|\${source:Package}\\n' | sed -n 's/^.* installed|//p'
-elif command -v rpm >/dev/null 2>&1; then
+elif [ "$manager" = rpm ] && command -v rpm >/dev/null 2>&1; then
   echo rpm
   rpm -qa --qf '%{NAME}|%{VERSION}|%{ARCH}|%{RELEASE}|%{EPOCH}\\n'
-elif command -v apk >/dev/null 2>&1; then
+elif [ "$manager" = apk ] && command -v apk >/dev/null 2>&1; then
   echo apk
   apk info -v 2>/dev/null | sed -n 's/^\\(.*\\)-\\([^-]*-r[0-9]*\\)$/\\1|\\2/p'
-elif command -v pacman >/dev/null 2>&1; then
+elif [ "$manager" = pacman ] && command -v pacman >/dev/null 2>&1; then
   echo pacman
   pacman -Q | tr ' ' '|'
-else
-  echo 'no package manager was found: apt, rpm, apk or pacman' >&2
-  exit 1
 fi`,
 )
 
@@ -65,9 +69,26 @@ export const packageFacts = defineModule({
     examples: ['- name: List the installed packages\n  package_facts:'],
   },
   args,
-  async probe(host) {
-    const { stdout } = await host.query(script({}))
-    return readPackages(stdout.toString('utf8').split('\n').filter(Boolean))
+  async probe(host, { manager: given, strategy }) {
+    const managers = new Set(
+      given.flatMap((name) => (name === 'auto' ? ['apt', 'rpm', 'apk', 'pacman'] : name)),
+    )
+    let packages: Map<string, readonly Package[]> | undefined
+    for (const manager of managers) {
+      const lines = outputLines((await host.query(script({ manager }))).stdout)
+      if (lines.length === 0) continue
+      packages ??= new Map()
+      for (const [name, found] of Object.entries(readPackages(lines)))
+        packages.set(name, [...(packages.get(name) ?? []), ...found])
+      if (strategy === 'first' && packages.size > 0) break
+    }
+    if (!packages)
+      throw new ModuleFailure(
+        `no package manager was found: ${[...managers].join(', ')}`,
+        {},
+        'manager may be apt, rpm, apk or pacman',
+      )
+    return Object.fromEntries(packages)
   },
   diff: () => undefined,
   apply: async () => ({}),

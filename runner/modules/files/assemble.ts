@@ -1,4 +1,4 @@
-import { readdir, readFile, stat } from 'node:fs/promises'
+import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { z } from 'zod'
 import { expressionOf } from '../kit/expressions.js'
@@ -147,7 +147,7 @@ async function prepare(args: Args, controller: Controller): Promise<Args> {
   const pieces: Piece[] = []
   for (const name of names)
     if ((await stat(join(folder, name))).isFile())
-      pieces.push({ name, content: await readFile(join(folder, name)) })
+      pieces.push({ name, content: await controller.readFile(join(folder, name)) })
   return { ...args, pieces }
 }
 

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { expressionOf } from '../kit/expressions.js'
 import { bool, name, reveal, secretText } from '../kit/schema.js'
 import { editsSharedFile } from '../kit/shared-file.js'
 import { applyFile } from './lib/apply.js'
@@ -44,7 +45,9 @@ export const blockinfile = editsSharedFile({
   name: 'blockinfile',
   doc: {
     summary: 'Insert, update or remove a block of lines between marker lines',
-    description: 'The default markers are Ansible’s, so blocks that Ansible has written are updated.',
+    description:
+      'The default markers are Ansible’s, so blocks that Ansible has written are updated. With `(?m)`, `insertafter` and ' +
+      '`insertbefore` may span lines, and their first match counts.',
     examples: [
       '- name: Add the nodes to /etc/hosts\n  blockinfile:\n    path: /etc/hosts\n    marker: "# {mark} tsplay nodes"\n    block: |\n      10.0.0.11 node1\n      10.0.0.12 node2',
     ],
@@ -102,7 +105,7 @@ function withBlock(args: Args, lines: readonly string[], wanted: readonly string
   const [first = -1, last = -1] = found
   if (first < 0 && wanted.length === 0) return lines
   const others = first < 0 ? lines : lines.toSpliced(first, last - first + 1)
-  const at = first < 0 ? (placeFor(args, lines) ?? lines.length) : first
+  const at = first < 0 ? (blockPosition(args, lines) ?? lines.length) : first
   const isText = (line: string | undefined) => line !== undefined && line !== ''
   const space = (wants: boolean, neighbour: string | undefined) =>
     wanted.length > 0 && wants && isText(neighbour) ? [''] : []
@@ -113,4 +116,17 @@ function withBlock(args: Args, lines: readonly string[], wanted: readonly string
     ...wanted,
     ...space(args.append_newline, others[at]),
   )
+}
+
+/** With `(?m)`, the expression is searched in the whole file. */
+function blockPosition(args: Args, lines: readonly string[]): number | undefined {
+  const source = args.insertafter ?? args.insertbefore ?? ''
+  if (!/^\(\?[a-z]*m[a-z]*\)/.test(source)) return placeFor(args, lines)
+  const text = `${lines.join('\n')}\n`
+  const match = expressionOf(source).exec(text)
+  if (!match) return undefined
+  const lineAt = (offset: number) => text.slice(0, offset).split('\n').length - 1
+  return args.insertafter === undefined
+    ? lineAt(match.index)
+    : Math.min(lineAt(match.index + match[0].length) + 1, lines.length)
 }

@@ -6,13 +6,14 @@ import { type Change, type Controller, defineModule, ModuleFailure } from '../ki
 import { attributes, bool, mode, modeOrPreserve, path, reveal } from '../kit/schema.js'
 import { always } from '../kit/without-effect.js'
 import { applyFile } from './lib/apply.js'
-import { attributesOf, onlyMode } from './lib/attributes.js'
+import { attributesAfter, attributesOf, onlyMode } from './lib/attributes.js'
 import { type Content, contentOf, contentOfFile, largeBytes } from './lib/content.js'
 import { jsonText } from './lib/json.js'
 import { missingOwners } from './lib/missing-owners.js'
 import { fileRead, fileWritten } from './lib/other-files.js'
+import { applyPath } from './lib/path-apply.js'
 import { type FileChanges, planFile } from './lib/plan.js'
-import { type FileAnswer, probeFile, shownBytes } from './lib/probe.js'
+import { type FileAnswer, parentOf, probeFile, shownBytes } from './lib/probe.js'
 import { probeRemote } from './lib/remote-tree.js'
 import { fileFields } from './lib/result.js'
 import { needsPolicyContext } from './lib/selinux-context.js'
@@ -54,7 +55,7 @@ const args = z
     mode: modeOrPreserve
       .optional()
       .describe('File mode, octal or symbolic. `preserve`: the mode of the source file.'),
-    directory_mode: mode.optional().describe('Mode of the directories that a recursive copy creates.'),
+    directory_mode: mode.optional().describe('Mode of the directories that the task creates.'),
     backup: bool
       .default(false)
       .describe('Keep a copy of the previous file in the same directory, with the time in its name.'),
@@ -115,7 +116,7 @@ export const copy = defineModule({
       return {
         kind: 'tree',
         wanted: args.tree,
-        tree: await probeTree(host, args.dest, args.tree, needsPolicyContext(args)),
+        tree: await probeTree(host, args.dest, args.tree, needsPolicyContext(args), args.follow),
       }
     const base = args.src === undefined ? '' : basename(args.src)
     const from = args.remote_src ? args.src : undefined
@@ -145,7 +146,16 @@ export const copy = defineModule({
   filesRead: (state) => (state.kind === 'file' ? fileRead(state.answer) : undefined),
   filesWritten: ({ data }) => (data.kind === 'tree' ? undefined : fileWritten(data)),
   findMissing: (host, args) => missingOwners(host, args),
-  apply(host, _args, { data }) {
+  async apply(host, args, { data }) {
+    if (data.kind === 'write' && data.spec.parents && !data.spec.before.parent) {
+      const { set } = attributesAfter(
+        { ...attributesOf(args), mode: args.directory_mode },
+        data.spec.before,
+        true,
+      )
+      await applyPath(host, { kind: 'directory', path: parentOf(data.spec.path), set, hasParent: false })
+      return applyFile(host, { ...data, spec: { ...data.spec, parents: false } })
+    }
     return data.kind === 'tree' ? applyTree(host, data.work) : applyFile(host, data)
   },
   result(_args, state) {

@@ -36,12 +36,12 @@ const args = z
     follow: bool.default(true).describe('Apply owner and mode to the target of a symbolic link.'),
     modification_time: z
       .enum(['now', 'preserve'])
-      .default('now')
-      .describe('Timestamp that `touch` sets. `preserve` keeps the existing one.'),
+      .optional()
+      .describe('`now` updates the timestamp. Default: `now` with `touch`, otherwise `preserve`.'),
     access_time: z
       .enum(['now', 'preserve'])
-      .default('now')
-      .describe('Timestamp that `touch` sets. `preserve` keeps the existing one.'),
+      .optional()
+      .describe('`now` updates the timestamp. Default: `now` with `touch`, otherwise `preserve`.'),
   })
   .superRefine((value, context) => {
     const issue = (message: string, at: string) => context.addIssue({ code: 'custom', message, path: [at] })
@@ -77,7 +77,11 @@ export const file = defineModule({
   filesRead: (state) => fileRead(state),
   filesWritten: ({ data }) => directoryWritten(data),
   findMissing: (host, args) => missingOwners(host, args),
-  apply: (host, _args, { data }) => applyPath(host, data satisfies PathChanges),
+  async apply(host, args, { data }) {
+    const fields = await applyPath(host, data satisfies PathChanges)
+    // If only the target has changed, the result still describes the link.
+    return args.state === 'link' && data.kind === 'attributes' ? {} : fields
+  },
   result(args, state) {
     const isLink = args.state === 'link' || args.state === 'hard'
     const file = args.follow && !isLink ? state.followed : state.file

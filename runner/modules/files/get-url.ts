@@ -9,7 +9,14 @@ import { withoutEffect } from '../kit/without-effect.js'
 import { applyFile } from './lib/apply.js'
 import { attributesOf } from './lib/attributes.js'
 import { type Algorithm, type Checksum, probeChecksum, sumLengths } from './lib/checksum.js'
-import { type Download, useProxy, webOptions, webVars } from './lib/download.js'
+import {
+  checkUnredirected,
+  type Download,
+  unredirectedHeaders,
+  useProxy,
+  webOptions,
+  webVars,
+} from './lib/download.js'
 import { downloadHere } from './lib/download-here.js'
 import { missingOwners } from './lib/missing-owners.js'
 import { type FileChanges, planFile } from './lib/plan.js'
@@ -75,10 +82,12 @@ const args = z
     client_key: path.optional().describe('Private key of `client_cert`, if it is in another file.'),
     validate: validateArg,
     ...attributes,
-    ...withoutEffect('tmp_dest', 'unredirected_headers'),
+    unredirected_headers: unredirectedHeaders,
+    ...withoutEffect('tmp_dest'),
   })
   .superRefine((value, context) => {
     const issue = (message: string, at: string) => context.addIssue({ code: 'custom', message, path: [at] })
+    checkUnredirected(value, issue)
     if (value.url_password !== undefined && value.url_username === undefined)
       issue('is required with url_password', 'url_username')
     if (value.via === 'host') return
@@ -124,7 +133,7 @@ export const getUrl = defineModule({
     summary: 'Download a file to the host',
     description:
       'With `checksum`, a file that already matches is not downloaded, and one that does not match never replaces the ' +
-      'existing file. `headers` and `url_username` are sent to the server of `url` only. On hosts that have only the ' +
+      'existing file. `url_username` is sent to the server of `url` only; `headers` also follow its redirects. On hosts that have only the ' +
       'wget of busybox, the process list shows URL and headers during the download.',
     examples: [
       '- name: Download k3s\n  get_url:\n    url: https://github.com/k3s-io/k3s/releases/download/v1.34.2%2Bk3s1/k3s\n    checksum: sha256:https://github.com/k3s-io/k3s/releases/download/v1.34.2%2Bk3s1/sha256sum-amd64.txt\n    dest: /usr/local/bin/k3s\n    mode: "0755"',

@@ -4,7 +4,6 @@ import { mustRun, outputText } from '../kit/outcome.js'
 import { bool, int, name, path, text, umask } from '../kit/schema.js'
 import { shellScript, yesNo } from '../kit/script.js'
 import { isCommand, joinWords, splitShellWords } from '../kit/shell-words.js'
-import { withoutEffect } from '../kit/without-effect.js'
 import { expandPath } from './lib/fragments.js'
 import { type GitChanges, type GitState, planGit, readGit } from './lib/git.js'
 
@@ -52,7 +51,9 @@ const args = z
       .describe('Accept the SSH host key of a server that is not known yet.'),
     umask: umask.optional().describe('umask for new files.'),
     verify_commit: bool.default(false).describe('Verify the GPG signature of the commit or tag.'),
-    ...withoutEffect('reference'),
+    reference: name
+      .optional()
+      .describe('Repository on the host from which a new clone takes objects, if it exists.'),
   })
   .superRefine((value, context) => {
     if (value.accept_hostkey && value.accept_newhostkey)
@@ -66,14 +67,12 @@ const args = z
 type Args = z.output<typeof args>
 
 const needGit = `${expandPath}fs_expand "$dest"
-dest=$fs_path
+dest=\${fs_path%/}
 LC_ALL=C
 GIT_TERMINAL_PROMPT=0
 export LC_ALL GIT_TERMINAL_PROMPT
-if [ -n "$ssh" ]; then
-  GIT_SSH_COMMAND=$ssh
-  export GIT_SSH_COMMAND
-fi
+GIT_SSH_COMMAND="\${GIT_SSH_COMMAND:-ssh} $ssh"
+export GIT_SSH_COMMAND
 `
 
 // Git refreshes its index when it is asked for changes, unless told not to write.
@@ -147,10 +146,13 @@ check_out() {
 }
 finish() {
   if [ "$verify" = yes ]; then
-    case $kind in
-      tag) git verify-tag "$version" || git verify-commit "$version" || return 1 ;;
-      *) git verify-commit HEAD || return 1 ;;
-    esac
+    # The requested commit, before it is checked out.
+    case $kind:$bare in
+      tag:*) git verify-tag "$version" || git verify-commit "$version" ;;
+      head:no) git remote set-head "$remote" --auto >/dev/null && git verify-commit "refs/remotes/$remote/HEAD" ;;
+      branch:no) git verify-commit "refs/remotes/$remote/$version" ;;
+      *) git verify-commit "$version" ;;
+    esac || { echo "$version has no valid signature"; return 1; }
   fi
   [ "$bare" != yes ] || return 0
   check_out || return 1
@@ -184,6 +186,10 @@ work() {
   elif [ "$kind" = branch ] && [ "$bare" != yes ]; then
     git fetch -q "$@" "$remote" || return 1
   fi
+  if [ "$kind" = commit ] && ! git cat-file -e "$version^{commit}" 2>/dev/null; then
+    # Servers do not resolve an abbreviated commit: that needs the whole history.
+    git fetch -q "$@" "$remote" "$version" || git fetch -q --depth=2147483647 "$remote" "+refs/heads/*:refs/remotes/$remote/*" || return 1
+  fi
   finish || return 1
   [ "$step" != clone ] || [ "$temp" = "$dest" ] || mv -- "$temp" "$dest"
 }
@@ -200,7 +206,7 @@ function sshOf({ key_file, ssh_opts, accept_hostkey, accept_newhostkey }: Args):
     ...(accept_hostkey ? ['-o', 'StrictHostKeyChecking=no'] : []),
     ...(accept_newhostkey ? ['-o', 'StrictHostKeyChecking=accept-new'] : []),
   ]
-  return joinWords(['ssh', '-o', 'BatchMode=yes', ...options])
+  return joinWords(['-o', 'BatchMode=yes', ...options])
 }
 
 /** git fetches only a part of a history where a repository has a URL. */
@@ -221,6 +227,10 @@ export const git = defineModule({
   },
   args,
   aliases: { name: 'repo' },
+  prepare: async (args) =>
+    args.version.startsWith(`${args.remote}/`)
+      ? { ...args, version: args.version.slice(args.remote.length + 1) }
+      : args,
   async probe(host, args: Args): Promise<GitState> {
     const { dest, version, remote, update, clone, bare, recursive } = args
     const values = {
@@ -243,6 +253,7 @@ export const git = defineModule({
       options: joinWords([
         ...(args.bare ? ['--bare'] : []),
         ...depth,
+        ...(args.reference === undefined ? [] : [`--reference-if-able=${args.reference}`, '--dissociate']),
         ...(args.single_branch ? ['--single-branch'] : []),
         ...(isNamed ? ['--branch', version] : []),
       ]),

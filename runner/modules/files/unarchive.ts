@@ -8,6 +8,7 @@ import {
   defineModule,
   ModuleFailure,
   type ProbeHost,
+  type ResultFields,
   Unpredictable,
 } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
@@ -28,7 +29,7 @@ import { extract, listArchive, probeEntries } from './archive/scripts.js'
 import { isKnownOption, isMeant, readOptions, type Selection, selectEntries } from './archive/select.js'
 import { onlyMode } from './lib/attributes.js'
 import { missingOwners } from './lib/missing-owners.js'
-import { modeAfter } from './lib/mode.js'
+import { modeAfter, parentMode } from './lib/mode.js'
 import { probeFile } from './lib/probe.js'
 import { removeUpload, uploadInto, uploadPath } from './lib/upload.js'
 import { writeFile } from './lib/write.js'
@@ -145,7 +146,7 @@ export const unarchive = defineModule({
   async apply(host, args, { data, requires }) {
     const [absent] = requires ?? []
     if (absent !== undefined) throw new ModuleFailure(`${absent.slice('file:'.length)} does not exist`)
-    return (await unpack(host, args, data)) ? {} : { changed: false }
+    return unpack(host, args, data)
   },
   result: (args, { manifest, skip }) => ({
     src: args.src,
@@ -236,7 +237,7 @@ function isSame(entry: Entry, line: string, { owner, group, mode }: Args): boole
 }
 
 /** Whether it changed anything: an archive that could not be looked at before may have brought nothing new. */
-async function unpack(host: ApplyHost, args: Args, known: Manifest | undefined): Promise<boolean> {
+async function unpack(host: ApplyHost, args: Args, known: Manifest | undefined): Promise<ResultFields> {
   const { local, dest, owner = '', group = '', mode = '' } = args
   const base = dest === '/' ? '/' : dest.replace(/\/$/, '')
   const src = local
@@ -245,12 +246,14 @@ async function unpack(host: ApplyHost, args: Args, known: Manifest | undefined):
       ? await download(host, args.src, base, args.validate_certs)
       : args.src
   const manifest = known ?? (await lookAt(host, args, src))
+  const fields = args.list_files ? { files: manifest.entries.map((entry) => entry.path) } : {}
   if (!known && args.creates === undefined && !(await brings(host, args, manifest, src))) {
     await removeUpload(host, src)
-    return false
+    return { ...fields, changed: false }
   }
   const values = {
     ...{ src, dest, owner, group, mode },
+    parent_mode: mode && parentMode(mode),
     sha: local?.sha256 ?? '',
     temp: src === args.src ? 'no' : 'yes',
     names: manifest.entries.flatMap(({ raw, path }) => [plainPath(raw), path]).join('\n'),
@@ -259,7 +262,7 @@ async function unpack(host: ApplyHost, args: Args, known: Manifest | undefined):
     options: joinWords(readOptions(args.extra_opts).passed),
   }
   await mustRun(host, extract(values), `unpack ${args.src} into ${dest}`)
-  return true
+  return fields
 }
 
 async function brings(host: ApplyHost, args: Args, manifest: Manifest, src: string): Promise<boolean> {

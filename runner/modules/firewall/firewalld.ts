@@ -58,9 +58,7 @@ const args = z
     permanent: bool
       .default(false)
       .describe('Change the permanent configuration, which applies after a restart.'),
-    immediate: bool
-      .optional()
-      .describe('Change the running firewall. Default: true unless `permanent` is set.'),
+    immediate: bool.optional().describe('With `permanent`: also change the running firewall.'),
     timeout: int
       .default(0)
       .describe('Seconds after which the setting is removed again. Not with `permanent`.'),
@@ -83,7 +81,7 @@ type Args = z.output<typeof args>
 function specOf(args: Args): FirewalldSpec {
   const kind = kinds.find((key) => args[key] !== undefined)
   const value = kind === undefined || kind === 'masquerade' ? '' : args[kind]!
-  const immediate = args.immediate ?? !args.permanent
+  const immediate = args.immediate || !args.permanent
   const sides: Side[] = [
     ...(args.permanent ? (['permanent'] as const) : []),
     ...(immediate ? (['runtime'] as const) : []),

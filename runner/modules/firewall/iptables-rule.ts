@@ -59,7 +59,11 @@ export function ruleWords(args: RuleArgs, version: 4 | 6): string[] {
     ...one('-d', args.destination),
     ...one('-i', args.in_interface),
     ...one('-o', args.out_interface),
-    ...(args.fragment === undefined ? [] : ['-f']),
+    ...(/^(false|no)$/i.test(args.fragment ?? 'no')
+      ? []
+      : args.fragment?.startsWith('!')
+        ? ['!', '-f']
+        : ['-f']),
     ...(args.set_counters === undefined ? [] : ['-c', ...args.set_counters.split(' ')]),
     ...args.match.flatMap((name) => ['-m', name]),
     ...(flags ? ['--tcp-flags', flags.flags.join(','), flags.flags_set.join(',')] : []),

@@ -46,7 +46,7 @@ const args = z
       .optional()
       .describe('TCP flags.'),
     icmp_type: word.describe('ICMP type.'),
-    fragment: word.describe('Match further fragments.'),
+    fragment: word.describe(`Match further fragments.${negatable}`),
     src_range: word.describe('Range of source addresses.'),
     dst_range: word.describe('Range of destination addresses.'),
     match_set: word.describe('Name of an ipset.'),
@@ -79,12 +79,19 @@ const args = z
       .describe('Counters of a new rule: packets and bytes.'),
     flush: bool.default(false).describe('Remove all rules of the chain or, without `chain`, of the table.'),
     policy: z.enum(['ACCEPT', 'DROP', 'QUEUE', 'RETURN']).optional().describe('Policy of the chain.'),
-    chain_management: bool.default(false).describe('If no rule is given: create or remove the chain itself.'),
+    chain_management: bool
+      .default(false)
+      .describe('Create a missing chain. With `absent` and no rule: remove the chain.'),
     wait: int.default(10).describe('Seconds to wait while another program changes the rules.'),
     ...withoutEffect('numeric'),
   })
   .superRefine((value, context) => {
     const issue = (message: string, at: string) => context.addIssue({ code: 'custom', message, path: [at] })
+    if (
+      (value.flush || value.policy !== undefined) &&
+      ruleWords({ ...value, jump: undefined, comment: undefined }, 4).length > 0
+    )
+      issue('applies to the whole chain: use another task for the rule', value.flush ? 'flush' : 'policy')
     if (value.chain === undefined && !value.flush) issue('is required', 'chain')
     if (value.flush && value.policy !== undefined) issue('cannot be used together with flush', 'policy')
     const logs = value.log_prefix !== undefined || value.log_level !== undefined
@@ -99,7 +106,7 @@ type Args = z.output<typeof args>
 const probeScript = shellScript(
   'probe-iptables',
   'probe',
-  ['programs', 'table', 'chain', 'rule', 'wait'],
+  ['programs', 'table', 'chain', 'rule4', 'rule6', 'wait'],
   `LC_ALL=C
 PATH=$PATH:/usr/sbin:/sbin
 export LC_ALL PATH
@@ -121,6 +128,7 @@ for program in $programs; do
     printf '%s\\n' "$said" | sed -n 's/^-P .* \\([A-Z]*\\)$/policy \\1/p; /^-A /{s/.*/rules/p;q;}'
     echo chain
   fi
+  if [ "$program" = iptables ]; then rule=$rule4; else rule=$rule6; fi
   [ -n "$rule" ] || continue
   eval "set -- $rule"
   if ask "$program" -w "$wait" -t "$table" -C "$chain" "$@"; then echo rule; fi
@@ -161,10 +169,12 @@ export const iptables = defineModule({
   },
   args,
   async probe(host, args: Args): Promise<Found[]> {
-    const rule = joinWords(ruleWords(args, 4))
+    // Counters are no part of a rule's identity, and `-C` refuses them.
+    const rule = (version: 4 | 6) => joinWords(ruleWords({ ...args, set_counters: undefined }, version))
     const values = {
       programs: programsOf(args).join(' '),
-      rule,
+      rule4: rule(4),
+      rule6: rule(6),
       table: args.table,
       chain: args.chain ?? '',
       wait: `${args.wait}`,
@@ -188,7 +198,8 @@ export const iptables = defineModule({
     const steps = found.flatMap((one) => stepsFor(args, one))
     if (steps.length === 0) return undefined
     const chain = `${args.table} ${args.chain}`
-    const makes = args.chain_management && args.state === 'present' && ruleWords(args, 4).length === 0
+    const makes =
+      args.chain_management && args.state === 'present' && !args.flush && args.policy === undefined
     const lacks = !makes && args.chain !== undefined && found.some(({ hasChain }) => !hasChain)
     return {
       ...(lacks ? { requires: [`chain:${chain}`] } : {}),
@@ -205,7 +216,11 @@ export const iptables = defineModule({
     await mustRun(host, applyScript({ commands: data }), `change the rules of ${args.chain ?? args.table}`)
     return {}
   },
-  result: (args) => ({ chain: args.chain ?? null, table: args.table, rule: ruleWords(args, 4).join(' ') }),
+  result: (args) => ({
+    chain: args.chain ?? null,
+    table: args.table,
+    rule: ruleWords(args, args.ip_version === 'ipv6' ? 6 : 4).join(' '),
+  }),
 })
 
 function stepsFor(args: Args, found: Found): { program: string; options: string[] }[] {
@@ -223,5 +238,8 @@ function stepsFor(args: Args, found: Found): { program: string; options: string[
   if (found.hasRule === (state === 'present')) return []
   if (state === 'absent') return step('-D', ...place, ...rule)
   const number = rule_num === undefined ? [] : [`${rule_num}`]
-  return action === 'insert' ? step('-I', ...place, ...number, ...rule) : step('-A', ...place, ...rule)
+  return [
+    ...(chain_management && !found.hasChain ? step('-N', ...place) : []),
+    ...(action === 'insert' ? step('-I', ...place, ...number, ...rule) : step('-A', ...place, ...rule)),
+  ]
 }

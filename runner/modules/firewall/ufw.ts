@@ -43,6 +43,15 @@ const args = z
   })
   .superRefine((value, context) => {
     const issue = (message: string, at: string) => context.addIssue({ code: 'custom', message, path: [at] })
+    for (const [key, alias] of [
+      ['port', 'to_port'],
+      ['default', 'policy'],
+      ['interface', 'interface_in'],
+    ] as const)
+      if (value[key] !== undefined && value[alias] !== undefined && value[key] !== value[alias])
+        issue(`differs from ${key}: set only one`, alias)
+    if (value.rule === undefined && (value.port ?? value.to_port ?? value.name ?? value.from_ip) !== 'any')
+      issue('is required with port, name or from_ip', 'rule')
     const given = [value.rule, value.state, value.default ?? value.policy, value.logging]
     if (given.every((v) => v === undefined))
       context.addIssue({ code: 'custom', message: 'set rule, state, default or logging' })
@@ -59,6 +68,7 @@ type Args = z.output<typeof args>
 
 function specOf(args: Args): UfwSpec {
   const { direction, state, logging, insert } = args
+  const isOutOnly = args.interface_out !== undefined && (args.interface ?? args.interface_in) === undefined
   const policy = args.default ?? args.policy
   return {
     state,
@@ -72,6 +82,7 @@ function specOf(args: Args): UfwSpec {
       direction: direction === 'out' || direction === 'outgoing' ? 'out' : 'in',
       interface: args.interface ?? args.interface_in ?? '',
       interfaceOut: args.interface_out ?? '',
+      ...(isOutOnly && { direction: 'out', interface: args.interface_out!, interfaceOut: '' }),
       proto: args.protocol ?? args.proto,
       port: args.port ?? args.to_port ?? 'any',
       fromPort: args.from_port,

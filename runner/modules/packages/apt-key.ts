@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { webOptions, webVars } from '../files/lib/download.js'
 import { expandHome, findPath } from '../files/lib/fragments.js'
-import { probeFile } from '../files/lib/probe.js'
+import { type FileAnswer, probeFile } from '../files/lib/probe.js'
 import { applyTextFile, planTextFile, type TextFileChanges } from '../files/lib/text-file.js'
 import { webGet } from '../files/lib/web-get.js'
 import { type Change, defineModule, ModuleFailure, type ProbeHost } from '../kit/module.js'
@@ -55,7 +55,8 @@ const probeScript = shellScript(
   'probe-apt-key',
   'probe',
   ['keyring', 'file', 'url', 'timeout', ...webVars],
-  `${expandHome}${findPath}${webGet}set -- "$keyring"
+  `${expandHome}${findPath}${webGet}fs_expand "$keyring"
+set -- "$fs_path"
 [ -n "$keyring" ] || set -- /etc/apt/trusted.gpg ${folder}/*.gpg ${folder}/*.asc
 for ring; do
   fs_find "$ring" || continue
@@ -99,41 +100,31 @@ export const aptKey = defineModule({
     // Where the id tells all, no server is asked.
     const known = args.id === undefined ? undefined : await ask(host, args, false)
     const state = known && holders(args, known).length > 0 ? known : await ask(host, args, true)
-    const place = placeOf(args, state)
-    const answer =
-      place === undefined ? undefined : await probeFile(host, { path: place, contentLimit: 1024 * 1024 })
-    return { ...state, answer }
+    const answers = await Promise.all(
+      placesOf(args, state).map((path) => probeFile(host, { path, follow: true, contentLimit: 1024 * 1024 })),
+    )
+    return { ...state, answers }
   },
-  diff(args, { answer, ...state }): Change<TextFileChanges | undefined> | undefined {
-    const held = holders(args, state)
-    if (held.length > 0 === (args.state === 'present')) return undefined
-    if (state.missing)
-      return { summary: [`add the key ${args.file}`], requires: [`file:${args.file}`], data: undefined }
-    const place = placeOf(args, state)!
-    const now = state.rings.get(place) ?? []
-    const rest =
-      args.state === 'absent' ? now.filter((key) => !isMeant(args, state, key)) : [...now, ...state.wanted!]
-    const body = rest.length === 0 ? undefined : ringOf(place, rest)
-    const change = planTextFile({ mode: '0644' }, answer!, body)
-    const ids = (
-      args.state === 'absent' ? now.filter((key) => isMeant(args, state, key)) : state.wanted!
-    ).map((key) => key.fingerprint)
-    const lines = ids.map((id) => `${id}\n`).join('')
+  diff(args, { answers, ...state }): Change<TextFileChanges[]> | undefined {
+    const removes = args.state === 'absent'
+    if (state.missing && !removes)
+      return { summary: [`add the key ${args.file}`], requires: [`file:${args.file}`], data: [] }
+    const edits = answers.map((answer) => editRing(args, state, answer)).filter(({ ids }) => ids.length > 0)
+    if (edits.length === 0) return undefined
     return {
-      summary: ids.map((id) => `${args.state === 'absent' ? 'remove' : 'add'} the key ${id}`),
-      differences: [
-        {
-          subject: place,
-          before: args.state === 'absent' ? lines : '',
-          after: args.state === 'absent' ? '' : lines,
-        },
-      ],
-      data: change?.data,
+      summary: edits.flatMap(({ ids }) => ids.map((id) => `${removes ? 'remove' : 'add'} the key ${id}`)),
+      differences: edits.map(({ subject, ids }) => ({
+        subject,
+        before: '',
+        after: '',
+        [removes ? 'before' : 'after']: `${ids.join('\n')}\n`,
+      })),
+      data: edits.flatMap(({ change }) => change?.data ?? []),
     }
   },
   async apply(host, args, { data, requires }) {
     if (requires?.length) throw new ModuleFailure(`${args.file} does not exist`)
-    if (data) await applyTextFile(host, data)
+    for (const file of data) await applyTextFile(host, file)
     return {}
   },
   result: ({ id = null }) => ({ id, key_id: id === null ? null : plainId(id) }),
@@ -163,7 +154,7 @@ async function ask(host: ProbeHost, args: Args, fetches: boolean): Promise<State
 
 /** The newer format of gpg's own keyrings is none that apt reads. */
 const readRing = (body: Buffer, where: string) =>
-  body.subarray(8, 12).toString('latin1') === 'KBXf' ? [] : splitKeyring(keyringBytes(body), where)
+  isKeybox(body) ? [] : splitKeyring(keyringBytes(body), where)
 
 /** Key servers speak HTTP, on a port of their own unless told otherwise. */
 function serverUrl({ keyserver, id }: Args): string {
@@ -189,10 +180,31 @@ function holders(args: Args, state: State): string[] {
 }
 
 /** The file to change. */
-function placeOf(args: Args, state: State): string | undefined {
-  if (args.state === 'absent') return holders(args, state)[0]
+function placesOf(args: Args, state: State): string[] {
+  if (args.state === 'absent') return holders(args, state)
   const [key] = state.wanted ?? []
-  return args.keyring ?? (key && `${folder}/${key.fingerprint.slice(-16)}.gpg`)
+  const place = args.keyring ?? (key && `${folder}/${key.fingerprint.slice(-16)}.gpg`)
+  return place === undefined ? [] : [place]
+}
+
+/** The keys to add to a keyring or remove from it, and the change of its file. */
+function editRing(args: Args, state: State, answer: FileAnswer) {
+  const { path, content } = answer
+  const now = state.rings.get(path) ?? []
+  const trusted = [...state.rings.values()].flat().map((key) => key.fingerprint)
+  const keys =
+    args.state === 'absent'
+      ? now.filter((key) => isMeant(args, state, key))
+      : (state.wanted ?? []).filter((key) => !trusted.includes(key.fingerprint))
+  if (content && isKeybox(content))
+    throw new ModuleFailure(
+      `${path} is a keybox of GnuPG, which apt cannot read`,
+      {},
+      'set keyring to another file',
+    )
+  const rest = args.state === 'absent' ? now.filter((key) => !keys.includes(key)) : [...now, ...keys]
+  const change = planTextFile({ mode: '0644' }, answer, rest.length === 0 ? undefined : ringOf(path, rest))
+  return { subject: path, ids: keys.map((key) => key.fingerprint), change }
 }
 
 /** apt goes by the name: `.asc` is armored text. */
@@ -203,3 +215,5 @@ function ringOf(place: string, keys: readonly KeyringPart[]): string | Buffer {
   const [head, tail] = ['BEGIN', 'END'].map((word) => `-----${word} PGP PUBLIC KEY BLOCK-----`)
   return [head, '', ...lines, tail, ''].join('\n')
 }
+
+const isKeybox = (body: Buffer): boolean => body.toString('latin1', 8, 12) === 'KBXf'

@@ -7,7 +7,7 @@ import { type FileAnswer, probeFile } from '../files/lib/probe.js'
 import { applyTextFile, planTextFile, type TextFileChanges } from '../files/lib/text-file.js'
 import { writeFile } from '../files/lib/write.js'
 import { type ApplyHost, type Change, ModuleFailure } from '../kit/module.js'
-import { bool, mode, name } from '../kit/schema.js'
+import { bool, int, mode, name } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { editsSharedFile } from '../kit/shared-file.js'
 import { withoutEffect } from '../kit/without-effect.js'
@@ -30,12 +30,9 @@ const args = z.strictObject({
   state: z.enum(['present', 'absent']).default('present'),
   update_cache: bool.default(true).describe('Update the package lists after a change.'),
   mode: mode.default('0644').describe('Mode of a new file.'),
-  ...withoutEffect(
-    'install_python_apt',
-    'validate_certs',
-    'update_cache_retries',
-    'update_cache_retry_max_delay',
-  ),
+  update_cache_retries: int.default(0).describe('Number of retries if the package lists cannot be fetched.'),
+  update_cache_retry_max_delay: int.default(12).describe('Maximum delay between retries, in seconds.'),
+  ...withoutEffect('install_python_apt', 'validate_certs'),
 })
 
 type Args = z.output<typeof args>
@@ -71,47 +68,52 @@ export const aptRepository = editsSharedFile({
   args,
   aliases: { 'update-cache': 'update_cache' },
   // Where the line is, one round trip; else another, for the file that is to be changed.
-  async probe(host, args: Args): Promise<FileAnswer | undefined> {
+  async probe(host, args: Args): Promise<FileAnswer[]> {
     const { stdout } = await host.query(probeScript({ root }))
     const files = stdout.toString('utf8').split(/^=== /m).slice(1)
     const lists = files.map((text) => {
       const [path = '', ...lines] = text.split('\n')
       return { path, lines: lines.filter((line) => line.startsWith('|')).map((line) => line.slice(1)) }
     })
-    const has = lists.find(({ lines }) => lines.some((line) => sameSource(line, args.repo)))
-    if ((has !== undefined) === (args.state === 'present')) return undefined
+    const holders = lists.filter(({ lines }) => lines.some((line) => sameSource(line, args.repo)))
+    if (holders.length > 0 === (args.state === 'present')) return []
     const off = lists.find(({ lines }) => withSource(lines, args.repo).length === lines.length)
     const own = `${root}/sources.list.d/${args.filename ?? sourceFileName(args.repo)}.list`
-    const path = (args.state === 'absent' ? has : off)?.path ?? own
-    return probeFile(host, { path, follow: true, contentLimit: 1024 * 1024 })
+    const paths = args.state === 'absent' ? holders.map(({ path }) => path) : [off?.path ?? own]
+    return Promise.all(
+      paths.map((path) => probeFile(host, { path, follow: true, contentLimit: 1024 * 1024 })),
+    )
   },
-  diff(args, answer): Change<{ work: TextFileChanges; answer: FileAnswer }> | undefined {
-    if (!answer) return undefined
-    const before = linesOfAnswer(answer)
-    const { lines } = before
-    const after = args.state === 'present' ? withSource(lines, args.repo) : withoutSource(lines, args.repo)
-    const empty = after.every((line) => line.trim() === '') && answer.path !== `${root}/sources.list`
-    const attributes = answer.file.kind === 'absent' ? { mode: args.mode } : {}
-    const body = empty ? undefined : joinLines(before, after)
-    const change = planTextFile(attributes, answer, body)
-    if (!change) return undefined
-    const update = args.update_cache ? ['update the package lists'] : []
-    return { ...change, summary: [...change.summary, ...update], data: { work: change.data, answer } }
+  diff(args, answers): Change<{ files: TextFileChanges[]; answers: FileAnswer[] }> | undefined {
+    const changes = answers.flatMap((answer) => planList(args, answer) ?? [])
+    if (changes.length === 0) return undefined
+    return {
+      ...changes[0],
+      summary: [
+        ...changes.flatMap(({ summary }) => summary),
+        ...(args.update_cache ? ['update the package lists'] : []),
+      ],
+      differences: changes.flatMap(({ differences = [] }) => differences),
+      data: { files: changes.map(({ data }) => data), answers },
+    }
   },
   async findMissing(host, { repo, state, update_cache }) {
     if (state === 'present' && update_cache) await reachRepository(host, repo)
     return []
   },
-  async apply(host, args, { data: { work, answer } }) {
-    await applyTextFile(host, work)
+  async apply(host, args, { data: { files, answers } }) {
+    for (const file of files) await applyTextFile(host, file)
     if (!args.update_cache) return {}
-    const spec = { ...plainSpec, use: 'apt', names: [], state: 'present' } as const
+    const spec = { ...plainSpec, ...args, use: 'apt', names: [], state: 'present' } as const
     try {
       await applyPackages(host, spec, { manager: 'apt', names: [], update: true, pending: false })
     } catch (error) {
-      await putBack(host, answer)
+      for (const answer of answers) await putBack(host, answer)
       throw error instanceof ModuleFailure
-        ? new ModuleFailure(`${error.message}\n${answer.path} was restored`, error.fields)
+        ? new ModuleFailure(
+            [error.message, ...answers.map(({ path }) => `${path} was restored`)].join('\n'),
+            error.fields,
+          )
         : error
     }
     return {}
@@ -131,4 +133,12 @@ async function putBack(host: ApplyHost, { path, file, content }: FileAnswer): Pr
     validate: '',
     follow: true,
   })
+}
+
+function planList(args: Args, answer: FileAnswer): Change<TextFileChanges> | undefined {
+  const before = linesOfAnswer(answer)
+  const after = (args.state === 'present' ? withSource : withoutSource)(before.lines, args.repo)
+  const empty = after.every((line) => line.trim() === '') && answer.path !== `${root}/sources.list`
+  const attributes = answer.file.kind === 'absent' ? { mode: args.mode } : {}
+  return planTextFile(attributes, answer, empty ? undefined : joinLines(before, after))
 }

@@ -75,6 +75,12 @@ const args = z
     const whole = lists || upgrade !== 'no' || autoremove || clean || autoclean || state === 'fixed'
     if (names.length > 1 || (names.length === 0 && !whole && value.deb === undefined))
       context.addIssue({ code: 'custom', message: 'name is required' })
+    if (value.deb !== undefined && (upgrade !== 'no' || ['absent', 'removed', 'build-dep'].includes(state)))
+      context.addIssue({
+        code: 'custom',
+        message: `only installs: it cannot be used with ${upgrade === 'no' ? `state: ${state}` : 'upgrade'}`,
+        path: ['deb'],
+      })
     if (names.length > 0 && value.deb !== undefined)
       context.addIssue({ code: 'custom', message: 'cannot be used together with name', path: ['deb'] })
     if (names.length > 0 && value.upgrade !== 'no')

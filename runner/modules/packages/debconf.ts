@@ -30,6 +30,8 @@ const args = z
     unseen: bool.default(false).describe('Do not mark the question as seen.'),
   })
   .superRefine((value, context) => {
+    if (value.question === undefined && value.value !== undefined)
+      context.addIssue({ code: 'custom', message: 'is required with value', path: ['question'] })
     for (const key of ['vtype', 'value'] as const)
       if (value.question !== undefined && value[key] === undefined && value.vtype !== 'seen')
         context.addIssue({ code: 'custom', message: 'is required with question', path: [key] })
@@ -105,7 +107,7 @@ export const debconf = defineModule({
     }
   },
   async apply(host, { name, question, vtype, value = '', unseen }) {
-    const stdin = `${name} ${question} ${vtype} ${reveal(value)}\n`
+    const stdin = `${name} ${question} ${vtype} ${normal(vtype, reveal(value))}\n`
     await mustRun(host, applyScript({ unseen: unseen ? 'yes' : 'no' }, { stdin }), `answer ${question}`)
     return {}
   },

@@ -66,6 +66,7 @@ function specOf(args: Args): PackageSpec {
     ...(args.disable_excludes ? [`--setopt=disable_excludes=${args.disable_excludes}`] : []),
     ...each('disableplugin', args.disable_plugin),
     ...each('enableplugin', args.enable_plugin),
+    ...(args.sslverify ? [] : ['--setopt=sslverify=False']),
     ...(args.security ? ['--security'] : []),
     ...(args.bugfix ? ['--bugfix'] : []),
   ]
@@ -83,7 +84,6 @@ function specOf(args: Args): PackageSpec {
       ...(args.allowerasing ? ['--allowerasing'] : []),
       ...(args.nobest ? ['--nobest'] : []),
       ...(args.skip_broken ? ['--skip-broken'] : []),
-      ...(args.sslverify ? [] : ['--setopt=sslverify=False']),
       ...(args.cacheonly ? ['--cacheonly'] : []),
       ...(args.autoremove ? ['--setopt=clean_requirements_on_remove=True'] : []),
     ],

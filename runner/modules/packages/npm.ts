@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { expandPath } from '../files/lib/fragments.js'
 import { type Change, defineModule, ModuleFailure } from '../kit/module.js'
 import { mustRun, outputText, readJson } from '../kit/outcome.js'
 import { bool, name, path, word } from '../kit/schema.js'
@@ -30,9 +31,15 @@ const args = z
   })
   .superRefine((value, context) => {
     const issue = (message: string, at: string) => context.addIssue({ code: 'custom', message, path: [at] })
+    if (value.version !== undefined && value.name === undefined) issue('needs name', 'version')
+    if (value.ci && value.state === 'absent') issue('cannot be used with state: absent', 'ci')
     if (value.path === undefined && !value.global) issue('is required, unless global is set', 'path')
     if (value.state === 'absent' && value.name === undefined) issue('is required with state: absent', 'name')
   })
+
+const expand = `${expandPath}fs_expand "$path"
+path=$fs_path
+`
 
 type Args = z.output<typeof args>
 
@@ -46,7 +53,7 @@ const probeScript = shellScript(
   'probe-npm',
   'probe',
   ['npm', 'path', 'options', 'latest', 'without'],
-  `${useNpm}if [ -n "$path" ] && [ ! -d "$path" ]; then echo '{}'; exit 0; fi
+  `${expand}${useNpm}if [ -n "$path" ] && [ ! -d "$path" ]; then echo '{}'; exit 0; fi
 eval "set -- \\"\\$@\\" list --json --depth=0 $options"
 "$@" 2>/dev/null
 [ "$latest" = yes ] || exit 0
@@ -60,7 +67,7 @@ const applyScript = shellScript(
   'apply-npm',
   'apply',
   ['npm', 'path', 'words', 'without'],
-  `if [ -n "$path" ]; then mkdir -p -- "$path" || exit 1; fi
+  `${expand}if [ -n "$path" ]; then mkdir -p -- "$path" || exit 1; fi
 ${useNpm}eval "set -- \\"\\$@\\" $words"
 "$@" >&2`,
 )
@@ -70,7 +77,7 @@ const missingScript = shellScript(
   'missing-npm',
   'probe',
   ['npm', 'path', 'words', 'name', 'without'],
-  `${useNpm}if [ -z "$name" ]; then
+  `${expand}${useNpm}if [ -z "$name" ]; then
   [ -f "\${path:-.}/package.json" ] || printf 'file:%s\\n' "$path/package.json"
   exit 0
 fi
@@ -178,7 +185,10 @@ function stepsFor(args: Args, { installed, outdated }: State): string[][] {
       ? [...installed.values()].some((one) => !isThere(one)) || installed.size === 0
       : !isThere(installed.get(name)) || (version !== undefined && installed.get(name)?.version !== version)
   if (lacks) return [['install', subjectOf(args)]]
-  const isOld = state === 'latest' && (name === undefined ? outdated.length > 0 : outdated.includes(name))
+  const isOld =
+    state === 'latest' &&
+    version === undefined &&
+    (name === undefined ? outdated.length > 0 : outdated.includes(name))
   if (!isOld) return []
   return name === undefined ? [['update']] : [['install', `${name}@latest`]]
 }

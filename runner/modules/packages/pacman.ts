@@ -49,6 +49,7 @@ export const pacman = packageModuleOf({
     names: args.name ?? args.pkg ?? args.package ?? [],
     state: plainState(args.state),
     upgrade: args.upgrade ? 'upgrade' : undefined,
+    cache_valid_time: args.force ? 0 : args.cache_valid_time,
     purge: args.remove_nosave,
     options: [
       ...args.extra_args,

@@ -78,7 +78,8 @@ venv=$fs_path
 LC_ALL=C.UTF-8
 PIP_DISABLE_PIP_VERSION_CHECK=1
 PIP_NO_INPUT=1
-export LC_ALL PIP_DISABLE_PIP_VERSION_CHECK PIP_NO_INPUT
+PIP_QUIET=0
+export LC_ALL PIP_QUIET PIP_DISABLE_PIP_VERSION_CHECK PIP_NO_INPUT
 [ -z "$breaks" ] || export PIP_BREAK_SYSTEM_PACKAGES=1
 chdir=\${chdir:-/tmp}
 enter_chdir || exit 1
@@ -170,7 +171,10 @@ function subjectsOf(args: Args): string[] {
 const optionsOf = ({ state, extra_args }: Args): string[] => [
   ...(state === 'latest' || state === 'forcereinstall' ? ['-U'] : []),
   ...(state === 'forcereinstall' ? ['--force-reinstall'] : []),
-  ...splitShellWords(extra_args),
+  // The output of pip shows what changes, so it must not be quiet.
+  ...splitShellWords(extra_args)
+    .map((word) => (/^-[qvUI]+$/.test(word) ? word.replaceAll('q', '') : word))
+    .filter((word) => word !== '-' && word !== '--quiet'),
 ]
 
 /** Packages of Python. */
@@ -197,7 +201,14 @@ export const pip = defineModule({
     if (lacking.length === 0) return undefined
     const verb = args.state === 'absent' ? 'remove' : 'install'
     const words =
-      args.state === 'absent' ? ['uninstall', '-y', ...lacking] : ['install', ...optionsOf(args), ...subjects]
+      args.state === 'absent'
+        ? [
+            'uninstall',
+            '-y',
+            ...uninstallOptions(args),
+            ...(args.requirements === undefined ? lacking : subjects),
+          ]
+        : ['install', ...optionsOf(args), ...subjects]
     return {
       summary: [
         ...(state.pip || args.virtualenv === undefined
@@ -239,7 +250,7 @@ export const pip = defineModule({
     }
     return {
       ...fields,
-      changed: /Successfully (un)?installed/.test(fields.stdout) || data[0] === 'uninstall',
+      changed: /Successfully (un)?installed/.test(fields.stdout),
     }
   },
   result: (args) => ({
@@ -248,3 +259,9 @@ export const pip = defineModule({
     virtualenv: args.virtualenv ?? null,
   }),
 })
+
+/** Tasks often have the same `extra_args` for both states, but `pip uninstall` refuses the options of `pip install`. */
+const uninstallOptions = (args: Args): string[] =>
+  optionsOf(args).filter((word) =>
+    /^--(break-system-packages|isolated|require-virtualenv|root-user-action=.*)$/.test(word),
+  )

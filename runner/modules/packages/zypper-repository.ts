@@ -104,7 +104,7 @@ export const zypperRepository = defineModule({
     return { known: readRepos(known), told }
   },
   diff(args, { known, told }): Change<string> | undefined {
-    const wanted = told ?? wantedOf(args)
+    const wanted = told ? overridden(told, args) : wantedOf(args)
     const found = known.filter(
       (one) => one.alias === wanted.alias || (wanted.url !== '' && one.url === wanted.url),
     )
@@ -137,6 +137,16 @@ export const zypperRepository = defineModule({
   result: ({ name = null, repo = null, state }) => ({ name, repo, state }),
 })
 
+/** The repository of a `.repo` file, with the arguments that differ from their defaults. */
+const overridden = (repo: ZypperRepo, args: Args): ZypperRepo => ({
+  ...repo,
+  name: args.description ?? repo.name,
+  enabled: repo.enabled && args.enabled,
+  autorefresh: repo.autorefresh && args.autorefresh,
+  gpgcheck: repo.gpgcheck && !args.disable_gpg_check,
+  priority: args.priority ?? repo.priority,
+})
+
 const wantedOf = (args: Args): ZypperRepo => ({
   alias: args.name ?? '',
   url: (args.repo ?? '').replace(/\/+$/, ''),
@@ -161,7 +171,7 @@ const addCommand = ({ repo, priority }: Args, wanted: ZypperRepo) => [
   ...['zypper', '--non-interactive', 'addrepo', '--name', wanted.name],
   ...(wanted.gpgcheck ? ['--gpgcheck'] : ['--no-gpgcheck']),
   ...(wanted.enabled ? [] : ['--disable']),
-  ...(wanted.autorefresh ? ['--refresh'] : []),
+  ...(wanted.autorefresh ? ['--refresh'] : repo!.endsWith('.repo') ? ['--no-refresh'] : []),
   ...(priority === undefined ? [] : ['--priority', `${priority}`]),
   ...(repo!.endsWith('.repo') ? [repo!] : [repo!, wanted.alias]),
 ]

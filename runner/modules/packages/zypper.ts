@@ -29,6 +29,12 @@ const args = z
   })
   .superRefine((value, context) => {
     const names = [value.name, value.pkg].filter((v) => v !== undefined)
+    if (value.state === 'dist-upgrade' && names.flat().some((one) => one !== '*'))
+      context.addIssue({
+        code: 'custom',
+        message: 'must be * with state: dist-upgrade, which upgrades all packages',
+        path: ['name'],
+      })
     const whole = value.update_cache || value.state === 'dist-upgrade'
     if (names.length > 1 || (names.length === 0 && !whole))
       context.addIssue({ code: 'custom', message: 'name is required' })

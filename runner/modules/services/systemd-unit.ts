@@ -20,7 +20,7 @@ export interface UnitChanges {
   readonly verb: 'start' | 'stop' | 'restart' | 'reload' | ''
 }
 
-const enabledStates = new Set(['enabled', 'enabled-runtime', 'static', 'alias', 'indirect', 'generated'])
+const enabledStates = new Set(['enabled', 'static', 'alias', 'indirect', 'generated'])
 
 /** @throws ModuleFailure for a unit that systemd cannot load */
 export function planUnit(spec: UnitSpec, { status }: UnitState): Change<UnitChanges> | undefined {

@@ -91,14 +91,14 @@ export const alternatives = defineModule({
   diff(args, state) {
     const { name, path = '' } = args
     const isKnown = state.known.includes(path)
-    const install = !isKnown && (args.state === 'selected' || args.state === 'present') ? ['install'] : []
+    const install = !isKnown && path !== '' && args.state !== 'absent' ? ['install'] : []
     const link = args.link ?? state.link
     if (install.length > 0 && link === '')
       throw new ModuleFailure(`link is required for the new group ${name}`)
     const steps = {
       present: install,
       selected: [...install, ...(state.value === path && state.status === 'manual' ? [] : ['set'])],
-      auto: state.status === 'auto' || state.status === '' ? [] : ['auto'],
+      auto: [...install, ...(state.status === 'auto' || state.status === '' ? [] : ['auto'])],
       absent: isKnown ? ['remove'] : [],
     }[args.state]
     if (steps.length === 0) return undefined

@@ -39,6 +39,11 @@ const args = z
   })
   .superRefine((value, context) => {
     const issue = (message: string, at: string) => context.addIssue({ code: 'custom', message, path: [at] })
+    for (const key of ['minute', 'hour', 'day', 'month', 'weekday'] as const)
+      if (value.state === 'present' && value.special_time !== undefined && value[key] !== '*')
+        issue('cannot be used together with special_time', key)
+    if (value.state === 'present' && value.env && value.disabled)
+      issue('cannot be used with env: use state: absent', 'disabled')
     if (value.state === 'present' && value.job === undefined) issue('is required', 'job')
     if (value.env && !/^[A-Za-z_][A-Za-z0-9_]*$/.test(value.name))
       issue('is not the name of a variable', 'name')

@@ -3,9 +3,8 @@ import { takenIds } from '../files/lib/missing-owners.js'
 import { type Change, defineModule, ModuleFailure } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
 import { bool, int, owner } from '../kit/schema.js'
-import { shellScript } from '../kit/script.js'
+import { shellScript, yesNo } from '../kit/script.js'
 import { joinWords } from '../kit/shell-words.js'
-import { withoutEffect } from '../kit/without-effect.js'
 import { accountPrograms } from './lib/account-files.js'
 
 const args = z.strictObject({
@@ -16,19 +15,21 @@ const args = z.strictObject({
     .default(false)
     .describe('With `absent`: remove the group even if it is the primary group of a user.'),
   state: z.enum(['present', 'absent']).default('present'),
-  ...withoutEffect('local'),
+  local: bool
+    .default(false)
+    .describe('Look for the group in /etc/group only, not in directories such as LDAP.'),
   system: bool.default(false).describe('Create a system group.'),
 })
 
 type Args = z.output<typeof args>
 
-const printGroup = `if command -v getent >/dev/null 2>&1; then
+const printGroup = `if [ "$local" = no ] && command -v getent >/dev/null 2>&1; then
   getent group -- "$name" || [ $? -eq 2 ]
 else
   awk -F: -v name="$name" '$1 == name' /etc/group
 fi`
 
-const probeScript = shellScript('probe-group', 'probe', ['name'], printGroup)
+const probeScript = shellScript('probe-group', 'probe', ['name', 'local'], printGroup)
 
 // groupdel removes no group that is the first of a user.
 const memberScript = shellScript(
@@ -42,7 +43,7 @@ awk -F: -v gid="$gid" 'gid != "" && $4 == gid { print $1; exit }' /etc/passwd`,
 const applyScript = shellScript(
   'apply-group',
   'apply',
-  ['words', 'name'],
+  ['words', 'name', 'local'],
   `${accountPrograms}eval "$words" >&2 || exit 1
 ${printGroup}`,
 )
@@ -58,7 +59,9 @@ export const group = defineModule({
   args,
   canPrefetch: true,
   async probe(host, args: Args) {
-    return { gid: gidOf((await host.query(probeScript({ name: args.name }))).stdout) }
+    return {
+      gid: gidOf((await host.query(probeScript({ name: args.name, local: yesNo(args.local) }))).stdout),
+    }
   },
   diff(args, { gid }): Change<keyof typeof programs> | undefined {
     if (args.state === 'absent')
@@ -76,7 +79,11 @@ export const group = defineModule({
     return member === '' ? [] : [`no_user:${member}`]
   },
   async apply(host, args, { data }) {
-    const script = applyScript({ words: joinWords(wordsOf(args, data)), name: args.name })
+    const script = applyScript({
+      words: joinWords(wordsOf(args, data)),
+      name: args.name,
+      local: yesNo(args.local),
+    })
     const gid = gidOf((await mustRun(host, script, `${data} group ${args.name}`)).stdout)
     return gid === undefined ? {} : { gid }
   },

@@ -15,7 +15,9 @@ const args = z
       .describe('Name or address of the host; with another port than 22, `[host]:2222`.'),
     key: name
       .optional()
-      .describe('Line for known_hosts, such as `host ssh-ed25519 AAAA…`. Required with `present`.'),
+      .describe(
+        'Line for known_hosts, such as `host ssh-ed25519 AAAA…`. Required with `present`. With `absent`, only this key is removed.',
+      ),
     path: path
       .default('~/.ssh/known_hosts')
       .describe('Path of the known_hosts file. Its directory must exist.'),
@@ -23,7 +25,7 @@ const args = z
     state: z.enum(['present', 'absent']).default('present'),
   })
   .superRefine(({ state, key, name }, context) => {
-    if (state === 'absent') return
+    if (state === 'absent' && key === undefined) return
     const [entry] = parseKnownHosts(key ?? '', '')
     if (!entry || !standsFor(entry, name.toLowerCase()))
       context.addIssue({
@@ -64,23 +66,29 @@ export const knownHosts = editsSharedFile({
 })
 
 function linesAfter(args: Args, lines: readonly string[]): readonly string[] {
-  const wanted = args.state === 'absent' ? undefined : parseKnownHosts(args.key!, '')[0]!
+  const wanted = parseKnownHosts(args.key ?? '', '')[0]
   let found = false
   const kept = lines.filter((line) => {
     const [entry] = parseKnownHosts(line, '')
-    if (!entry || entry.revoked || entry.authority || !standsFor(entry, args.name.toLowerCase())) return true
-    if (!wanted) return false
-    if (entry.keyType !== wanted.keyType) return true
+    if (!entry || !standsFor(entry, args.name.toLowerCase())) return true
+    if (!wanted) return entry.revoked || entry.authority
+    if (
+      entry.keyType !== wanted.keyType ||
+      entry.revoked !== wanted.revoked ||
+      entry.authority !== wanted.authority
+    )
+      return true
+    if (args.state === 'absent') return !entry.key.equals(wanted.key)
+    // A host may have any number of revoked keys and authorities.
+    if ((entry.revoked || entry.authority) && !entry.key.equals(wanted.key)) return true
     const same = !found && entry.key.equals(wanted.key)
     found ||= same
     return same
   })
-  if (!wanted || found) return kept
-  const [, ...rest] = args.key!.trim().split(/\s+/)
-  return [
-    ...kept,
-    [args.hash_host ? hashed(args.name.toLowerCase()) : args.key!.trim().split(/\s+/)[0], ...rest].join(' '),
-  ]
+  if (args.state === 'absent' || found) return kept
+  const words = args.key!.trim().split(/\s+/)
+  if (args.hash_host) words[words[0]!.startsWith('@') ? 1 : 0] = hashed(args.name.toLowerCase())
+  return [...kept, words.join(' ')]
 }
 
 /** As `ssh-keygen -H` writes it. */

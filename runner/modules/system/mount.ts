@@ -8,7 +8,7 @@ import { mustRun, outputText } from '../kit/outcome.js'
 import { bool, int, path, text } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { editsSharedFile } from '../kit/shared-file.js'
-import { editFstab, type MountPoint, readMounts } from './lib/fstab.js'
+import { editFstab, lacksOption, type MountPoint, readMounts } from './lib/fstab.js'
 
 const args = z
   .strictObject({
@@ -201,7 +201,7 @@ function stepFor(args: Args, mounted: MountPoint | undefined, differs: boolean):
     case 'mounted':
     case 'ephemeral':
       if (!mounted || !isSame(args, mounted)) return 'mount'
-      return differs ? 'remount' : ''
+      return differs || (args.state === 'ephemeral' && lacksOption(args.opts, mounted)) ? 'remount' : ''
     case 'remounted':
       return mounted ? 'remount' : 'mount'
     case 'unmounted':

@@ -31,7 +31,8 @@ const args = z
     owner: owner.optional(),
     group: owner.optional(),
     mode: mode.optional().describe('File mode of both files.'),
-    ...withoutEffect('backend', 'private_key_format', 'unsafe_writes'),
+    private_key_format: z.enum(['auto', 'ssh']).optional().describe('Both mean the format of OpenSSH.'),
+    ...withoutEffect('backend', 'unsafe_writes'),
   })
   .superRefine((value, context) => {
     const { type, size } = value

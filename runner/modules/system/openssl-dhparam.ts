@@ -1,7 +1,10 @@
 import { z } from 'zod'
-import { expandHome, findPath } from '../files/lib/fragments.js'
+import { applyFile } from '../files/lib/apply.js'
+import { attributesAfter, type SetAttributes } from '../files/lib/attributes.js'
+import { expandHome, findPath, printState } from '../files/lib/fragments.js'
 import { missingOwners } from '../files/lib/missing-owners.js'
 import { missingParent } from '../files/lib/missing-paths.js'
+import { Reader, readState } from '../files/lib/state.js'
 import { type Change, defineModule } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
 import { bool, int, mode, owner, path } from '../kit/schema.js'
@@ -28,7 +31,8 @@ const probeScript = shellScript(
   'probe-dhparam',
   'probe',
   ['path'],
-  `${expandHome}${findPath}fs_expand "$path"
+  `${expandHome}${findPath}${printState}fs_expand "$path"
+fs_state "$fs_path" yes no
 fs_find "$fs_path" || { echo absent; exit 0; }
 command -v openssl >/dev/null 2>&1 || { echo 'openssl is not installed on this host' >&2; exit 1; }
 openssl dhparam -in "$fs_path" -noout -text 2>/dev/null | sed -n 's/.*(\\([0-9]*\\) bit).*/\\1/p'`,
@@ -56,18 +60,27 @@ export const opensslDhparam = defineModule({
   name: 'openssl_dhparam',
   doc: {
     summary: 'Generate Diffie-Hellman parameters',
-    description: 'Owner and mode are set when the file is generated. The host needs openssl.',
+    description: 'The host needs openssl.',
     examples: [
       '- name: Generate parameters for nginx\n  openssl_dhparam: { path: /etc/nginx/dhparam.pem, size: 2048 }',
     ],
   },
   args,
   async probe(host, args: Args) {
-    return outputText((await host.query(probeScript({ path: args.path }))).stdout)
+    const reader = new Reader((await host.query(probeScript({ path: args.path }))).stdout)
+    return { file: readState(reader), now: outputText(reader.rest()) }
   },
-  diff({ path, size, state, force }, now): Change<string> | undefined {
+  diff(
+    { path, size, state, force, ...attributes },
+    { file, now },
+  ): Change<string | SetAttributes> | undefined {
     if (state === 'absent') return now === 'absent' ? undefined : { summary: [`remove ${path}`], data: '' }
-    if (now === `${size}` && !force) return undefined
+    if (now === `${size}` && !force) {
+      const { set, phrases } = attributesAfter(attributes, file)
+      return phrases.length === 0
+        ? undefined
+        : { summary: phrases.map((phrase) => `${phrase} of ${path}`), data: set }
+    }
     return { summary: [`generate ${path} (${size} bits)`], provides: [`file:${path}`], data: `${size}` }
   },
   async findMissing(host, args, { data }) {
@@ -75,6 +88,10 @@ export const opensslDhparam = defineModule({
     return [...(await missingParent(host, args.path)), ...(await missingOwners(host, args))]
   },
   async apply(host, { path, owner = '', group = '', mode = '' }, { data: size }) {
+    if (typeof size !== 'string') {
+      await applyFile(host, { kind: 'attributes', path, set: size, follow: true })
+      return {}
+    }
     const script = { ...applyScript({ path, size, owner, group, mode }), timeoutMs: 60 * 60_000 }
     await mustRun(host, script, `${size === '' ? 'remove' : 'generate'} ${path}`)
     return {}

@@ -2,10 +2,9 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { z } from 'zod'
 import { defineModule, ModuleFailure } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
-import { name, seconds, text } from '../kit/schema.js'
+import { name, nameList, seconds, text } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { isCommand, joinWords, splitShellWords } from '../kit/shell-words.js'
-import { withoutEffect } from '../kit/without-effect.js'
 import { pollHost } from './reconnect.js'
 
 const args = z.strictObject({
@@ -21,18 +20,21 @@ const args = z.strictObject({
     .optional()
     .describe('Command that reboots the host. Default: systemctl or reboot.'),
   msg: name.default('Reboot initiated by tsplay').describe('Message for logged-in users.'),
-  ...withoutEffect('search_paths', 'boot_time_command'),
+  search_paths: nameList.default([]).describe('Directories in which the reboot command is searched first.'),
+  boot_time_command: text
+    .default('cat /proc/sys/kernel/random/boot_id')
+    .describe('Shell command whose output differs after a reboot.'),
 })
 
 type Args = z.output<typeof args>
 
-const bootScript = shellScript('boot-id', 'probe', [], 'cat /proc/sys/kernel/random/boot_id')
+const bootScript = shellScript('boot-id', 'probe', ['boot'], 'eval "$boot"')
 
 const testScript = shellScript(
   'boot-test',
   'probe',
-  ['test'],
-  `cat /proc/sys/kernel/random/boot_id || exit 1
+  ['boot', 'test'],
+  `(eval "$boot") || exit 1
 if [ -n "$test" ]; then ( eval "$test" ) >&2 </dev/null || exit 1; fi`,
 )
 
@@ -40,8 +42,8 @@ if [ -n "$test" ]; then ( eval "$test" ) >&2 </dev/null || exit 1; fi`,
 const rebootScript = shellScript(
   'reboot-host',
   'apply',
-  ['delay', 'command', 'msg'],
-  `PATH=$PATH:/usr/sbin:/sbin
+  ['delay', 'command', 'msg', 'paths'],
+  `PATH=\${paths:+$paths:}$PATH:/usr/sbin:/sbin
 export PATH
 if [ -z "$command" ] && ! command -v systemctl >/dev/null 2>&1 && ! command -v reboot >/dev/null 2>&1; then
   echo 'this host has neither systemctl nor reboot' >&2
@@ -72,8 +74,8 @@ export const reboot = defineModule({
     ],
   },
   args,
-  async probe(host, _args: Args) {
-    return outputText((await host.query(bootScript({}))).stdout)
+  async probe(host, args: Args) {
+    return outputText((await host.query(bootScript({ boot: args.boot_time_command }))).stdout)
   },
   diff: (_args, bootId) => ({ summary: ['reboot the host'], provides: ['*'], data: bootId }),
   async apply(host, args, { data: before }) {
@@ -81,15 +83,16 @@ export const reboot = defineModule({
     const values = {
       delay: `${Math.max(1, args.pre_reboot_delay)}`,
       command: joinWords(splitShellWords(args.reboot_command ?? '')),
+      paths: args.search_paths.join(':'),
       msg: args.msg,
     }
     await mustRun(host, rebootScript(values), 'reboot the host')
     const isBack = (printed: Buffer) =>
-      printed.toString('utf8').trim() !== '' && outputText(printed).split('\n')[0] !== before
+      printed.toString('utf8').trim() !== '' && outputText(printed) !== before
     const patience = { timeout: args.reboot_timeout, pause: 1, attempt: Math.max(1, args.connect_timeout) }
     const answer = await pollHost(
       host,
-      testScript({ test: args.test_command }),
+      testScript({ boot: args.boot_time_command, test: args.test_command }),
       ({ code, stdout }) => code === 0 && isBack(stdout),
       patience,
     ).catch((error: unknown) => {

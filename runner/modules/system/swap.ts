@@ -99,6 +99,15 @@ const onScript = shellScript(
   `${keepContext}${reportDiskFull}PATH=$PATH:/usr/sbin:/sbin
 umask 077
 if [ "$make" = yes ]; then
+  # Only a swap file is replaced, or one that is still blank. The signature ends the first page.
+  if [ -e "$path" ]; then
+    start=device
+    if [ -f "$path" ]; then start=$(head -c 65536 "$path" | tr -d '\\000'); fi
+    case $start in
+      '' | *SWAPSPACE2*) ;;
+      *) printf '%s\\n' "$path exists and is not a swap file: remove it, or set another path" >&2; exit 1 ;;
+    esac
+  fi
   temp=$path.tsplay
   trap 'rm -f -- "$temp"' EXIT
   trap 'exit 143' HUP INT TERM

@@ -28,7 +28,11 @@ const args = z
           'that do not read the former at boot, such as Debian 13.',
       ),
     sysctl_set: bool.default(true).describe('Apply the setting immediately.'),
-    reload: bool.default(true).describe('Accepted for compatibility: only the changed value is applied.'),
+    reload: bool
+      .optional()
+      .describe(
+        '`true` applies the setting even with `sysctl_set: false`. Other settings of the file are not applied.',
+      ),
     ignoreerrors: bool.default(false).describe('Ignore settings that the kernel does not have.'),
   })
   .refine((v) => v.state === 'absent' || v.value !== undefined, { message: 'is required', path: ['value'] })
@@ -112,7 +116,8 @@ export const sysctl = editsSharedFile({
     const at = before.lines.findIndex(isIt)
     const others = before.lines.filter((line) => !isIt(line))
     const after = others.toSpliced(at < 0 ? others.length : at, 0, ...wanted)
-    const set = args.state === 'present' && args.sysctl_set && value !== normal(args.value!)
+    const set =
+      args.state === 'present' && (args.sysctl_set || args.reload === true) && value !== normal(args.value!)
     const unknown = set && value === undefined
     if (unknown && args.ignoreerrors && kept) return undefined
     const content = contentOf(joinLines(before, after))

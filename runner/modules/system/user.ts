@@ -4,14 +4,14 @@ import { missingAccounts, takenIds } from '../files/lib/missing-owners.js'
 import { defineModule, ModuleFailure } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
 import { reveal } from '../kit/schema.js'
-import { shellScript } from '../kit/script.js'
+import { shellScript, yesNo } from '../kit/script.js'
 import { joinWords } from '../kit/shell-words.js'
 import { accountPrograms } from './lib/account-files.js'
 import { keyVars, makeKey, showKey } from './lib/ssh-keys.js'
 import { type UserArgs, userArgs } from './lib/user-args.js'
 import { type Account, planUser, type Shadow, type UserKey, type UserState } from './lib/user-plan.js'
 
-const printAccount = `${findPath}${showKey}if command -v getent >/dev/null 2>&1; then
+const printAccount = `${findPath}${showKey}if [ "$local" = no ] && command -v getent >/dev/null 2>&1; then
   found=$(getent passwd -- "$name") || [ $? -eq 2 ] || exit 1
 else
   found=$(awk -F: -v name="$name" '$1 == name' /etc/passwd) || exit 1
@@ -32,7 +32,7 @@ fi`
 const probeScript = shellScript(
   'probe-user',
   'probe',
-  ['name', 'password', 'shadow', 'home', 'key_file'],
+  ['name', 'local', 'password', 'shadow', 'home', 'key_file'],
   `if [ -n "$password" ] || [ "$shadow" = yes ]; then
   [ -r /etc/shadow ] || { echo 'permission denied: /etc/shadow' >&2; exit 1; }
   now=$(awk -F: -v name="$name" '$1 == name { print $2 }' /etc/shadow) || exit 1
@@ -51,7 +51,7 @@ ${printAccount}`,
 const applyScript = shellScript(
   'apply-user',
   'apply',
-  ['words', 'name', 'password', 'home', 'skeleton', 'mask', 'key_file', 'makes_key', ...keyVars],
+  ['words', 'name', 'local', 'password', 'home', 'skeleton', 'mask', 'key_file', 'makes_key', ...keyVars],
   `${accountPrograms}${makeKey}eval "$words" >&2 || exit 1
 if [ -n "$password" ]; then printf '%s:%s\\n' "$name" "$password" | chpasswd -e >&2 || exit 1; fi
 # useradd makes the home of a new user; this is for one that has none.
@@ -59,8 +59,9 @@ if [ -n "$home" ] && [ ! -e "$home" ]; then
   mkdir -p -- "\${home%/*}/" && (umask 077 && mkdir -- "$home") || exit 1
   if [ -d "\${skeleton:-/etc/skel}" ]; then cp -R -- "\${skeleton:-/etc/skel}/." "$home" || exit 1; fi
   chown -R -- "$(id -u -- "$name"):$(id -g -- "$name")" "$home" || exit 1
+  mode=''
+  [ -n "$mask" ] || mode=$(awk '$1 == "HOME_MODE" { print $2 }' /etc/login.defs 2>/dev/null)
   [ -n "$mask" ] || mask=$(awk '$1 == "UMASK" { print $2 }' /etc/login.defs 2>/dev/null)
-  mode=$(awk '$1 == "HOME_MODE" { print $2 }' /etc/login.defs 2>/dev/null)
   chmod -- "\${mode:-$(printf '%o' "$((0777 & ~0\${mask:-022}))")}" "$home" || exit 1
 fi
 if [ "$makes_key" = yes ]; then
@@ -104,6 +105,7 @@ export const user = defineModule({
       shadow: asks ? 'yes' : 'no',
       home: args.home ?? '',
       key_file: keyFileOf(args),
+      local: yesNo(args.local),
     }
     const [same, ...lines] = outputText((await host.query(probeScript({ name, ...values }))).stdout).split(
       '\n',
@@ -137,6 +139,7 @@ export const user = defineModule({
       skeleton: args.skeleton ?? '',
       mask: args.umask ?? '',
       key_file: keyFileOf(args),
+      local: yesNo(args.local),
       makes_key: data.makesKey ? 'yes' : 'no',
       key_type: args.ssh_key_type,
       key_bits: `${args.ssh_key_bits ?? ''}`,

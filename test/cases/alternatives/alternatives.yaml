@@ -6,3 +6,10 @@
   args: { name: case-alt, link: /usr/local/bin/case-alt, path: $DIR/one }
   expect: {}
   verify: test "$(readlink -f /usr/local/bin/case-alt)" = "$DIR/one"
+- name: auto registers the path
+  needs: systemd
+  setup: touch one
+  cleanup: update-alternatives --remove-all case-alt
+  args: { name: case-alt, link: /usr/local/bin/case-alt, path: $DIR/one, state: auto }
+  expect: {}
+  verify: test "$(readlink -f /usr/local/bin/case-alt)" = "$DIR/one"

@@ -101,3 +101,34 @@
   shells: [dash, bash]
   args: { keyring: $DIR/ring.asc, url: "http://127.0.0.1:1/" }
   expect: { error: "could not fetch http://127.0.0.1:1/" }
+- name: a keybox is not overwritten
+  setup: printf 12345678KBXf >ring.gpg
+  args:
+    keyring: $DIR/ring.gpg
+    data: |
+      -----BEGIN PGP PUBLIC KEY BLOCK-----
+
+      mDMEayvJ/xYJKwYBBAHaRw8BAQdAtoJrZPsGK7KWO0tpSGuGiEH9GBTrrkd2Cf3b
+      wSJigwO0D29uZUBleGFtcGxlLm9yZ4iQBBMWCAA4FiEEjAQNmFxpeFHH+pQiZZfV
+      qNjCHTkFAmsryf8CGwMFCwkIBwIGFQoJCAsCBBYCAwECHgECF4AACgkQZZfVqNjC
+      HTm9uAD+LvdLqik5WE+EC6Vut4lnfysP2V7ia1pfOP+cxQizxYAA/igt4uyReZME
+      l8wQno/O8D5/UaYM6spOP/sGT9W3N7AF
+      =M3vb
+      -----END PGP PUBLIC KEY BLOCK-----
+  expect: { error: is a keybox }
+- name: absent removes the key from all keyrings
+  needs: systemd
+  setup: |
+      tee /etc/apt/trusted.gpg.d/case-a.asc >/etc/apt/trusted.gpg.d/case-b.asc <<END
+      -----BEGIN PGP PUBLIC KEY BLOCK-----
+
+      mDMEayvJ/xYJKwYBBAHaRw8BAQdAtoJrZPsGK7KWO0tpSGuGiEH9GBTrrkd2Cf3b
+      wSJigwO0D29uZUBleGFtcGxlLm9yZ4iQBBMWCAA4FiEEjAQNmFxpeFHH+pQiZZfV
+      qNjCHTkFAmsryf8CGwMFCwkIBwIGFQoJCAsCBBYCAwECHgECF4AACgkQZZfVqNjC
+      HTm9uAD+LvdLqik5WE+EC6Vut4lnfysP2V7ia1pfOP+cxQizxYAA/igt4uyReZME
+      l8wQno/O8D5/UaYM6spOP/sGT9W3N7AF
+      =M3vb
+      -----END PGP PUBLIC KEY BLOCK-----
+      END
+  args: { id: 6597D5A8D8C21D39, state: absent }
+  expect: { runs: [3, 5] }

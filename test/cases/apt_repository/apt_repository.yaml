@@ -26,3 +26,9 @@
     - 2
     - 3
   verify: test ! -e /etc/apt/sources.list.d/tsplay-case.list
+- name: absent removes the line from all files
+  needs: systemd
+  setup: cd /etc/apt/sources.list.d; echo 'deb file:/srv/twice ./' | tee case-a.list >case-b.list
+  args: { repo: 'deb file:/srv/twice ./', state: absent, update_cache: false }
+  expect: { runs: [3, 5] }
+  verify: "! grep -rq twice /etc/apt/sources.list.d"

@@ -43,3 +43,11 @@
 - name: what Ansible says of a new file
   args: { path: $DIR/f, block: b, create: true }
   expect: { change: [create $DIR/f], result: { msg: File created } }
+- name: insertafter with an expression over several lines
+  setup: printf 'a\nb\nc\nd\n' > f
+  args: { path: $DIR/f, block: x, marker: '#{mark}', insertafter: '(?m)b\nc' }
+  expect: { after: "a\nb\nc\n#BEGIN\nx\n#END\nd\n" }
+- name: insertbefore with an expression over several lines
+  setup: printf 'a\nb\nc\nd\n' > f
+  args: { path: $DIR/f, block: x, marker: '#{mark}', insertbefore: '(?m)b\nc' }
+  expect: { after: "a\n#BEGIN\nx\n#END\nb\nc\nd\n" }

@@ -170,3 +170,31 @@
   setup: mkdir -p from/sub
   args: { src: $DIR/from, dest: $DIR/from/sub, remote_src: true }
   expect: { error: cannot be copied into itself }
+- name: validate applies to the files of a directory
+  files: { d/f: bad }
+  args: { src: d/, dest: $DIR/, validate: grep good %s }
+  expect: { error: validation failed }
+  verify: test ! -e f
+- name: follow applies to the files of a directory
+  files: { d/f: new }
+  setup: echo old > target; ln -s target f
+  args: { src: d/, dest: $DIR/, follow: true }
+  expect: {}
+  verify: test -L f && test "$(cat target)" = new
+- name: follow applies to the files of a directory of the host
+  setup: mkdir d to; echo new > d/f; echo old > target; ln -s ../target to/f
+  args: { src: $DIR/d/, dest: $DIR/to/, follow: true, remote_src: true }
+  expect: {}
+  verify: test -L to/f && test "$(cat target)" = new
+- name: directory_mode applies to the new directory of one file
+  files: { f: x }
+  args: { src: f, dest: $DIR/new/, directory_mode: "0700" }
+  expect: { runs: [1, 3] }
+  verify: test "$(stat -c %a new)" = 700
+- name: dangling and circular links stay links
+  files: { d/f: x }
+  setup: ln -s absent "$CONTROLLER/d/l"; ln -s . "$CONTROLLER/d/self"
+  args: { src: d/, dest: $DIR/out/, directory_mode: o-rx }
+  expect: { runs: [1, 5] }
+  verify: test "$(readlink out/l) $(readlink out/self) $(stat -c %a out)" = 'absent . 750' && rm out/self
+  second_run: skip

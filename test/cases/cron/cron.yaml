@@ -20,3 +20,9 @@
   args: { name: case, special_time: daily, user: debian, job: "true", cron_file: case }
   expect: {}
   verify: "test \"$(cat /etc/cron.d/case)\" = \"$(printf '#Ansible: case\\n@daily debian true')\""
+- name: a marker without its job does not take the next marker with it
+  needs: systemd
+  setup: "printf '#Ansible: a\\n#Ansible: b\\n@yearly root true\\n' >/etc/cron.d/case-marker"
+  cleanup: rm /etc/cron.d/case-marker
+  args: { name: a, cron_file: case-marker, state: absent }
+  expect: { after: "#Ansible: b\n@yearly root true\n" }

@@ -130,3 +130,29 @@
   args: { path: $DIR/a/../b, state: directory }
   expect: { change: [create $DIR/a/../b/] }
   verify: test -d a && test -d b
+- name: the mode of a new link applies to its target
+  setup: touch key; chmod 644 key
+  args: { src: key, dest: $DIR/l, state: link, mode: "0600", force: true }
+  expect: { runs: [1, 3], result: { state: link } }
+  verify: test "$(stat -c %a key)" = 600
+- name: without follow, the target of a link keeps its mode
+  setup: touch key; chmod 644 key; ln -s key l
+  args: { src: key, dest: $DIR/l, state: link, mode: "0600", follow: false }
+  expect: { change: none }
+- name: the mode of an existing hard link
+  setup: touch key; chmod 644 key; ln key l
+  args: { src: $DIR/key, dest: $DIR/l, state: hard, mode: "0600" }
+  expect: {}
+  verify: test "$(stat -c %a key)" = 600
+- name: touch preserves one timestamp
+  setup: touch -d @1000 f
+  args: { path: $DIR/f, state: touch, modification_time: preserve }
+  expect: {}
+  verify: test "$(stat -c %Y f)" = 1000 && test "$(stat -c %X f)" != 1000
+  second_run: changed
+- name: modification_time without touch
+  setup: touch -d @1000 f
+  args: { path: $DIR/f, modification_time: now }
+  expect: { change: [touch $DIR/f] }
+  verify: test "$(stat -c %Y f)" != 1000 && test "$(stat -c %X f)" = 1000
+  second_run: changed

@@ -42,3 +42,9 @@
   needs: systemd
   args: { chain: INPUT, destination_port: 9, jump: DROP }
   expect: { error: "unknown option" }
+- name: an ICMP type of IPv6, with counters, in a new chain
+  needs: systemd
+  args: { chain: case-6, chain_management: true, ip_version: ipv6, protocol: ipv6-icmp, icmp_type: echo-request, set_counters: 1 2, jump: ACCEPT }
+  expect: { requires: [] }
+  verify: ip6tables -S case-6 | grep -q 'icmpv6-type 128'
+  cleanup: ip6tables -F case-6; ip6tables -X case-6

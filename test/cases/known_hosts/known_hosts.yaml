@@ -10,3 +10,12 @@
   setup: printf 'h ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyZ\n' > k
   args: { name: h, path: $DIR/k, state: absent }
   expect: { after: "" }
+- name: absent with a key removes only that key
+  setup: printf 'h %s\n' 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyZ' 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0AAAA' 'ssh-rsa AAAAB3NzaC1yc2EAAAA=' > k
+  args: { name: h, key: h ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyZ, path: $DIR/k, state: absent }
+  expect: { after: "h ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0AAAA\nh ssh-rsa AAAAB3NzaC1yc2EAAAA=\n" }
+- name: an authority does not replace the key of the host
+  setup: echo 'h ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyZ' > k
+  args: { name: h, key: "@cert-authority h ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0AAAA", path: $DIR/k, hash_host: true }
+  expect: {}
+  verify: grep -q '^h ssh' k && grep -q '^@cert-authority |1|' k

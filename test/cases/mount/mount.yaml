@@ -18,3 +18,9 @@
   setup: printf '/dev/a none swap sw 0 0\n/swapfile none swap sw 0 0\n' > fstab
   args: { path: none, src: /swapfile, fstype: swap, state: absent, fstab: $DIR/fstab }
   expect: { after: "/dev/a none swap sw 0 0\n", runs: [2, 3] }
+- name: ephemeral applies changed options
+  needs: systemd
+  setup: mkdir m; mount -t tmpfs -o size=1m tmpfs m
+  cleanup: umount m
+  args: { path: $DIR/m, src: tmpfs, fstype: tmpfs, opts: "size=2m,noexec", state: ephemeral }
+  expect: { change: [remount $DIR/m], runs: [2, 3] }

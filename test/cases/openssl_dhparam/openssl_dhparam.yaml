@@ -14,3 +14,8 @@
   args: { path: $DIR/dh.pem, state: absent }
   expect: { change: [remove $DIR/dh.pem] }
   verify: test ! -e dh.pem
+- name: the mode of an existing file
+  shells: [dash, bash]
+  setup: openssl dhparam -out dh.pem 512 2>/dev/null; chmod 644 dh.pem
+  args: { path: $DIR/dh.pem, size: 512, mode: "0600" }
+  expect: { change: [mode 0644 → 0600 of $DIR/dh.pem] }

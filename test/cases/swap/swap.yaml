@@ -26,3 +26,8 @@
     runs:
     - 2
     - 2
+- name: a file with other data is not replaced
+  setup: echo data >f; touch fstab
+  args: { state: present, path: $DIR/f, size: 0M, fstab: $DIR/fstab }
+  expect: { error: exists and is not a swap file }
+  verify: test "$(cat f)" = data

@@ -29,3 +29,8 @@
 - name: "pull: nothing there"
   args: { mode: pull, src: $DIR/none/, dest: $CONTROLLER/g }
   expect: { requires: ["file:$DIR/none/"], error: does not exist on the host }
+- name: "pull: delete keeps an excluded file in a directory that the host lacks"
+  files: { to/gone/x: x, to/gone/keep.log: x }
+  setup: mkdir d
+  args: { mode: pull, src: $DIR/d/, dest: $CONTROLLER/to, delete: true, rsync_opts: ["--exclude=*.log"] }
+  expect: { change: [remove $CONTROLLER/to/gone/x on the controller], runs: [1, 1] }

@@ -22,3 +22,9 @@
   args: { name: case, masked: true }
   expect: {}
   verify: test "$(readlink /etc/systemd/system/case.service)" = /dev/null
+- name: a unit that is enabled only until the next boot
+  needs: systemd
+  setup: printf '[Service]\nExecStart=/bin/true\n[Install]\nWantedBy=multi-user.target\n' >/etc/systemd/system/case-once.service; systemctl enable --runtime case-once
+  cleanup: systemctl disable case-once; systemctl disable --runtime case-once; rm /etc/systemd/system/case-once.service; systemctl daemon-reload
+  args: { name: case-once, enabled: true }
+  expect: { change: [enable case-once.service] }

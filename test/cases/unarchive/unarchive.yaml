@@ -126,3 +126,9 @@
   args: { src: x.tgz, dest: $DIR/d, mode: "0750" }
   expect: { runs: [1, 2], uploads: 1 }
   verify: test "$(stat -c %a d d/w | tr '\n' ' ')" = "755 750 "
+- name: owner and mode apply to directories that the archive only implies
+  needs: root
+  setup: mkdir -p app/sub out; touch app/sub/f; tar -cf a.tar app/sub/f
+  args: { src: $DIR/a.tar, dest: $DIR/out, remote_src: true, owner: "65534", group: "65534", mode: "0640" }
+  expect: { runs: [2, 3] }
+  verify: test "$(stat -c %u:%g:%a out/app out/app/sub | uniq)" = 65534:65534:750

@@ -93,7 +93,7 @@ fi | sha256sum`,
 export const extract = shellScript(
   'extract-archive',
   'apply',
-  ['src', 'dest', 'sha', 'temp', 'names', 'top', 'whole', 'options', 'owner', 'group', 'mode'],
+  ['src', 'dest', 'sha', 'temp', 'names', 'top', 'whole', 'options', 'owner', 'group', 'mode', 'parent_mode'],
   `${expandHome}${replacePath}${keepContext}${removeStaleTempFiles}${dropTempFiles}${removeParts}${reportDiskFull}${findArchive}stage=''
 trap '[ "$temp" != yes ] || fs_drop "$archive"; fs_drop "$stage"' EXIT
 trap 'exit 143' HUP INT TERM
@@ -123,6 +123,14 @@ fi || { why=$(fs_why .why); fail "nothing was changed in \${dest:-/}\${why:+: $w
 if [ -n "$owner" ]; then find . ! -name . -exec chown -h -- "$owner" {} + || exit 1; fi
 if [ -n "$group" ]; then find . ! -name . -exec chgrp -h -- "$group" {} + || exit 1; fi
 if [ -n "$mode" ]; then find . -depth ! -name . ! -type l -exec chmod -- "$mode" {} + || exit 1; fi
+# Directories that the archive only implies.
+make_parent() {
+  [ ! -d "$1/" ] || return 0
+  make_parent "\${1%/*}" && mkdir -p -- "$1" || return 1
+  if [ -n "$owner" ]; then chown -- "$owner" "$1" || return 1; fi
+  if [ -n "$group" ]; then chgrp -- "$group" "$1" || return 1; fi
+  [ -z "$parent_mode" ] || chmod -- "$parent_mode" "$1"
+}
 attributes_of() {
   # With fewer than five digits the set-id bits of a directory stay.
   chmod -- "00$(stat -c %a -- "$1")" "$2" || return 1
@@ -131,7 +139,7 @@ attributes_of() {
 printf '%s\\n' "$names" | while IFS= read -r from && IFS= read -r to; do
   [ -e "./$from" ] || [ -L "./$from" ] || continue
   to=$dest/$to
-  [ -d "\${to%/*}/" ] || mkdir -p -- "\${to%/*}" || exit 1
+  make_parent "\${to%/*}" || exit 1
   if [ -d "./$from" ] && [ ! -L "./$from" ]; then
     if [ -L "$to" ]; then rm -f -- "$to" || exit 1; fi
     if [ -d "$to" ]; then attributes_of "./$from" "$to" || exit 1

@@ -1,5 +1,5 @@
 import { Secret } from '../../../secrets/secret.js'
-import { bool, reveal } from '../../kit/schema.js'
+import { bool, reveal, textList } from '../../kit/schema.js'
 import { joinWords } from '../../kit/shell-words.js'
 import type { Checksum } from './checksum.js'
 
@@ -86,4 +86,27 @@ export function webOptions({
 /** The header that says who asks; none without a user. */
 export function basicAuth(user: string | Secret | undefined): string[] {
   return user === undefined ? [] : [`Authorization: Basic ${Buffer.from(reveal(user)).toString('base64')}`]
+}
+
+export const unredirectedHeaders = textList
+  .default([])
+  .describe(
+    'Headers that must not follow a redirect to another server. Of those in `headers`, only `Authorization` and `Cookie` are supported.',
+  )
+
+/** curl sends all other headers to every server that it is redirected to. */
+export function checkUnredirected(
+  {
+    headers,
+    unredirected_headers: names,
+  }: { readonly headers: object; readonly unredirected_headers: readonly string[] },
+  issue: (message: string, at: string) => void,
+): void {
+  const sent = Object.keys(headers).map((name) => name.toLowerCase())
+  for (const name of names)
+    if (sent.includes(name.toLowerCase()) && !/^(authorization|cookie)$/i.test(name))
+      issue(
+        `${name} would follow redirects: send the secret as Authorization, or use the final URL without this argument`,
+        'unredirected_headers',
+      )
 }

@@ -63,3 +63,9 @@ function clearedBy(named: readonly Who[], isDirectory: boolean): number {
   if (!isDirectory) mask |= (named.includes('u') ? 0o4000 : 0) | (named.includes('g') ? 0o2000 : 0)
   return mask
 }
+
+/** The mode of a new directory for files with this mode: whoever may read it may also enter it, and its owner may fill it. */
+export function parentMode(spec: string): string {
+  const bits = Number.parseInt(modeAfter(spec, undefined, true), 8)
+  return (bits | ((bits & 0o444) >> 2) | 0o700).toString(8)
+}

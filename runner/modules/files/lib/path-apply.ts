@@ -2,7 +2,7 @@ import { type ApplyHost, ModuleFailure, type ResultFields } from '../../kit/modu
 import { mustRun } from '../../kit/outcome.js'
 import { applyFile } from './apply.js'
 import type { SetAttributes } from './attributes.js'
-import { makeDirectory, makeLink, removePath, setBelow, touchPath } from './path-scripts.js'
+import { makeDirectory, makeLink, removePath, setBelow, setTimes, touchPath } from './path-scripts.js'
 import { fileFields } from './result.js'
 import { Reader, readState } from './state.js'
 
@@ -17,7 +17,9 @@ export type PathChanges = { readonly path: string } & (
       readonly group: string
       readonly label: string
     }
-  | { readonly kind: 'touch'; readonly set: SetAttributes; readonly times: 'now' | 'preserve' }
+  | { readonly kind: 'touch'; readonly set: SetAttributes; readonly times: string }
+  | { readonly kind: 'times'; readonly times: string }
+  | { readonly kind: 'sequence'; readonly first: PathChanges; readonly second: PathChanges }
   | {
       readonly kind: 'link'
       readonly src: string
@@ -41,6 +43,14 @@ export async function applyPath(host: ApplyHost, work: PathChanges): Promise<Res
     case 'absent':
       await mustRun(host, removePath({ path }), `remove ${path}`)
       return { path, state: 'absent' }
+    case 'sequence': {
+      const fields = await applyPath(host, work.first)
+      await applyPath(host, work.second)
+      return fields
+    }
+    case 'times':
+      await mustRun(host, setTimes({ path, times: work.times }), `touch ${path}`)
+      return {}
     case 'attributes':
       return applyFile(host, work)
     case 'link': {

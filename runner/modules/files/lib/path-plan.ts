@@ -17,8 +17,8 @@ export interface PathSpec extends WantedAttributes {
   readonly recurse: boolean
   readonly force: boolean
   readonly follow: boolean
-  readonly modification_time: 'now' | 'preserve'
-  readonly access_time: 'now' | 'preserve'
+  readonly modification_time?: 'now' | 'preserve' | undefined
+  readonly access_time?: 'now' | 'preserve' | undefined
 }
 
 /** What is not asked of a path. */
@@ -26,8 +26,6 @@ export const pathDefaults = {
   recurse: false,
   force: false,
   follow: false,
-  modification_time: 'now',
-  access_time: 'now',
 } as const
 
 /** One kind of mode, owner and context among the files below a folder. */
@@ -54,7 +52,7 @@ export interface PathState {
 export async function probeFilePath(host: ProbeHost, spec: PathSpec): Promise<PathState> {
   const { path, recurse } = spec
   // A link that may lead to nothing may lead to what cannot be seen.
-  const src = spec.state === 'link' && spec.force ? '' : (spec.src ?? '')
+  const src = spec.state === 'link' && spec.force && !setsTarget(spec) ? '' : (spec.src ?? '')
   const { stdout } = await host.query(
     probePath({
       path,
@@ -93,6 +91,45 @@ function readBelow(line: string): Below {
 
 /** @throws ModuleFailure where something of another kind stands there */
 export function planPath(spec: PathSpec, state: PathState): Change<PathChanges> | undefined {
+  const { path, followed } = state
+  const change = planState(spec, state)
+  const times = timesOf(spec)
+  if (times === '' || spec.state === 'touch' || spec.state === 'absent' || followed.kind === 'absent')
+    return change
+  return inSequence(change, { summary: [`touch ${path}`], data: { kind: 'times', path, times } })
+}
+
+/** The options of `touch` for the timestamps to update. */
+function timesOf({ state, follow, access_time, modification_time }: PathSpec): string {
+  const isNow = (time: string | undefined) => (time === undefined ? state === 'touch' : time === 'now')
+  const letters = `${isNow(access_time) ? 'a' : ''}${isNow(modification_time) ? 'm' : ''}`
+  return letters && `-c${letters === 'am' ? '' : letters}${follow ? '' : 'h'}`
+}
+
+function inSequence(
+  first: Change<PathChanges> | undefined,
+  second: Change<PathChanges> | undefined,
+): Change<PathChanges> | undefined {
+  if (!first || !second) return first ?? second
+  return {
+    ...first,
+    summary: [...first.summary, ...second.summary],
+    differences: [...(first.differences ?? []), ...(second.differences ?? [])],
+    data: { kind: 'sequence', path: first.data.path, first: first.data, second: second.data },
+  }
+}
+
+const setsTarget = ({ state, follow, mode, owner, group }: PathSpec): boolean =>
+  state === 'hard' || (follow && (mode ?? owner ?? group) !== undefined)
+
+/** The attributes of the file that a link leads to. */
+function planTarget(spec: PathSpec, state: PathState): Change<PathChanges> | undefined {
+  const { source } = state
+  if (!setsTarget(spec) || !source || source.kind === 'absent' || source.kind === 'link') return undefined
+  return planAttributes({ ...spec, follow: true }, { ...state, followed: source })
+}
+
+function planState(spec: PathSpec, state: PathState): Change<PathChanges> | undefined {
   switch (spec.state) {
     case 'absent':
       if (state.file.kind === 'absent') return undefined
@@ -103,7 +140,7 @@ export function planPath(spec: PathSpec, state: PathState): Change<PathChanges> 
       return planTouch(spec, state)
     case 'link':
     case 'hard':
-      return planLink(spec, spec.state, state)
+      return inSequence(planLink(spec, spec.state, state), planTarget(spec, state))
     default:
       return planAttributes(spec, state)
   }
@@ -157,7 +194,7 @@ function planTouch(spec: PathSpec, state: PathState): Change<PathChanges> | unde
   const preserve = spec.modification_time === 'preserve' && spec.access_time === 'preserve'
   const { set, phrases } = attributesAfter(spec, followed)
   if (followed.kind !== 'absent' && preserve && phrases.length === 0) return undefined
-  const times = preserve ? 'preserve' : 'now'
+  const times = timesOf(spec)
   const made = followed.kind === 'absent'
   return {
     summary: [...(made ? [`create ${path}`] : preserve ? [] : [`touch ${path}`]), ...phrases],
@@ -172,7 +209,7 @@ function planLink(spec: PathSpec, kind: 'link' | 'hard', state: PathState): Chan
   const src = spec.src!
   const there = kind === 'link' ? file.kind === 'link' && file.target === src : isSame(file, source)
   const { set, phrases } = attributesAfter({ ...spec, mode: undefined }, file)
-  if (there && phrases.length === 0) return undefined
+  if (there && (kind === 'hard' || phrases.length === 0)) return undefined
   if (!there) refuseToReplace(spec, kind, state)
   const absolute = src.startsWith('/') ? src : `${parentOf(path)}/${src}`
   const missing = source?.kind === 'absent' && (!spec.force || kind === 'hard') ? [`file:${absolute}`] : []

@@ -136,7 +136,7 @@ export const touchPath = shellScript(
 fs_expand "$path"
 path=$fs_path
 if [ -e "$path" ]; then
-  if [ "$times" = now ]; then touch -c -- "$path" || exit 1; fi
+  if [ -n "$times" ]; then touch "$times" -- "$path" || exit 1; fi
 else
   umask 077
   set -C
@@ -184,3 +184,5 @@ fs_replace "$name" "$path" || exit 1
 fs_temp=''
 fs_state "$path" no no`,
 )
+
+export const setTimes = shellScript('set-times', 'apply', ['path', 'times'], 'touch "$times" -- "$path"')

@@ -42,7 +42,8 @@ entries=$(find . | sort) || exit 1
 printf '%s\\n' "$entries" | while IFS= read -r entry; do
   printf '%s\\n' "$entry"
   fs_state "$entry" no yes
-  fs_state "$path/\${entry#.}" no yes
+  if [ "$fs_file" = yes ]; then through=$follow; else through=no; fi
+  fs_state "$path/\${entry#.}" "$through" yes
 done`,
 )
 

@@ -1,4 +1,4 @@
-import { readdir, stat } from 'node:fs/promises'
+import { readdir, readlink, realpath, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import {
   type ApplyHost,
@@ -14,13 +14,14 @@ import { applyFile } from './apply.js'
 import { attributesOf, folderMode, type WantedAttributes } from './attributes.js'
 import { type Content, contentOfFile } from './content.js'
 import { expandHome, findPath, printState } from './fragments.js'
-import { newMode } from './mode.js'
+import { modeAfter, newMode } from './mode.js'
 import { applyPath, type PathChanges } from './path-apply.js'
 import { pathDefaults, planPath } from './path-plan.js'
 import { makeParents } from './path-scripts.js'
 import { type FileChanges, planFile, type WantedFile } from './plan.js'
 import { keepContext, plannedContext, setContext } from './selinux-context.js'
 import { type FileState, Reader, readState } from './state.js'
+import { validatorOf } from './validate.js'
 
 /** A directory of the controller or the host. Paths are relative to its place on the host; '.' is that place itself. */
 export interface WantedTree {
@@ -70,19 +71,33 @@ export async function readTree(
   const prefix = contentsOnly ? '' : basename(root)
   const folders = [{ path: '.' }, ...(prefix === '' ? [] : [{ path: prefix }])]
   const files: { path: string; content: Content; mode: string }[] = []
-  for (const entry of (await readdir(root, { recursive: true })).sort()) {
-    if (entry.includes('\n'))
-      throw new ModuleFailure(`a file name with a line break cannot be copied: ${entry}`)
-    const local = join(root, entry)
-    const found = await stat(local)
-    const path = prefix === '' ? entry : `${prefix}/${entry}`
-    if (found.isDirectory()) folders.push({ path })
-    else {
-      const mode = (found.mode & 0o7777).toString(8).padStart(4, '0')
-      files.push({ path, content: await contentOfFile(controller, local), mode })
+  const links: { path: string; target: string }[] = []
+  const walk = async (directory: string, relative: string, parents: readonly string[]): Promise<void> => {
+    const visited = [...parents, await realpath(directory)]
+    for (const name of (await readdir(directory)).sort()) {
+      const [local, path] = [join(directory, name), join(relative, name)]
+      if (name.includes('\n'))
+        throw new ModuleFailure(`a file name with a line break cannot be copied: ${path}`)
+      const found = await stat(local).catch(() => undefined)
+      // A dangling or circular link cannot be followed, so it stays a link.
+      if (!found || (found.isDirectory() && (await isCircular(local, visited))))
+        links.push({ path, target: await readlink(local) })
+      else if (found.isDirectory()) {
+        folders.push({ path })
+        await walk(local, path, visited)
+      } else if (found.isFile()) {
+        const mode = (found.mode & 0o7777).toString(8).padStart(4, '0')
+        files.push({ path, content: await contentOfFile(controller, local), mode })
+      } else throw new ModuleFailure(`${local} is not a file, directory or link, and cannot be copied`)
     }
   }
-  return { folders, files, links: [] }
+  await walk(root, prefix, [])
+  return { folders, files, links }
+}
+
+async function isCircular(directory: string, visited: readonly string[]): Promise<boolean> {
+  const real = join(await realpath(directory), '/')
+  return visited.some((parent) => `${parent}/`.startsWith(real))
 }
 
 const probeScript = shellScript(
@@ -95,7 +110,7 @@ fs_expand "$root"
 root=\${fs_path%/}
 printf '%s\\n' "\${HOME-}"
 printf '%s\\n' "$entries" | while IFS= read -r entry; do
-  [ -z "$entry" ] || fs_state "$root/$entry" no yes || exit 1
+  [ -z "$entry" ] || fs_state "$root/\${entry#* }" "\${entry%% *}" yes || exit 1
 done`,
 )
 
@@ -108,20 +123,30 @@ export async function probeTree(
   root: string,
   tree: WantedTree,
   policy: boolean,
+  follow: boolean,
 ): Promise<TreeState> {
-  const entries = [...tree.folders, ...tree.files].map(({ path }) => path).join('\n')
+  const entries = [...tree.folders, ...tree.files, ...tree.links]
+    .map((entry) => `${follow && 'content' in entry ? 'yes' : 'no'} ${entry.path}`)
+    .join('\n')
   const { stdout } = await host.query(probeScript({ root, entries, policy: policy ? 'yes' : 'no' }))
   const reader = new Reader(stdout)
   const home = reader.must('home')
   const place = (root.startsWith('~') ? home + root.slice(1) : root).replace(/\/$/, '')
   const states = (count: number) => Array.from({ length: count }, () => readState(reader))
-  return { root: place, folders: states(tree.folders.length), files: states(tree.files.length), links: [] }
+  return {
+    root: place,
+    folders: states(tree.folders.length),
+    files: states(tree.files.length),
+    links: states(tree.links.length),
+  }
 }
 
 interface TreeArgs extends WantedAttributes {
   readonly directory_mode?: string | undefined
   readonly backup: boolean
   readonly force: boolean
+  readonly follow: boolean
+  readonly validate?: string | undefined
 }
 
 /** What copying the tree would change. Directories that are there keep their owner and mode. */
@@ -137,7 +162,7 @@ export function planTree(
   if (missing.length === 0 && files.length === 0 && links.length === 0) return undefined
   const folders = missing.map(({ path, mode }) => ({
     path: path === '.' ? state.root : `${state.root}/${path}`,
-    mode: folderMode(args.directory_mode ?? mode ?? newMode(true)),
+    mode: folderMode(modeAfter(args.directory_mode ?? mode ?? newMode(true), mode, true)),
   }))
   const changes = [...files, ...links]
   return {
@@ -160,13 +185,19 @@ export function planTree(
 }
 
 function planFiles(args: TreeArgs, tree: WantedTree, state: TreeState): Change<FileChanges>[] {
-  const { backup, force } = args
+  const { backup, force, follow } = args
+  const validate = validatorOf(args.validate)
   return tree.files.flatMap(({ path, content, mode: own, keepMode }, at) => {
     const file = state.files[at]!
     const isWritten = file.kind !== 'file' || file.sha256 !== content.sha256
     const isKept = args.mode === 'preserve' || (keepMode && isWritten && args.mode === undefined)
     const attributes = { ...attributesOf(args), mode: isKept ? own : args.mode }
-    return planFile({ attributes, content, backup, force }, { path: `${state.root}/${path}`, file }) ?? []
+    return (
+      planFile(
+        { attributes, content, backup, force, follow, validate },
+        { path: `${state.root}/${path}`, file },
+      ) ?? []
+    )
   })
 }
 

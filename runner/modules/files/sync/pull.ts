@@ -140,17 +140,22 @@ async function unwanted(
   wanted: ReadonlySet<string>,
   exclude: readonly string[],
 ): Promise<string[]> {
-  const gone: string[] = []
-  const walk = async (above: string): Promise<void> => {
-    for (const one of await readdir(join(root, above), { withFileTypes: true }).catch(() => [])) {
-      const path = above === '' ? one.name : `${above}/${one.name}`
+  const walk = async (above: string): Promise<string[]> => {
+    const entries = await readdir(join(root, above), { withFileTypes: true }).catch(() => [])
+    const gone: string[] = []
+    for (const one of entries) {
+      const path = join(above, one.name)
       if (isExcluded(path, one.isDirectory(), exclude)) continue
-      if (!wanted.has(path)) gone.push(path)
-      else if (one.isDirectory()) await walk(path)
+      if (one.isDirectory()) gone.push(...(await walk(path)))
+      else if (!wanted.has(path)) gone.push(path)
     }
+    // A directory stays if it holds an excluded file.
+    const removed = new Set(gone)
+    return above !== '' && !wanted.has(above) && entries.every(({ name }) => removed.has(join(above, name)))
+      ? [above]
+      : gone
   }
-  await walk('')
-  return gone.sort()
+  return (await walk('')).sort()
 }
 
 export function planPull({ src, dest }: PullOptions, state: PullState): Change<PullState> | undefined {

@@ -57,23 +57,30 @@ function ruleStep(spec: UfwSpec, state: UfwState): string[][] {
   if (!spec.rule) return []
   const rule = normalRule(spec.rule)
   const { delete: remove, insert } = spec
-  const found = state.rules.filter((other) => isSameRule(other, rule))
+  // Unlike `any`, 0.0.0.0/0 and ::/0 mean one IP version.
+  const { from, to } = spec.rule
+  const family = familyOf(from) || familyOf(to)
+  const addresses = rule.from === 'any' && rule.to === 'any' ? { from, to } : {}
+  const found = state.rules.filter(
+    (other) => isSameRule(other, rule) && (family === 0 || other.v6 === (family === 6)),
+  )
   // ufw replaces the whole rule: without the old comment it would be lost.
   const comment = rule.comment || (found[0]?.comment ?? '')
-  const words = ruleWords({ ...rule, comment }, !remove)
+  const words = ruleWords({ ...rule, ...addresses, comment }, !remove)
   const command = rule.route ? ['route'] : []
   if (remove)
     return found.some((other) => other.action === rule.action)
       ? [['--force', ...command, 'delete', ...words]]
       : []
-  const family = familyOf(rule.from) || familyOf(rule.to)
   const needed = family === 4 ? [false] : family === 6 ? [true] : state.ipv6 ? [false, true] : [false]
   const right = (other: Rule) =>
     other.action === rule.action &&
     other.log === rule.log &&
     (rule.comment === '' || other.comment === rule.comment)
   if (needed.every((v6) => found.some((other) => other.v6 === v6 && right(other)))) return []
-  const count = state.rules.filter((other) => other.v6 === (family === 6)).length
+  // ufw numbers the IPv6 rules after those of IPv4.
+  const own = state.rules.filter((other) => other.v6 === (family === 6)).length
+  const count = family === 6 && own > 0 ? state.rules.length : own
   const place = insert !== undefined && found.length === 0 && insert <= count ? ['insert', `${insert}`] : []
   return [[...command, ...place, ...words]]
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { guardArgs } from '../../commands/creates-removes.js'
-import { useProxy } from '../../files/lib/download.js'
+import { checkUnredirected, unredirectedHeaders, useProxy } from '../../files/lib/download.js'
 import {
   attributes,
   bool,
@@ -62,15 +62,16 @@ export const args = z
     ca_path: text.optional().describe('File on the host with trusted CA certificates.'),
     follow_redirects: z
       .union([z.enum(['all', 'safe', 'none', 'urllib2']), bool])
-      .transform((v) => (v === 'all' ? 'all' : v === 'none' || v === false ? 'none' : 'safe'))
+      .transform((v) => (v === 'safe' ? 'safe' : v === 'none' || v === false ? 'none' : 'all'))
       .default('safe')
       .describe('`safe`: follow redirects of GET, HEAD and OPTIONS only. `all`: of all methods.'),
     timeout: seconds.default(30).describe('Time limit for the whole request, in seconds.'),
-    // Nothing is cached, and headers go to the server of the URL only.
-    ...withoutEffect('force', 'unredirected_headers'),
+    unredirected_headers: unredirectedHeaders,
+    ...withoutEffect('force'),
   })
   .superRefine((value, context) => {
     const issue = (message: string, at: string) => context.addIssue({ code: 'custom', message, path: [at] })
+    if (value.follow_redirects !== 'none') checkUnredirected(value, issue)
     for (const [name, other] of [
       ['url_username', 'user'],
       ['url_password', 'password'],

@@ -45,9 +45,7 @@ function apt(spec: PackageSpec, { names, pending }: PackageChanges): Commands {
     update: [...tool, 'update'],
     main: [
       ...when(names.length > 0, 'x').map(() => run(verb, '--', ...names)),
-      ...when(pending, 'x').map(() =>
-        run(...aptUpgrade(whole), ...when(spec.purge && whole === 'autoremove', '--purge'), ...subjects),
-      ),
+      ...when(pending, 'x').map(() => run(...aptUpgrade(whole), ...when(spec.purge, '--purge'), ...subjects)),
       ...(spec.clean ? [[...tool, spec.clean]] : []),
     ],
     locked: 'Could not get lock',

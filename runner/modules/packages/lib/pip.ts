@@ -34,14 +34,17 @@ interface PipArgs {
   readonly state: 'present' | 'absent' | 'latest' | 'forcereinstall'
   readonly requirements?: string | undefined
   readonly editable: boolean
+  readonly extra_args: string
   /** What pip is given. */
   readonly names: readonly string[]
 }
 
 /** Whether the list of what is installed tells all, or pip must be asked what it would do. */
-export function needOf({ state, requirements, editable, names }: PipArgs): 'list' | 'ask' {
+export function needOf({ state, requirements, editable, names, extra_args }: PipArgs): 'list' | 'ask' {
   if (state === 'absent' || state === 'forcereinstall') return 'list'
-  const isPlain = names.every((text) => readRequirement(text).name !== undefined)
+  const isPlain =
+    names.every((text) => readRequirement(text).name !== undefined && !text.includes('[')) &&
+    !decidingOption.test(extra_args)
   return state === 'latest' || requirements !== undefined || editable || !isPlain ? 'ask' : 'list'
 }
 
@@ -68,7 +71,14 @@ export function readPip(printed: string): PipState {
     lacking(args) {
       const subjects = args.names.filter((one) => one !== '-r' && one !== '-e')
       if (args.state === 'absent')
-        return subjects.filter((one) => installed.has(readRequirement(one).name ?? plainName(one)))
+        return subjects.filter((one) => {
+          // Only pip can tell which packages a file or URL names.
+          const name =
+            args.requirements === undefined
+              ? readRequirement(/#egg=([^&]+)/.exec(one)?.[1] ?? one).name
+              : undefined
+          return name === undefined ? installed.size > 0 : installed.has(name)
+        })
       if (args.state === 'forcereinstall' || lines.includes('no pip')) return subjects
       if (needOf(args) === 'ask') return would ? would.split(' ') : isTold ? [] : subjects
       return subjects.filter((one) => {
@@ -79,3 +89,7 @@ export function readPip(printed: string): PipState {
     },
   }
 }
+
+/** With these options, pip may install something although the named packages are installed. */
+const decidingOption =
+  /(?:^|\s)(?:-[qv]*[UIcert]|--(?:upgrade|force|ignore-installed|constraint|editable|requirement|target|prefix|root|python))/

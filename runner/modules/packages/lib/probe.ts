@@ -76,7 +76,8 @@ export async function probePackages(
 
 /** What apt-get is asked to play through, where dpkg alone cannot tell what would happen. */
 function simulated({ upgrade, buildDep, autoremove, names, deb, options }: PackageSpec): string[] {
-  if (upgrade !== undefined) return [...options, ...aptUpgrade(upgrade)]
+  if (upgrade !== undefined)
+    return [...options, ...(autoremove ? ['--auto-remove'] : []), ...aptUpgrade(upgrade)]
   if (buildDep) return [...options, 'build-dep', ...names]
   return autoremove && names.length === 0 && deb === undefined ? ['autoremove'] : []
 }

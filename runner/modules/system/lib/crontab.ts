@@ -25,7 +25,8 @@ function editJob(spec: CronSpec, lines: readonly string[]): readonly string[] {
   const at = lines.indexOf(mark)
   const entry = spec.state === 'absent' ? [] : [mark, jobLine(spec)]
   if (at < 0) return [...lines, ...entry]
-  return lines.toSpliced(at, 2, ...entry)
+  // The job may have been deleted by hand, without its marker.
+  return lines.toSpliced(at, lines[at + 1]?.startsWith('#Ansible: ') ? 1 : 2, ...entry)
 }
 
 function jobLine({

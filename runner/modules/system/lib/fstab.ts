@@ -53,3 +53,15 @@ export function editFstab(
 function same(now: readonly string[], wanted: readonly string[]): boolean {
   return wanted.every((word, at) => word === (now[at] ?? (at >= 4 ? '0' : undefined)))
 }
+
+/** Whether a mount lacks one of the options that the kernel reports for every file system, or has another size. */
+export function lacksOption(opts: string, mounted: MountPoint): boolean {
+  const active = mounted.opts.split(',')
+  return opts.split(',').some((option) => {
+    const [, amount, unit = ''] = /^size=(\d+)([mg])$/.exec(option.toLowerCase()) ?? []
+    if (amount && mounted.fstype === 'tmpfs')
+      return !active.includes(`size=${Number(amount) * (unit === 'g' ? 1024 ** 2 : 1024)}k`)
+    if (/^(exec|suid|dev)$/.test(option)) return active.includes(`no${option}`)
+    return /^(ro|rw|sync|no(exec|suid|dev|atime|diratime))$/.test(option) && !active.includes(option)
+  })
+}

@@ -1,6 +1,5 @@
 import { z } from 'zod'
 import { bool, int, name, nameList, owner, path, reveal, secretLine, text } from '../../kit/schema.js'
-import { withoutEffect } from '../../kit/without-effect.js'
 
 const plain = name.refine((v) => !v.includes(':'), 'must have no colon')
 
@@ -72,7 +71,9 @@ export const userArgs = z.strictObject({
     ),
   remove: bool.default(false).describe('With `absent`: also remove the home directory.'),
   state: z.enum(['present', 'absent']).default('present'),
-  ...withoutEffect('local'),
+  local: bool
+    .default(false)
+    .describe('Look for the user in /etc/passwd only, not in directories such as LDAP.'),
 })
 
 export type UserArgs = z.output<typeof userArgs>

@@ -96,6 +96,20 @@ describe.each(shellNames)('under %s', (name) => {
     await unchanged({ dest: folder(), clone: false })
   })
 
+  test('dest with a final slash, a remote branch, a reference, and an old commit with depth', async () => {
+    commit(`newer ${name}`)
+    const old = run('rev-parse', 'old')
+    for (const given of [
+      { version: 'origin/old', reference: repo },
+      { version: old, depth: 1 },
+      { version: old.slice(0, 9), depth: 1 },
+    ]) {
+      const args = { ...given, dest: `${folder()}/` }
+      expect((await play(args)).fields.after).toBe(old)
+      await unchanged(args)
+    }
+  })
+
   test('a bare one', async () => {
     const dest = folder()
     await play({ dest, bare: true })
@@ -108,4 +122,35 @@ describe.each(shellNames)('under %s', (name) => {
   test('a repository that cannot be reached is a failure', async () => {
     await expect(play({ repo: join(root, 'none'), dest: folder() }, false)).rejects.toThrow('does not')
   })
+})
+
+const playWith = (variables: object, args: object) =>
+  runModule(
+    git,
+    { repo, ...args },
+    { host: localHost(['sh'], { ...env, ...variables }), controller: {} as never },
+    true,
+  )
+
+test('GIT_SSH_COMMAND of the environment is used', async () => {
+  writeFileSync(join(root, 'ssh'), '#!/bin/sh\necho custom ssh >&2; exit 1\n', { mode: 0o755 })
+  await expect(
+    playWith(
+      { GIT_SSH_COMMAND: join(root, 'ssh') },
+      { repo: 'ssh://127.0.0.1:1/a', dest: join(root, 'by-ssh') },
+    ),
+  ).rejects.toThrow('custom ssh')
+})
+
+test('verify_commit checks the new commit, not the one that is checked out', async () => {
+  const key = join(root, 'key')
+  execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', key])
+  writeFileSync(`${key}.allowed`, `a@example.org ${readFileSync(`${key}.pub`)}`)
+  run('config', '--file', join(root, '.gitconfig'), 'gpg.ssh.allowedSignersFile', `${key}.allowed`)
+  run('-c', 'gpg.format=ssh', 'commit', '-q', '--allow-empty', `-S${key}`, '-m', 'signed')
+  const args = { dest: join(root, 'signed'), verify_commit: true }
+  await playWith({}, args)
+  for (const version of ['HEAD', 'main', commit('unsigned')])
+    await expect(playWith({}, { ...args, version })).rejects.toThrow('signature')
+  expect(readFileSync(join(args.dest, 'f'), 'utf8')).not.toBe('unsigned')
 })

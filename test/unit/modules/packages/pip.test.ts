@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -82,11 +83,33 @@ describe.each(shellNames)('under %s', (name) => {
   })
 })
 
-test('a real environment', { timeout: 120_000 }, async () => {
+/** Writes an empty package to `root`. */
+function writeWheel(name: string, metadata = ''): void {
+  const info = join(root, `${name}-1.dist-info`)
+  mkdirSync(info)
+  writeFileSync(join(info, 'METADATA'), `Metadata-Version: 2.1\nName: ${name}\nVersion: 1\n${metadata}`)
+  writeFileSync(join(info, 'WHEEL'), 'Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n')
+  writeFileSync(join(info, 'RECORD'), '')
+  execFileSync('python3', ['-m', 'zipfile', '-c', join(root, `${name}-1-py3-none-any.whl`), info])
+}
+
+test('a real environment', { timeout: 300_000 }, async () => {
   const { argv, env } = available[0]!
   const virtualenv = join(root, 'real')
   const host = localHost(argv, env)
-  const args = { name: 'pip', virtualenv, virtualenv_command: 'python3 -m venv' }
-  expect((await runModule(pip, args, { host, controller: {} as never }, true)).change).toBeDefined()
-  expect((await runModule(pip, args, { host, controller: {} as never }, false)).change).toBeUndefined()
+  writeWheel('aa')
+  writeWheel('bb', 'Provides-Extra: x\nRequires-Dist: aa; extra == "x"\n')
+  const requirements = join(root, 'requirements.txt')
+  writeFileSync(requirements, 'bb\n')
+  const common = { virtualenv, virtualenv_command: 'python3 -m venv', extra_args: `-q --no-index -f ${root}` }
+  const play = (args: object) =>
+    runModule(pip, { ...common, ...args }, { host, controller: {} as never }, true)
+  expect((await play({ name: 'pip' })).change).toBeDefined()
+  expect((await play({ requirements })).fields).toMatchObject({
+    changed: true,
+    stdout: expect.stringContaining('installed bb-1'),
+  })
+  expect((await play({ name: 'bb[x]' })).fields.stdout).toContain('Successfully installed aa-1')
+  expect((await play({ name: 'bb[x]' })).change).toBeUndefined()
+  expect((await play({ requirements, state: 'absent' })).fields.stdout).toContain('uninstalled bb-1')
 })

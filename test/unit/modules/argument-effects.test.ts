@@ -1,0 +1,92 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
+import { expect, test } from 'vitest'
+import { argumentsOf } from '../../../runner/modules/kit/doc.js'
+import { findModule, modules } from '../../../runner/modules/registry.js'
+import { refusedFor } from '../../support/hostile.js'
+
+/** Arguments that no code reads, as `argument` or `module.argument`, by the reason why the result is right all the same. */
+const harmless: Readonly<Record<string, string>> = {
+  'files are always replaced atomically': 'unsafe_writes get_url.tmp_dest',
+  'only the value that describes tsplay is accepted':
+    'decrypt postgresql_user.encrypted stat.get_mime stat.get_attributes openssh_keypair.private_key_format ' +
+    'synchronize.owner synchronize.group synchronize.archive synchronize.recursive synchronize.dirs synchronize.links synchronize.times',
+  'selects or installs a library or program with the same result':
+    'apt.force_apt_get apt.auto_install_module_deps apt_repository.install_python_apt dnf.install_repoquery dnf.use_backend ' +
+    'hostname.use openssh_keypair.backend openssl_dhparam.select_crypto_backend',
+  'tunes rsync and its connection, which are not used':
+    'compress partial delay_updates rsync_path rsync_timeout private_key dest_port set_remote_user use_ssh_args verify_host ssh_connection_multiplexing',
+  'affects only speed': 'unarchive.io_buffer_size iptables.numeric',
+  'is always done': 'force_basic_auth fetch.validate_checksum uri.force persist_config helm.replace',
+  'values are always quoted': 'trust_input mysql_user.column_case_sensitive',
+  'is for PPAs, which are refused': 'apt_repository.validate_certs',
+  'the module does not connect to a cluster':
+    'helm_repository.kubeconfig helm_repository.context helm_repository.validate_certs',
+}
+const excused = new Set(Object.values(harmless).flatMap((names) => names.split(' ')))
+
+const root = resolve(import.meta.dirname, '../../../runner/modules')
+const sources = new Map(
+  readdirSync(root, { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.endsWith('.ts') && !/^(control|kit|k3s)\//.test(path))
+    .map((path) => [join(root, path), readFileSync(join(root, path), 'utf8')]),
+)
+
+/** The code of a file and of all that it imports, without comments and sentences. */
+function codeOf(entry: string): string {
+  const files = new Set([entry])
+  for (const file of files)
+    for (const [, path] of sources.get(file)?.matchAll(/from '(\.[^']+)\.js'/g) ?? [])
+      files.add(resolve(dirname(file), `${path}.ts`))
+  return [...files]
+    .map((file) => sources.get(file) ?? '')
+    .join('\n')
+    .replace(/^\s*(\/\/|\/?\*).*|'[^'\n]*'/gm, (text) => (/^'\w+'$/.test(text) ? text : ''))
+}
+
+// yum_repository writes all its arguments to the file, whatever their names.
+const checked = Object.values(modules).filter(({ name }) => !/^(k3s_|yum_repository)/.test(name))
+
+test.each(checked)('$name reads each of its arguments', (module) => {
+  const code = codeOf(
+    [...sources.keys()].find((path) => sources.get(path)!.includes(`\n  name: '${module.name}',`))!,
+  )
+  const unread = argumentsOf(module).filter(
+    ({ name, description }) =>
+      /^Accepted\b/.test(description) ||
+      !new RegExp(`\\.${name}\\b|\\b${name}\\b(?!\\??:)|[{,] ${name}: \\w+ ?[,}=]`).test(code),
+  )
+  expect(
+    unread
+      .map(({ name }) => name)
+      .filter((name) => !excused.has(name) && !excused.has(`${module.name}.${name}`)),
+  ).toEqual([])
+})
+
+const request = { url: 'http://127.0.0.1/', dest: '/a', headers: { Token: 'a' } }
+
+test.each<[string, object, object]>([
+  ['apt', { state: 'absent', autoremove: true }, { deb: '/a.deb' }],
+  ['cron', { name: 'a', job: 'b', special_time: 'daily' }, { hour: 3 }],
+  ['cron', { name: 'a', job: 'b', env: true }, { disabled: true }],
+  ['debconf', { name: 'a', question: 'b', vtype: 'string', value: 'c' }, { question: undefined }],
+  ['get_url', request, { unredirected_headers: ['token'] }],
+  ['uri', request, { unredirected_headers: ['token'] }],
+  ['helm_repository', { name: 'a', repo_url: request.url }, { repo_password: 'b' }],
+  ['iptables', { chain: 'INPUT', source: '10.0.0.1' }, { flush: true }],
+  ['iptables', { chain: 'INPUT', source: '10.0.0.1' }, { policy: 'DROP' }],
+  ['k8s', { src: '/a', apply: true }, { merge_type: 'merge' }],
+  ['mysql_user', { name: 'a' }, { plugin_auth_string: 'x' }],
+  ['mysql_user', { name: 'a' }, { plugin_hash_string: 'x' }],
+  ['mysql_user', { name: 'a', password: 'x' }, { plugin: 'unix_socket' }],
+  ['mysql_user', { name: 'a' }, { tls_requires: { SUBJEKT: 'x' } }],
+  ['npm', { path: '/a' }, { version: '1' }],
+  ['npm', { path: '/a', name: 'a', state: 'absent' }, { ci: true }],
+  ['openssh_keypair', { path: '/a' }, { private_key_format: 'pkcs8' }],
+  ['ufw', { rule: 'allow', port: 22 }, { to_port: 23 }],
+  ['ufw', { rule: 'allow', port: 22, state: 'enabled' }, { rule: undefined }],
+  ['zypper', { state: 'dist-upgrade' }, { name: 'a' }],
+])('%s with %j refuses %o, which would lose an argument', (name, valid, added) => {
+  expect(refusedFor(findModule(name)!, valid)).toBeUndefined()
+  expect(refusedFor(findModule(name)!, { ...valid, ...added })).toEqual(Object.keys(added))
+})

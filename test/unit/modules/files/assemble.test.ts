@@ -1,0 +1,19 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { play, temporaryFolder } from '../../../support/playbook.js'
+
+const vault = `$ANSIBLE_VAULT;1.1;AES256
+31396362663863336166313138396263313435656466366466333434346234343333643365356531
+6438353731333135373130613864366662343162366362330a333764643161646531636332303434
+65613766343263633238653535323439643133343462616230366566366566613830356639323733
+3732316635373836620a663235663232356139623236316432633530336363376136373862626230
+6231
+`
+
+test('assemble decrypts fragments of the controller', async () => {
+  const dir = temporaryFolder({ 'parts/a': vault, password: 'x' })
+  const playbook = `- { hosts: all, gather_facts: false, tasks: [assemble: { src: parts, dest: ${dir}/out, remote_src: false }] }`
+  await play(playbook, { dir, args: ['--vault-password-file', join(dir, 'password')] })
+  expect(readFileSync(join(dir, 'out'), 'utf8')).toBe('plain\n')
+})
