@@ -103,7 +103,8 @@ function readOnlyRun(run: Run, trial: Trial, refuse: () => never, isOver: () => 
     ...run,
     hosts: new Map([...run.hosts, ...copies.map((copy) => [copy.name, copy] as const)]),
     emit(event) {
-      if (isOver() || isMoreThanReading(event)) refuse()
+      // Output arrives in a callback of the connection, which an exception would close.
+      if (event.type !== 'host_output' && (isOver() || isMoreThanReading(event))) refuse()
       events.push(event)
     },
     appliers: { for: () => async () => refuse() },

@@ -156,3 +156,14 @@ it('reports no clock offset after a playbook that takes long to read', async () 
   )
   expect(messages).toEqual(['h1: 0'])
 })
+
+it('survives output of a batch whose trial has ended', async () => {
+  // The lookup of the first batch ends all trials while the second one waits for its probe.
+  const cmd = "touch DIR/{{ lookup('pipe', 'echo h1') if own == 1 else 'h2' }}"
+  const { exitCode, read } = await runTasks(
+    [{ command: { cmd, creates: 'DIR/none' } }],
+    { serial: 1 },
+    { hosts: 2 },
+  )
+  expect([exitCode, read('h1'), read('h2')]).toEqual([0, '', ''])
+})
