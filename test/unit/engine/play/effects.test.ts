@@ -158,12 +158,8 @@ it('reports no clock offset after a playbook that takes long to read', async () 
 })
 
 it('survives output of a batch whose trial has ended', async () => {
-  // The lookup of the first batch ends all trials while the second one waits for its probe.
-  const cmd = "touch DIR/{{ lookup('pipe', 'echo h1') if own == 1 else 'h2' }}"
-  const { exitCode, read } = await runTasks(
-    [{ command: { cmd, creates: 'DIR/none' } }],
-    { serial: 1 },
-    { hosts: 2 },
-  )
-  expect([exitCode, read('h1'), read('h2')]).toEqual([0, '', ''])
+  // The command of the first batch ends all trials while the second one waits for its probe.
+  const command = { cmd: 'true', creates: "{{ omit if own == 1 else '/' }}" }
+  const { trace } = await runTasks([{ debug: { msg: 'first' } }, { command }], { serial: 1 }, { hosts: 2 })
+  expect(trace).toEqual(['debug h1: ok', 'command h1: changed', 'debug h2: ok', 'command h2: ok'])
 })
