@@ -64,6 +64,13 @@ function shownWords(argv: readonly string[]): string[] {
 /** Values that are not secret: true or false, and versions. */
 const harmless = /^(?:true|false|yes|no|v?\d+(?:\.\d+){1,2}(?:[-+.]?(?:alpha|beta|rc|k3s)\.?\d+)*)$/i
 
+/** Options of the shipped playbooks whose values are host names, paths or numbers. */
+const plainOptions =
+  /^(?:backup|backup_dir|batch|ca_dir|confirm|from|keep|lost|node|pool|replicas|snapshot|sqlite|k3s_channel)$/
+
+const isHarmless = (name: string, text: string): boolean =>
+  harmless.test(text) || (plainOptions.test(name) && /^[\w./,%+-]+$/.test(text))
+
 /** Variables by their names, files by their paths. */
 function shownVars(value: string): string {
   if (value.startsWith('@')) return `-e ${quoted(value)}`
@@ -72,7 +79,7 @@ function shownVars(value: string): string {
   return pairs
     .map(
       ([name, text]) =>
-        `-e ${quoted(name)}=${harmless.test(text) ? text : `<${name.replaceAll(/\W/g, '_')}>`}`,
+        `-e ${quoted(name)}=${isHarmless(name, text) ? text : `<${name.replaceAll(/\W/g, '_')}>`}`,
     )
     .join(' ')
 }

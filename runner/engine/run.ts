@@ -1,6 +1,7 @@
 import { InputError } from '../errors.js'
 import { type ExitCode, exitCodeOf, exitCodes } from '../exit-codes.js'
 import { EvaluationError } from '../expression/compiled.js'
+import { resolvePattern } from '../inventory/index.js'
 import { addHostModule } from '../modules/control/add-host.js'
 import { groupByModule } from '../modules/control/group-by.js'
 import type { PlanNode, Play, Prompt } from '../plan/plays.js'
@@ -111,7 +112,7 @@ async function runPlays(
     if (names.length === 0) {
       const pattern = patternOf(run, play)
       // An empty list asks for no host: a group that an earlier play could have filled.
-      if (pattern !== '')
+      if (pattern !== '' && !isLimitedAway(run, pattern))
         run.emit({ type: 'message', level: 'warning', text: `no host matches '${pattern}': play skipped` })
       continue
     }
@@ -125,6 +126,16 @@ async function runPlays(
     }
   }
   return { played, isComplete: true }
+}
+
+/** Whether the pattern has hosts, and --limit is the reason that none is left. */
+function isLimitedAway({ options, inventory }: Run, pattern: string): boolean {
+  try {
+    return Boolean(options.limit) && resolvePattern(inventory.current, pattern, {}).length > 0
+  } catch (error) {
+    if (error instanceof InputError) return false
+    throw error
+  }
 }
 
 /** An earlier play may have written its `vars_files`. A mistake in them fails its hosts: exit code 1 would say that none was touched. */

@@ -59,7 +59,7 @@ export function checkPlan(plan: Plan, options: CheckOptions): void {
     if (options.hasInventory) checkInventory(inventory, anywhere, options.report)
     for (const name of inPlay.used) used.add(name)
     if (!options.hasInventory) continue
-    if (!isLate) checkHosts(play, all, plan.inventory, produced, options)
+    checkHosts(play, all, plan.inventory, produced, isLate ? onlyRoleValues(options) : options)
   }
   const { extraVars, report } = options
   checkMisspelt({ inventory, extraVars, tasks: [...tasks.values()].flat(), used }, report)
@@ -78,6 +78,14 @@ function withLayers(known: Known, tasks: readonly Task[]): Known {
 
 /** Modules that make hosts and groups in the run: what a pattern means is only known then. */
 const hostMakers: ReadonlySet<string> = new Set(['add_host', 'group_by'])
+
+/** The run may add hosts, groups and variables, so only wrong values of role variables, and cycles, are reported. */
+const onlyRoleValues = (options: CheckOptions): CheckOptions => ({
+  ...options,
+  report: (problem) => {
+    if (problem.code === 'bad-argument' || problem.code === 'cycle') options.report(problem)
+  },
+})
 
 /** What depends on the hosts of a play: that there are any of that name, and what their variables say. */
 function checkHosts(

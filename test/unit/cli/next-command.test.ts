@@ -54,6 +54,7 @@ it.each([
   [['-i', 'web ansible_password=open,'], "-i 'web ansible_password=***,'"],
   [['--vault-password-file=secrets/file', '-bvv', '-lweb'], '--vault-password-file=secrets/file -bvv -lweb'],
   [['-e', 'pw=open'], '-e pw=<pw>'],
+  [['-e', 'sqlite=stop backup=backups/a from=x:pw@y'], '-e sqlite=stop -e backup=backups/a -e from=<from>'],
   [['-bvepw=open', 'site.yaml'], '-bv -e pw=<pw> site.yaml'],
   [
     ['--extra-vars=a="b c" k3s_version=v1.35.5+k3s1 debug=true'],

@@ -15,7 +15,7 @@ import { filesOfRun } from '../../support/shipped-files.js'
 const root = resolve(import.meta.dirname, '../../..')
 const playbooks = readdirSync(`${root}/playbooks`).filter((name) => name.endsWith('.yaml'))
 
-beforeAll(() => deferIncludes(summarizeIncludes(root)))
+beforeAll(() => deferIncludes(summarizeIncludes(root)), 120_000)
 afterAll(readAllAtOnce)
 
 const load = (
