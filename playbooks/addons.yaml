@@ -2,6 +2,8 @@
 # taints of nodes, etcdctl and the log of network policies. Objects of earlier runs that the inventory no longer
 # contains are deleted. cluster.yaml does the same at its end, if the inventory has add-ons.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: pools.yaml
+
 - name: Query the servers
   hosts: <%= vars.server_group ?? 'server' %>
   become: true
@@ -15,7 +17,7 @@
       run_once: true
 
 - name: Apply the addons
-  hosts: <%= [vars.server_group ?? 'server', ...groups[vars.agent_group ?? 'agent'] ?? []] %>
+  hosts: <%= k3sHosts(vars) %>
   become: true
   gather_facts: true
   roles: [k3s_cluster]

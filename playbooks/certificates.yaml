@@ -4,8 +4,13 @@
 #   -e ca_dir=DIRECTORY           installs new CAs from the controller
 #   -e service_account_key=true   creates a new signing key for service account tokens
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: all-servers.yaml
+  vars: { k3s_needs_all_servers: "<%= (vars.ca_dir ?? null) !== null || toBool(vars.service_account_key ?? false) %>" }
+
+- import_playbook: pools.yaml
+
 - name: Certificates
-  hosts: <%= [vars.server_group ?? 'server', ...groups[vars.agent_group ?? 'agent'] ?? []] %>
+  hosts: <%= k3sHosts(vars) %>
   become: true
   gather_facts: true
   roles: [k3s_certificates]
@@ -84,7 +89,7 @@
   tasks: *rotate
 
 - name: Finish the rotation
-  hosts: <%= [vars.server_group ?? 'server', ...groups[vars.agent_group ?? 'agent'] ?? []] %>
+  hosts: <%= k3sHosts(vars) %>
   become: true
   any_errors_fatal: true
   pre_tasks: *only_rotation

@@ -2,7 +2,7 @@
 # A second run changes nothing. After an interruption, the same command continues.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - name: Check the inventory
-  hosts: <%= [vars.server_group ?? 'server', ...groups[vars.agent_group ?? 'agent'] ?? []] %>
+  hosts: <%= k3sHosts(vars) %>
   gather_facts: false
   any_errors_fatal: true
   tasks:
@@ -12,8 +12,10 @@
       vars: { k3s_release_asked: <%= k3s_version %> }
       when: airgap_dir !== null && k3s_version !== null
 
+- import_playbook: pools.yaml
+
 - name: Prepare the nodes
-  hosts: <%= [vars.server_group ?? 'server', ...groups[vars.agent_group ?? 'agent'] ?? []] %>
+  hosts: <%= k3sHosts(vars) %>
   become: true
   gather_facts: true
   any_errors_fatal: true

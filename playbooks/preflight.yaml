@@ -1,7 +1,9 @@
 # Checks whether the hosts of an inventory can form a cluster. Changes nothing.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: pools.yaml
+
 - name: Check the hosts
-  hosts: <%= [vars.server_group ?? 'server', ...groups[vars.agent_group ?? 'agent'] ?? []] %>
+  hosts: <%= k3sHosts(vars) %>
   become: true
   gather_facts: true
   vars: { preflight_check_config: true }

@@ -2,6 +2,15 @@
 # -e drain=true drains each node first. --limit HOST reboots one host. After a failure or an interrupt, the same command continues with
 # the remaining hosts. -e min_uptime=3600 skips hosts that have booted in the last hour.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: pools.yaml
+
+- name: Check the inventory
+  hosts: <%= k3sHosts(vars) %>
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - import_role: { name: k3s_cluster, tasks_from: check-drain }
+
 - name: Check that the cluster works
   hosts: <%= vars.server_group ?? 'server' %>
   become: true
@@ -24,7 +33,7 @@
   roles: [{ role: k3s_power, power: rebooted }]
 
 - name: Finish
-  hosts: <%= [vars.server_group ?? 'server', ...groups[vars.agent_group ?? 'agent'] ?? []] %>
+  hosts: <%= k3sHosts(vars) %>
   become: true
   any_errors_fatal: true
   roles: [k3s_health]

@@ -5,7 +5,7 @@
 # if etcd would lose its majority), and if the host of a working node is unreachable.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - name: Plan the removal
-  hosts: &cluster <%= [vars.server_group ?? 'server', ...groups[vars.agent_group ?? 'agent'] ?? []] %>
+  hosts: &cluster <%= k3sHosts(vars) %>
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -22,6 +22,11 @@
 
     - import_role: { name: k3s_remove, tasks_from: query-nodes }
     - import_role: { name: k3s_remove, tasks_from: plan }
+
+    - name: Check that k3s can be stopped on the host
+      fail: { msg: "--limit excludes <%= k3s_removal.leave[0].host %>, so its k3s would join again: add it to the limit. Nothing was changed" }
+      run_once: true
+      when: k3s_removal.leave.some(node => node.ready && node.host !== null && !ansible_play_hosts_all.includes(node.host))
 
     # The hosts of the plays below: k3s_leave and k3s_stay.
     - import_role: { name: k3s_remove, tasks_from: group-hosts }

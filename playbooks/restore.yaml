@@ -5,6 +5,10 @@
 # List permanently lost servers: -e lost=a,b. If the cluster still works, confirm with its name (cluster_context):
 # -e confirm=NAME. After an interruption, the same command continues.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: all-servers.yaml
+
+- import_playbook: pools.yaml
+
 - name: Query the servers
   hosts: &servers >-
     <%= [vars.server_group ?? 'server', ...String(vars.lost ?? '').split(',').filter(host => host.trim()).map(host => '!' + host.trim())].join(':') %>

@@ -17,10 +17,13 @@
   roles: [k3s_agent]
 
 - name: Update labels, taints and addons
-  hosts: <%= [vars.server_group ?? 'server', ...groups[vars.agent_group ?? 'agent'] ?? []] %>
+  hosts: <%= k3sHosts(vars) %>
   become: true
   roles: [k3s_cluster]
   tasks:
     - include_role: { name: k3s_upgrade, tasks_from: nodes }
 
     - include_role: { name: k3s_addons, tasks_from: asked }
+
+    - include_role: { name: k3s_cluster, tasks_from: network-plugin }
+      when: k3s_server_settings['flannel-backend'] === 'none' && !ansible_check_mode

@@ -1,11 +1,11 @@
 # Adds and removes nodes to match the inventory, or resizes one pool of agents. Existing nodes are not restarted.
-#   tsplay -i inventory.yaml scale.yaml                              adds new hosts of the inventory
+#   tsplay -i inventory.yaml scale.yaml                              adds new hosts, and applies k3s_pool_sizes
 #   tsplay -i inventory.yaml scale.yaml -e pool=gpu -e replicas=5    resizes a pool (a group of agents); the last hosts leave first
 #   tsplay -i inventory.yaml scale.yaml -e prune=true                also removes nodes that are not in the inventory
 # -e force=true continues if draining takes too long.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - name: Plan the change
-  hosts: &cluster <%= [vars.server_group ?? 'server', ...groups[vars.agent_group ?? 'agent'] ?? []] %>
+  hosts: &cluster <%= k3sHosts(vars) %>
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -60,6 +60,7 @@
   hosts: <%= [...groups.k3s_leave ?? [], ...groups.k3s_idle ?? []] %>
   become: true
   gather_facts: false
+  any_errors_fatal: true
   vars: *request
   tasks:
     - import_role: { name: k3s_remove, tasks_from: check-host }
@@ -119,6 +120,14 @@
   roles:
     - role: k3s_agent
       vars: *join
+
+# Also for nodes that stay: an interrupted run may have joined them.
+- name: Set the labels that need the API
+  hosts: "<%= [...groups.k3s_join ?? [], ...groups.k3s_stay ?? []] %>"
+  become: true
+  gather_facts: false
+  tasks:
+    - import_role: { name: k3s_scale, tasks_from: labels }
 
 - name: Show the result
   hosts: *cluster

@@ -4,6 +4,9 @@
 #   tsplay -i inventory.yaml secrets-encryption.yaml -e rotate=true
 # enable and rotate encrypt all Secrets again and restart the servers one at a time. After an interruption, the same command continues.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: all-servers.yaml
+  vars: { k3s_needs_all_servers: "<%= toBool(vars.enable ?? false) || toBool(vars.rotate ?? false) %>" }
+
 - name: Plan the steps
   hosts: <%= vars.server_group ?? 'server' %>
   become: true

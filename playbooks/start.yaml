@@ -1,5 +1,7 @@
 # Starts k3s on all servers at the same time, because etcd needs a majority of its members, then on agents.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: pools.yaml
+
 - name: Start the servers
   hosts: <%= vars.server_group ?? 'server' %>
   become: true

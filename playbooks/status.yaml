@@ -2,8 +2,10 @@
 #   -e status_file=FILE   also write the status as JSON
 #   -e strict=true        fail if there is a problem
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: pools.yaml
+
 - name: Show the status
-  hosts: <%= [vars.server_group ?? 'server', ...groups[vars.agent_group ?? 'agent'] ?? []] %>
+  hosts: <%= k3sHosts(vars) %>
   become: true
   gather_facts: true
   gather_subset: [min]

@@ -1,5 +1,7 @@
 # Stops k3s on agents, then on servers. Pods keep running; -e kill=true stops them, too. start.yaml starts k3s again.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: pools.yaml
+
 - name: Stop the agents
   hosts: <%= k3s_agents %>
   become: true

@@ -2,6 +2,10 @@
 # old token gets the new one and restarts, one at a time, and then the agents in batches (-e batch=N or 25%).
 # Earlier snapshots need the old token: servers keep it in server/token-until-TIME.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: all-servers.yaml
+
+- import_playbook: pools.yaml
+
 - name: Change the token
   hosts: <%= vars.server_group ?? 'server' %>
   become: true

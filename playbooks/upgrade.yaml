@@ -5,7 +5,7 @@
 # server/tsplay of the data directory.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - name: Check the inventory
-  hosts: <%= [vars.server_group ?? 'server', ...groups[vars.agent_group ?? 'agent'] ?? []] %>
+  hosts: <%= k3sHosts(vars) %>
   gather_facts: false
   any_errors_fatal: true
   tasks:
@@ -15,10 +15,20 @@
       vars: { k3s_release_asked: <%= k3s_version %> }
       when: airgap_dir !== null && k3s_version !== null
 
-- name: Check the upgrade and bring the release to every node
-  hosts: <%= [vars.server_group ?? 'server', ...groups[vars.agent_group ?? 'agent'] ?? []] %>
+- import_playbook: pools.yaml
+
+- name: Find the hosts that have k3s
+  hosts: <%= k3sHosts(vars) %>
   become: true
   gather_facts: true
+  any_errors_fatal: true
+  tasks:
+    - include_role: { name: k3s_upgrade, tasks_from: not-installed }
+      when: facts.k3s.role === null
+
+- name: Check the upgrade and bring the release to every node
+  hosts: <%= k3sHosts(vars) %>
+  become: true
   any_errors_fatal: true
   pre_tasks:
     - name: Check that a release is given

@@ -61,16 +61,42 @@ export interface ReleaseFiles {
   readonly scripts: readonly string[]
 }
 
-/** k3s publishes one archive in several forms, and would import each of them: the smallest is enough. */
+/** The archives of images that k3s imports. */
+export const imageArchive = /\.(tar(\.(zst|gz|bz2|lz4))?|tzst)$/
+
+/** The images of k3s, and those of the user. k3s publishes its archive in several forms: the smallest is enough. */
 function imagesOf(files: readonly string[], arch: string): string[] {
   const named = (suffix: string) =>
     files.find((file) => nameOf(file) === `k3s-airgap-images-${arch}${suffix}`)
   const found = named('.tar.zst') ?? named('.tar.gz') ?? named('.tar')
-  return found === undefined ? [] : [found]
+  const others = files.filter((file) => {
+    const name = nameOf(file)
+    // The role k3s_addons takes the release of etcd from the same directory.
+    if (!imageArchive.test(name) || /^(\.|etcd-v.*-linux-)/.test(name)) return false
+    const [, stem, built = arch] = /^(.*)[-_.](amd64|arm64|arm|s390x)\.t/.exec(name) ?? []
+    return built === arch && stem !== 'k3s-airgap-images'
+  })
+  return [...(found === undefined ? [] : [found]), ...others]
 }
 
+/** Archives beside the subdirectories of releases: every release gets them, unless it has a file of that name. */
+export const sharedImages = (root: string, folder: string, files: readonly string[]): string[] =>
+  files.filter(
+    (file) =>
+      parentOf(file) === root &&
+      parentOf(folder) === root &&
+      imageArchive.test(file) &&
+      !nameOf(file).startsWith('k3s-airgap-images') &&
+      !files.includes(`${folder}/${nameOf(file)}`),
+  )
+
 /** @throws ReleaseFilesError where the folder has no binary for the architecture */
-export function releaseFiles(folder: string, files: readonly string[], arch: string): ReleaseFiles {
+export function releaseFiles(
+  folder: string,
+  files: readonly string[],
+  arch: string,
+  shared: readonly string[] = [],
+): ReleaseFiles {
   const own = files.filter((file) => parentOf(file) === folder)
   const binary = own.find((file) => nameOf(file) === binaryNames[arch])
   if (binary === undefined)
@@ -79,7 +105,7 @@ export function releaseFiles(folder: string, files: readonly string[], arch: str
     )
   return {
     binary,
-    images: imagesOf(own, arch),
+    images: imagesOf([...own, ...shared], arch),
     scripts: own.filter((file) => /^k3s-(killall|uninstall|agent-uninstall)\.sh$/.test(nameOf(file))),
   }
 }

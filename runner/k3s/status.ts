@@ -1,4 +1,5 @@
 import { X509Certificate } from 'node:crypto'
+import { hostOf as findHost, type InventoryHost } from './nodes/view.js'
 
 /** What this run knows of a host of the inventory. */
 export interface HostView {
@@ -38,6 +39,7 @@ export interface ClusterItem {
   readonly status?: {
     readonly conditions?: readonly Condition[]
     readonly nodeInfo?: { readonly kubeletVersion: string }
+    readonly addresses?: readonly { readonly address: string }[]
     readonly phase?: string
     readonly reason?: string
     readonly containerStatuses?: readonly {
@@ -54,6 +56,7 @@ function nodeOf({ metadata, spec, status }: ClusterItem) {
   const votes = condition('EtcdIsVoter')
   return {
     name: metadata.name,
+    addresses: (status?.addresses ?? []).map(({ address }) => address),
     ready: condition('Ready') === 'True',
     voter: votes === undefined ? null : votes === 'True',
     cordoned: spec?.unschedulable === true,
@@ -146,6 +149,9 @@ function hostOf(view: HostView, nodes: readonly Node[] | null, { minDays, now }:
 export interface StatusRequest {
   readonly cluster: string
   readonly hosts: readonly HostView[]
+  /** Hosts of the inventory that --limit excludes. */
+  readonly others?: readonly InventoryHost[]
+  readonly problems?: readonly string[]
   /** Nodes and pods, as a server told them; null: none did. */
   readonly items: readonly ClusterItem[] | null
   /** Servers were asked: without any, as with --limit, nothing is known of the nodes. */
@@ -162,6 +168,7 @@ export function statusOf(request: StatusRequest) {
   const nodes = items?.filter(({ kind }) => kind === 'Node').map(nodeOf) ?? null
   const hosts = request.hosts.map((view) => hostOf(view, nodes, request))
   const unlisted = (nodes ?? [])
+    .filter((node) => findHost(node, request.others ?? []) === null)
     .map(({ name }) => name)
     .filter((name) => !hosts.some((host) => (host.reachable ? host.name : host.host.toLowerCase()) === name))
   const pods = (items ?? []).filter((item) => item.kind === 'Pod' && !isWell(item)).map(podOf)
@@ -192,6 +199,7 @@ export function statusOf(request: StatusRequest) {
           (problem) => `${host.host}: ${problem}`,
         ),
       ),
+      ...(request.problems ?? []),
       ...unlisted.map((name) => `node ${name} is not in the inventory`),
       ...pods.map(({ name, state }) => `pod ${name}: ${state}`),
     ],

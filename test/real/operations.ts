@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
-import { busybox, checkRelease, createCanaries } from './canaries.js'
+import { checkRelease, createCanaries } from './canaries.js'
 import type { Cluster } from './cluster.js'
+import { leftovers } from './leftovers.js'
 
 export async function create(cluster: Cluster): Promise<void> {
   await cluster.play('cluster')
@@ -11,7 +12,7 @@ export async function create(cluster: Cluster): Promise<void> {
 }
 
 export async function verify(cluster: Cluster): Promise<void> {
-  await cluster.play('verify', `k3s_verify_image=${await busybox(cluster)}`)
+  assert.match(await cluster.play('verify'), /the network between all nodes works/)
 }
 
 /** cluster.yaml starts stopped nodes. An upgrade of stopped etcd is refused, because it could take no snapshot. */
@@ -38,12 +39,6 @@ export async function quorum(cluster: Cluster): Promise<void> {
   )
   await cluster.play('start')
 }
-
-const leftovers = `ls -d /etc/rancher /var/lib/rancher /var/lib/kubelet /run/k3s /run/flannel /usr/local/bin/k3s* 2>/dev/null
-ip -o link | grep -E 'cni0|flannel|veth'
-iptables-save | grep -iE 'KUBE-|CNI-|flannel'
-ps -eo args= | grep -E '[c]ontainerd|[s]leep 86399|[k]3s (server|agent)'
-exit 0`
 
 /** An agent joins with the release of the servers, and leaves a clean host. */
 export async function scale(cluster: Cluster): Promise<void> {

@@ -1,14 +1,19 @@
 import { checkCanaries } from './canaries.js'
 import type { Cluster } from './cluster.js'
+import * as daily from './daily.js'
 import * as operations from './operations.js'
 import * as recovery from './recovery.js'
 
-const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = { ...operations, ...recovery }
+const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
+  ...daily,
+  ...operations,
+  ...recovery,
+}
 
 export const stepNames = Object.keys(steps)
 
 /** Runs a step, and checks that the canaries have survived it. */
 export async function runStep(cluster: Cluster, name: string): Promise<void> {
   await steps[name]!(cluster)
-  if (name !== 'reset') await checkCanaries(cluster)
+  if (!['reset', 'plugin'].includes(name)) await checkCanaries(cluster)
 }

@@ -78,7 +78,11 @@ export const topologies = {
     datastore: 'external',
     steps: ['create', 'backup', 'token', 'upgrade', 'reset'],
   },
-  init: { ...plain(['server-1']), datastore: 'sqlite', steps: ['create', 'channel'] },
+  init: {
+    ...plain(['server-1']),
+    datastore: 'sqlite',
+    steps: ['create', 'pools', 'budget', 'limit', 'channel', 'reset', 'plugin'],
+  },
 } as const satisfies Record<string, Topology>
 
 export type TopologyName = keyof typeof topologies

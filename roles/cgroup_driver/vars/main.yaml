@@ -1,5 +1,5 @@
 cgroup_runtime_name: "<%= container_runtime === 'k3s' ? 'the containerd of k3s' : container_runtime %>"
-cgroup_pause_image: <%= vars.k3s_pause_image ?? '' %>
+cgroup_pause_image: <%= k3sPauseImage(vars) %>
 
 # How a runtime is asked for the driver in force, and what it said; nothing where it does not answer. Of containerd's runtimes, runc's
 # own options count.

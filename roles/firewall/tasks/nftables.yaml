@@ -29,6 +29,11 @@
     state: absent
   loop: <%= k3sOutdatedRules(vars) %>
 
+# The service loads the other tables, so it starts before they are read.
+- name: Enable nftables
+  systemd: { name: nftables, state: started, enabled: true }
+  when: firewall_starts === 'nftables'
+
 - name: Find cluster traffic that other tables block
   script: nftables.sh look <%= firewall_open_arguments %>
   check_mode: false
@@ -39,7 +44,3 @@
 - name: Allow cluster traffic in other tables
   script: nftables.sh set <%= firewall_open_arguments %>
   when: firewall_blocked.stdout.trim() !== ''
-
-- name: Enable nftables
-  systemd: { name: nftables, state: started, enabled: true }
-  when: firewall_starts === 'nftables'

@@ -18,7 +18,7 @@ firewall_node_ips: <%= [k3s_node_ip ?? k3s_settings['node-ip'] ?? []].flat().fla
 firewall_external_ips: <%= [k3s_settings['node-external-ip'] ?? []].flat().flatMap(each => each.split(',')) %>
 
 # Playbooks that change the cluster set these: its nodes, those whose facts this run has, and the addresses of nodes that have left.
-firewall_nodes: <%= k3s_nodes %>
+firewall_nodes: <%= k3s_members %>
 firewall_seen: <%= ansible_play_hosts %>
 firewall_gone: []
 firewall_peers: <%= k3sFirewallPeers(vars) %>

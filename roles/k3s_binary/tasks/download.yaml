@@ -3,13 +3,22 @@
     that: k3s_release !== null
     fail_msg: set k3s_version or k3s_channel, or airgap_dir with the files of a release
 
+- name: Look for curl or wget
+  inspect: { script: command -v curl || command -v wget || true }
+  register: k3s_downloader
+
 - name: Download k3s
   get_url:
     url: <%= k3s_release_url %>/<%= k3s_file %>
     checksum: sha256:<%= k3s_release_url %>/<%= k3s_checksums %>
+    via: "<%= k3s_downloader.stdout === '' ? 'controller' : 'host' %>"
     dest: <%= k3s_release_path %>
     mode: '0755'
     timeout: 30
     validate: <%= k3s_is_release %>
   environment: <%= extra_install_envs %>
   register: k3s_fetched
+  # A broken transfer is repeated; a refusal of the server, or a wrong file, is not.
+  until: "!k3s_fetched.failed || !/could not fetch/.test(k3s_fetched.msg) || / 40[134]\\b/.test(k3s_fetched.msg)"
+  retries: 2
+  delay: 1

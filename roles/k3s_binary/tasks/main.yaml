@@ -3,6 +3,10 @@
 - include_role: { name: k3s_cluster, tasks_from: release }
   when: k3s_version === null && k3s_release_undecided
 
+- name: Create the directory of the binary
+  file: { path: <%= k3s_bin_dir %>, state: directory }
+  when: facts.k3s.installed === null
+
 - include_tasks: folder.yaml
   when: airgap_dir !== null
 

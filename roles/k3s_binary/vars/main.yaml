@@ -3,7 +3,7 @@ k3s_arch: <%= facts.arch %>
 k3s_file: >-
   <%= { amd64: 'k3s', arm64: 'k3s-arm64', arm: 'k3s-armhf', s390x: 'k3s-s390x' }[k3s_arch] %>
 k3s_checksums: sha256sum-<%= k3s_arch %>.txt
-k3s_release_url: <%= k3s_mirror %>/<%= encodeURIComponent(k3s_release ?? '') %>
+k3s_release_url: <%= k3sReleaseUrl(vars) %>
 k3s_folder: >-
   <%= (airgap_dir ?? '').startsWith('/') ? airgap_dir : playbook_dir + '/' + airgap_dir %>
 # The release to look for in it; null: whatever it holds.

@@ -5,6 +5,10 @@
 - name: Make new keys and certificates
   when: k3s_rotation_stat.stat?.exists !== true
   block:
+    - include_role: { name: k3s_cluster, tasks_from: before-node }
+      vars: { k3s_node_action: restart }
+      when: k3s_before_node !== null
+
     - include_role: { name: k3s_power, tasks_from: spare.yaml }
 
     - name: Rotate the certificates, and start k3s in any case
@@ -21,6 +25,10 @@
           register: k3s_started
 
     - include_role: { name: k3s_power, tasks_from: ready.yaml }
+
+    - include_role: { name: k3s_cluster, tasks_from: after-node }
+      vars: { k3s_node_action: restart }
+      when: k3s_after_node !== null
 
     - name: Record that this host is finished
       copy: { content: '', dest: <%= k3s_rotation_file %>, mode: '0600' }

@@ -25,6 +25,7 @@ systemd_dir: /etc/systemd/system
 # tsplay's own.
 k3s_bin_dir: <%= vars.k3s_install_dir ?? '/usr/local/bin' %>
 k3s_files: {}
+k3s_pool_sizes: {}
 k3s_node_ip: null
 k3s_node_labels: {}
 k3s_node_taints: null
@@ -52,6 +53,8 @@ cgroup_driver: auto
 # How nodes that run are brought to another release.
 k3s_upgrade_drain: auto
 k3s_drain: {}
+k3s_before_node: null
+k3s_after_node: null
 k3s_upgrade_rollback: false
 k3s_upgrade_snapshot: true
 k3s_upgrade_fetch: null

@@ -55,7 +55,10 @@ argument_specs:
       container_runtime: { type: str, choices: [k3s, docker, containerd, crio], description: 'The container runtime. Default is the containerd of k3s, or docker if the configuration of k3s has `docker`.' }
       cgroup_driver: { type: str, default: auto, choices: [auto, systemd, cgroupfs], description: 'The cgroup driver of kubelet and container runtime. auto: the one in kubelet-arg, else systemd on hosts with systemd.' }
       k3s_upgrade_drain: { type: str, default: auto, choices: [auto, always, never], description: 'Whether a node is drained before its k3s is replaced. auto: when the minor version changes.' }
-      k3s_drain: { type: dict, default: {}, description: 'Options for draining: timeout (300 s), force, grace_period, disable_eviction and others of the module k8s_node.' }
+      k3s_pool_sizes: { type: dict, default: {}, description: 'The number of nodes for groups of agents, by group. The other hosts of such a group are spare, and no playbook joins them.' }
+      k3s_drain: { type: dict, default: {}, description: 'Options of every drain: timeout (300 s), pod_selector, force, grace_period, disable_eviction and others of the module k8s_node.' }
+      k3s_before_node: { type: path, description: 'Task file to run on a node before it is restarted, upgraded, rebooted or removed. Relative paths start in the directory of the inventory.' }
+      k3s_after_node: { type: path, description: 'Task file to run on a node once it is Ready again, or has left the cluster.' }
       k3s_upgrade_rollback: { type: bool, default: false, description: 'Whether a node returns to its previous release if the new one does not start.' }
       k3s_upgrade_snapshot: { type: bool, default: true, description: 'Save the data before an upgrade, and refuse the upgrade if that is not possible.' }
       k3s_upgrade_fetch: { type: path, description: 'Directory on the controller to copy the snapshot and the token to before an upgrade.' }

@@ -1,3 +1,5 @@
+- import_tasks: check-drain.yaml
+
 - name: Look for variables without effect
   k3s_unused_variables:
     names: <%= unique(ansible_play_hosts.flatMap(host => Object.getOwnPropertyNames(hostvars[host]))) %>

@@ -2,8 +2,13 @@
 # Servers in the order of an upgrade: those that keep the data come first, those that only use it last.
 k3s_servers: <%= k3sServers(vars) %>
 # A server is no agent, whatever other groups it is in: kubespray's inventories list control planes among the nodes.
-k3s_agents: <%= (groups[agent_group] ?? []).filter(host => !(groups[server_group] ?? []).includes(host)) %>
-k3s_nodes: <%= unique([...k3s_servers, ...k3s_agents]) %>
+k3s_agent_hosts: <%= (groups[agent_group] ?? []).filter(host => !(groups[server_group] ?? []).includes(host)) %>
+# All hosts, including spare ones: the configuration of nodes must not change with the size of a pool.
+k3s_nodes: <%= unique([...k3s_servers, ...k3s_agent_hosts]) %>
+# Without the spare hosts, which playbooks/pools.yaml puts into the group k3s_spare.
+k3s_agents: <%= k3s_agent_hosts.filter(host => !groups.k3s_spare?.includes(host)) %>
+k3s_members: <%= [...k3s_servers, ...k3s_agents] %>
+k3s_hooks: <%= k3sHooks(vars) %>
 k3s_first_server: <%= k3s_servers[0] %>
 k3s_is_server: <%= k3s_servers.includes(inventory_hostname) %>
 k3s_is_first_server: <%= inventory_hostname === k3s_first_server %>

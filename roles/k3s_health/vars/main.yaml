@@ -1,11 +1,12 @@
 # The servers that answered, for later plays too.
-k3s_answering: <%= k3s_servers.filter(host => hostvars[host].k3s_health_nodes?.rc === 0) %>
+k3s_health_answers: <%= k3sHealthAnswers(vars) %>
+k3s_answering: <%= k3s_servers.filter(host => k3s_health_answers[host] !== undefined) %>
 # A server whose API answers: this host, if it is one.
 k3s_api_host: "<%= k3s_answering.includes(inventory_hostname) ? inventory_hostname : k3s_answering[0] ?? null %>"
 # Its former name.
 k3s_speaker: <%= k3s_api_host %>
 k3s_known_nodes: >-
-  <%= k3s_api_host === null ? [] : fromJson(hostvars[k3s_api_host].k3s_health_nodes.stdout).items %>
+  <%= k3s_api_host === null ? [] : fromJson(k3s_health_answers[k3s_api_host]).items %>
 k3s_known_node: <%= k3s_known_nodes.find(node => node.metadata.name === k3s_node_name) ?? null %>
 # A server with its own API: an etcd-only server answers through another one, and cannot list the members.
 k3s_answering_api_host: >-

@@ -35,12 +35,13 @@ END
   echo "$found"
 }
 
+# /proc/mounts writes a space as \040, and printf %b needs \0040.
 mounts() {
-  while read -r _ path _; do
+  sed 's/\\/\\0/g' /proc/mounts | while read -r _ path _; do
     case $path in
       /run/k3s/* | /var/lib/kubelet/pods/* | /var/lib/kubelet/plugins/* | /run/netns/cni-*) printf '%b\n' "$path" ;;
     esac
-  done </proc/mounts | sort -ru
+  done | sort -ru
 }
 
 links() {

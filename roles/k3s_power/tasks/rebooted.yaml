@@ -1,3 +1,6 @@
+- include_role: { name: k3s_health, tasks_from: outside }
+  when: k3s_api_host === null
+
 - name: Check that the cluster works and knows the node
   assert:
     that: k3s_api_host !== null && (k3s_known_node !== null || !k3s_is_node)
@@ -16,6 +19,10 @@
   changed_when: false
   register: k3s_rebooted_before
 
+- include_role: { name: k3s_cluster, tasks_from: before-node }
+  vars: { k3s_node_action: reboot }
+  when: k3s_before_node !== null && k3s_reboots
+
 - import_tasks: spare.yaml
   when: k3s_reboots
 
@@ -33,9 +40,8 @@
     - name: Drain the node
       k8s_node:
         name: <%= k3s_node_name %>
-        drain: { timeout: <%= Number(k3s_drain_timeout) %> }
+        drain: <%= k3sDrainOptions(vars) %>
         kubectl: <%= k3s_kubectl %>
-        timeout: <%= Number(k3s_drain_timeout) + 60 %>
       delegate_to: <%= k3s_api_host %>
       when: k3s_is_node && k3s_reboots && drain
 
@@ -72,3 +78,7 @@
       retries: 30
       delay: 1
       when: k3s_is_node && !k3s_cordoned_by_others
+
+- include_role: { name: k3s_cluster, tasks_from: after-node }
+  vars: { k3s_node_action: reboot }
+  when: k3s_after_node !== null && (k3s_reboots || k3s_rebooted_before.stdout !== '')

@@ -1,3 +1,7 @@
+- include_role: { name: k3s_cluster, tasks_from: before-node }
+  vars: { k3s_node_action: restart }
+  when: k3s_before_node !== null
+
 - import_tasks: spare.yaml
 
 - name: Restart k3s
@@ -7,3 +11,7 @@
 - import_tasks: ready.yaml
 
 - import_tasks: remember.yaml
+
+- include_role: { name: k3s_cluster, tasks_from: after-node }
+  vars: { k3s_node_action: restart }
+  when: k3s_after_node !== null

@@ -1,6 +1,9 @@
 - name: Stop k3s
   service: { name: <%= k3s_unit %>, state: stopped, timeout: <%= k3s_stop_timeout %> }
 
+- include_role: { name: k3s_cluster, tasks_from: pods }
+  when: kill
+
 - name: Find containers that still run
   script: containers.sh look <%= quote(k3s_data_dir) %>
   check_mode: false

@@ -1,6 +1,6 @@
 k3s_remove_names: []
 k3s_remove_force: false
-k3s_drain_timeout: 300
+k3s_drain_timeout: null
 k3s_member_timeout: 120
 
 # Set during a run.

@@ -4,5 +4,5 @@ argument_specs:
     options:
       k3s_remove_names: { type: list, elements: str, default: [], description: 'Nodes to remove: names of nodes or of hosts.' }
       k3s_remove_force: { type: bool, default: false, description: 'Continue if draining takes too long, or if etcd would keep its majority but not survive another failure.' }
-      k3s_drain_timeout: { type: int, default: 300, description: 'Time limit for draining a node, in seconds.' }
+      k3s_drain_timeout: { type: int, description: 'Time limit for draining a node, in seconds. Default: the timeout of k3s_drain, or 300.' }
       k3s_member_timeout: { type: int, default: 120, description: 'Time limit for the removal of an etcd member, in seconds.' }

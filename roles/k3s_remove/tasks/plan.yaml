@@ -1,3 +1,5 @@
+- import_role: { name: k3s_cluster, tasks_from: check-drain }
+
 - name: Plan the removal
   k3s_removal_plan:
     answers: <%= k3s_answers %>

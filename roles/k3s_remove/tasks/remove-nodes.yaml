@@ -1,11 +1,27 @@
+- name: Prepare the hosts that leave
+  any_errors_fatal: true
+  block:
+    - include_role: { name: k3s_cluster, tasks_from: before-node }
+      vars: { k3s_node_action: remove }
+      when: k3s_before_node !== null && k3s_leaving_host_answers
+
 # A server stops before its member leaves etcd: a k3s that still runs would join again. A node that cannot leave works as before.
 - name: Remove the nodes
   block:
-    - name: Drain the nodes
-      script: drain.sh <%= k3s_drain_arguments %>
+    # All of them first: pods that leave one node must not move to the next.
+    - name: Cordon the nodes
+      k8s_node: { name: <%= item %>, schedulable: false, uncordon_if_killed: <%= k3s_drained_names %>, kubectl: <%= k3s_kubectl %> }
       delegate_to: <%= k3s_removal.api_host %>
+      loop: <%= k3s_drained_names %>
       run_once: true
-      changed_when: /^drained /m.test(k3s_drained.stdout)
+
+    - name: Drain the nodes
+      k8s_node: { name: <%= item.name %>, drain: <%= item.drain %>, uncordon_if_killed: <%= k3s_drained_names %>, kubectl: <%= k3s_kubectl %> }
+      delegate_to: <%= k3s_removal.api_host %>
+      loop: <%= k3s_removal_drains %>
+      loop_control: { label: <%= item.name %> }
+      run_once: true
+      ignore_errors: true
       register: k3s_drained
 
     - name: Stop k3s on the hosts that leave
@@ -42,4 +58,9 @@
       k8s_node: { name: <%= item %>, schedulable: true, kubectl: <%= k3s_kubectl %> }
       delegate_to: <%= k3s_removal.api_host %>
       loop: <%= k3s_drained_names.filter(name => !k3s_removed_names.includes(name)) %>
+      when: "!ansible_check_mode"
       run_once: true
+
+- include_role: { name: k3s_cluster, tasks_from: after-node }
+  vars: { k3s_node_action: remove }
+  when: k3s_after_node !== null && k3s_leaving_host_answers && k3s_removed_names.includes(k3s_leaving_node.name)

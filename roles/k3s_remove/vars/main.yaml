@@ -12,16 +12,19 @@ k3s_leaving_node: <%= k3s_removal.leave.find(node => node.host === inventory_hos
 k3s_leaving_seen: <%= vars.k3s_leaving_down?.seen ?? ' Ready=True' %>
 k3s_leaving_runs: <%= vars.k3s_leaving_facts?.unreachable === true && k3s_leaving_node.ready && k3s_leaving_seen.includes(' Ready=True') %>
 
-# What the scripts reported, a line for each node.
-k3s_drain_lines: <%= vars.k3s_drained?.stdout_lines ?? [] %>
-k3s_remove_lines: <%= vars.k3s_removed?.stdout_lines ?? [] %>
-k3s_not_drained: <%= k3s_drain_lines.filter(line => line.startsWith('kept ')).map(line => line.split(' ')[1]) %>
-k3s_drained_names: <%= k3s_drain_lines.filter(line => line.startsWith('cordoned ')).map(line => line.split(' ')[1]) %>
-k3s_removed_names: <%= k3s_remove_lines.filter(line => /^(gone|absent) /.test(line)).map(line => line.split(' ')[1]) %>
-k3s_not_removed_reasons: "<%= [...k3s_drain_lines, ...k3s_remove_lines].filter(line => line.startsWith('kept ')).map(line => line.slice(5)) %>"
+k3s_leaving_host_answers: <%= k3s_leaving_node !== null && vars.k3s_leaving_facts?.unreachable !== true %>
 
-k3s_drain_arguments: >-
-  <%= [k3s_binary_path, k3s_drain_timeout, k3s_remove_force ? 'yes' : 'no', ...k3s_removal.leave.map(node => node.name)].map(quote).join(' ') %>
+k3s_removal_drains: <%= k3sRemovalDrains(vars) %>
+# The nodes that this run cordons; others stay as they are.
+k3s_drained_names: <%= k3s_removal_drains.filter(node => !node.cordoned).map(node => node.name) %>
+k3s_drain_failures: "<%= k3s_remove_force ? [] : (vars.k3s_drained?.results ?? []).filter(result => result.failed) %>"
+k3s_not_drained: <%= k3s_drain_failures.map(result => result.item.name) %>
+# What remove.sh reported, a line for each node.
+k3s_remove_lines: <%= vars.k3s_removed?.stdout_lines ?? [] %>
+k3s_removed_names: <%= k3s_remove_lines.filter(line => /^(gone|absent) /.test(line)).map(line => line.split(' ')[1]) %>
+k3s_drain_reasons: <%= k3s_drain_failures.map(result => result.item.name + ' (' + result.msg.split('\nkubectl printed')[0] + ')') %>
+k3s_not_removed_reasons: "<%= [...k3s_drain_reasons, ...k3s_remove_lines.filter(line => line.startsWith('kept ')).map(line => line.slice(5))] %>"
+
 k3s_remove_arguments: <%= [k3s_binary_path, k3s_member_timeout, ...k3sRemoveArguments(vars)].map(quote).join(' ') %>
 
 # A server joins through another one: by itself it would not find the others, had it lost its data. The last one names itself.

@@ -28,9 +28,56 @@ limited() {
   if command -v timeout >/dev/null 2>&1; then timeout -s KILL "$patience" "$@"; else "$@"; fi
 }
 
+# /proc/mounts writes a space as \040, and printf %b needs \0040.
+mount_points() {
+  sed 's/\\/\\0/g' /proc/mounts | while read -r _ point _; do printf '%b\n' "$point"; done
+}
+
+# A path as /proc/mounts has it: the data directory may be a link.
+physical() {
+  readlink -f -- "$1" 2>/dev/null || printf '%s\n' "$1"
+}
+real_data=$(physical "$data") real_kubelet=$(physical "$root/var/lib/kubelet")
+[ -e "$data" ] || real_data=$(physical "$location")
+
+# Whether a mount point is a disk for files of k3s. It stays mounted and is emptied: otherwise the next boot brings the old data back.
+is_disk() {
+  case $1 in
+    # kubelet may have mounted its directory onto itself.
+    "$real_kubelet") [ "$(stat -c %d "$1")" != "$(stat -c %d "$1/..")" ] || grep -qs "^[^#]*[[:space:]]$1/*[[:space:]]" "$root/etc/fstab" ;;
+    "$real_kubelet"/pods | "$root"/var/log/pods | "$root"/var/log/containers | "$root"/var/lib/cni) ;;
+    "$root"/etc/rancher/k3s | "$root"/etc/rancher/node) ;;
+    *)
+      case ${1#"$real_data"/} in
+        agent/containerd/*/*) return 1 ;;
+        agent | agent/containerd | agent/containerd/* | data | storage) ;;
+        server | server/db | server/db/etcd | server/db/etcd/* | server/tls | server/cred) ;;
+        *) return 1 ;;
+      esac
+      ;;
+  esac
+}
+disks=$(mount_points | while IFS= read -r point; do if is_disk "$point"; then printf '%s\n' "$point"; fi; done)
+
+# contains DIRECTORY POINTS: whether it is one of these mount points, or has one below it.
+contains() {
+  [ -n "$2" ] && [ -d "$1" ] && [ ! -L "$1" ] || return 1
+  parent=$(physical "$1")
+  while IFS= read -r point; do
+    case $point/ in "$parent"/*) return 0 ;; esac
+  done <<END
+$2
+END
+  return 1
+}
+
+# Prints the paths that exist; for a directory with a disk, its content. A disk at storage holds volumes, and is not emptied.
 existing() {
   for path; do
-    if [ -e "$path" ] || [ -L "$path" ]; then echo "$path"; fi
+    case $path in */lost+found) continue ;; esac
+    if contains "$path" "$disks"; then
+      [ "$(physical "$path")" = "$real_data/storage" ] || (existing "$path"/* "$path"/.[!.]* "$path"/..?*)
+    elif [ -e "$path" ] || [ -L "$path" ]; then printf '%s\n' "$path"; fi
   done
 }
 
@@ -85,6 +132,11 @@ shared() {
   else cat; fi
 }
 
+# For what a network plugin has made: it belongs to k3s, unless the host has another Kubernetes.
+plugin() {
+  if [ "$known$another" = yesno ]; then cat; else also "$1"; fi
+}
+
 # The service of OpenRC, its log and the rotation of that. Without the service, files of these names belong to somebody else.
 of_openrc() {
   existing "$root"/etc/runlevels/*/"$1"
@@ -129,7 +181,7 @@ files() {
   {
     existing "$root"/etc/cni/net.d "$root"/opt/cni/bin | also cni
     existing "$root"/etc/calico "$root"/var/lib/calico "$root"/run/calico | also calico
-    existing "$root"/var/lib/cilium "$root"/run/cilium | also cilium
+    existing "$root"/var/lib/cilium "$root"/run/cilium "$root"/sys/fs/bpf/cilium "$root"/etc/cni/net.d/*-cilium.conf* | plugin cilium
     keeps password || existing "$root"/etc/rancher/node
   } | shared
   existing "$root"/etc/rancher/k3s
@@ -175,7 +227,7 @@ has_bridges() {
 put_back() {
   case $1 in
     /*) rm -f -- "$1" ;;
-    sysctl) sysctl -q -w "$2=$(sed -n "s/^sysctl $2 //p" "$record")" ;;
+    sysctl) sysctl -q -w "$2=$(sed -n "s|^sysctl $2 ||p" "$record")" ;;
     unit) systemctl enable --now "$2" ;;
     file) mv -f -- "$2.before-tsplay" "$2" ;;
     made) rm -f -- "$2" ;;
@@ -207,13 +259,19 @@ processes() {
 }
 
 mounts() {
-  while read -r _ path _; do
+  mount_points | while IFS= read -r path; do
+    if is_disk "$path"; then continue; fi
     case $path in
-      /run/k3s | /run/k3s/* | "$data"/agent/* | "$data"/data/* | "$data"/server/* | "$data"/storage/*) printf '%b\n' "$path" ;;
-      /var/lib/kubelet | /var/lib/kubelet/* | /run/netns/cni-*) printf '%b\n' "$path" | shared ;;
-      /run/cilium/*) printf '%b\n' "$path" | also cilium ;;
+      /run/k3s | /run/k3s/* | "$real_data"/agent/* | "$real_data"/data/* | "$real_data"/server/* | "$real_data"/storage/*) printf '%s\n' "$path" ;;
+      "$real_kubelet" | "$real_kubelet"/* | /run/netns/cni-*) printf '%s\n' "$path" | shared ;;
+      /run/cilium/*) printf '%s\n' "$path" | plugin cilium ;;
     esac
-  done </proc/mounts | sort -ru
+  done | LC_ALL=C sort -r
+}
+
+# Stopping the slice of all pods stops those below it.
+slices() {
+  if has_systemd && systemctl is-active --quiet kubepods.slice; then echo kubepods.slice | shared; fi
 }
 
 interfaces() {
@@ -222,9 +280,9 @@ interfaces() {
     case $link in
       cni0 | flannel.1 | flannel-v6.1 | kube-ipvs0 | flannel-wg | flannel-wg-v6) echo "$link" ;;
       nodelocaldns) echo "$link" | also cni ;;
-      cali* | vxlan.calico | vxlan-v6.calico) echo "$link" | also calico ;;
-      cilium_* | lxc*) echo "$link" | also cilium ;;
-      kube-bridge) echo "$link" | also kube-router ;;
+      cali* | vxlan.calico | vxlan-v6.calico) echo "$link" | plugin calico ;;
+      cilium_* | lxc_health | lxc????????????) echo "$link" | plugin cilium ;;
+      kube-bridge) echo "$link" | plugin kube-router ;;
       weave) echo "$link" | also weave ;;
       *) if [ -e "/sys/class/net/cni0/lower_$link" ]; then echo "$link"; fi ;;
     esac
@@ -236,7 +294,7 @@ rules_pattern() {
   chains=
   case $known$another$also in yesno* | yesyes*,kubelet,*) chains='|KUBE-|CNI-|FLANNEL-' ;; esac
   case $also in *,calico,*) chains="$chains|cali-" ;; esac
-  case $also in *,cilium,*) chains="$chains|CILIUM_|OLD_CILIUM_" ;; esac
+  case $known$another$also in yesno* | *,cilium,*) chains="$chains|CILIUM_|OLD_CILIUM_" ;; esac
   case $also in *,weave,*) chains="$chains|WEAVE" ;; esac
   [ -n "$chains" ] || return
   comment=
@@ -288,7 +346,7 @@ look() {
     if runs "$unit"; then echo "service $unit"; fi
   done
   kinds='files settings interfaces rules tables sets'
-  if [ "$known" = yes ]; then kinds="$kinds processes mounts routes"; fi
+  if [ "$known" = yes ]; then kinds="$kinds processes slices mounts routes"; fi
   for kind in $kinds; do
     "$kind" | sed "s/^asked //; /^left /!s|^|$kind |"
   done
@@ -318,7 +376,7 @@ END
 
 # Never across a mount point: mounted data belongs to somebody.
 remove_file() {
-  if [ ! -L "$1" ] && cut -d ' ' -f 2 /proc/mounts | grep -qE "^$(printf '%s' "$1" | sed 's/[].[*^$]/\\&/g')(/|\$)"; then
+  if contains "$1" "$(mount_points)"; then
     echo "not removed, because something is mounted below it: $1" >&2
   elif rm --help 2>&1 | grep -q one-file-system; then rm -rf --one-file-system -- "$1"
   else rm -rf -- "$1"; fi
@@ -331,8 +389,11 @@ remove() {
   done
   [ -e "$begun" ] || : >"$begun"
   units_of_k3s=$(all_services)
+  # First, as k3s advises: without its agent, the interfaces of Cilium can cut the host off.
+  ours interfaces | grep '^cilium_' | while read -r link; do ip link delete "$link" 2>/dev/null; done
   # shellcheck disable=SC2046 # lists of numbers
   kill -9 $(trees $(ours processes)) 2>/dev/null
+  ours slices | while read -r slice; do limited systemctl stop "$slice"; done
   ours mounts | while IFS= read -r path; do
     limited umount "$path" 2>/dev/null || limited umount -l "$path" || echo "still mounted: $path"
     case $path in /run/netns/cni-*) ip netns delete "${path##*/}" 2>/dev/null ;; esac
@@ -363,6 +424,15 @@ finish() {
   done
   rm -f -- "$begun"
   rmdir "$root/etc/rancher" "$root/var/lib/rancher"
+  [ "$known$another" = yesno ] || return
+  find "$root/usr/libexec/kubernetes" -depth -type d -exec rmdir {} \;
+  # The cache of kubectl, unless root uses it for another cluster.
+  if [ "$(ls -A "$root/root/.kube")" = cache ]; then remove_file "$root/root/.kube"; fi
+  # Sockets of the containerd of k3s. Other runtimes use the same directories.
+  if ! grep -qsE '^(containerd|crio|dockerd)' /proc/[0-9]*/comm; then
+    remove_file "$root/run/containerd"
+    remove_file "$root/run/nri"
+  fi
 } 2>/dev/null
 
 if [ "$doing" = look ]; then

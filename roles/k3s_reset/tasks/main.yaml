@@ -14,6 +14,9 @@
   loop: <%= k3s_reset_services %>
   when: k3s_reset_ours.length > 0
 
+- import_role: { name: k3s_cluster, tasks_from: pods }
+  when: k3s_reset_ours.length > 0 && !k3s_reset_others.some(item => item.startsWith('kubelet '))
+
 - name: Remove k3s
   script: host.sh remove <%= k3s_reset_arguments %>
   when: k3s_reset_ours.length > 0

@@ -6,6 +6,8 @@
     groups: <%= groups %>
     server_group: <%= server_group %>
     agent_group: <%= agent_group %>
+    sizes: <%= k3sPoolSizes(vars) %>
+    limit: "<%= vars.ansible_limit ? ansible_play_hosts_all : omit %>"
     pool: <%= k3s_scale_pool %>
     replicas: <%= k3s_scale_replicas %>
     prune: <%= k3s_scale_prune %>

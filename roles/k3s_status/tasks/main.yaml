@@ -44,6 +44,8 @@
   k3s_status:
     cluster: <%= cluster_context %>
     hosts: <%= k3s_status_hosts %>
+    others: <%= k3sInventoryHosts(vars).filter(host => !ansible_play_hosts_all.includes(host.name)) %>
+    problems: <%= vars.k3s_pools?.problems ?? [] %>
     said: <%= k3s_status_said %>
     asked: <%= k3s_servers.some(host => ansible_play_hosts_all.includes(host)) %>
     agentless: <%= k3s_status_members.agentless ?? [] %>

@@ -31,5 +31,8 @@
   assert:
     that: k3s_verify_plan.problems.length === 0
     fail_msg: <%= k3s_verify_plan.problems.join('; ') %>
-    success_msg: the network between all nodes works
+  when: "!ansible_check_mode"
+
+- name: Show the result
+  debug: { msg: the network between all nodes works }
   when: "!ansible_check_mode"

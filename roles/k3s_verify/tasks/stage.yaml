@@ -26,7 +26,7 @@
     argv: "<%= [...k3s_verify_kubectl, '-n', k3s_verify_namespace, 'get', 'pods,services', '-o', 'json'] %>"
   changed_when: false
   failed_when: false
-  until: k3sPodsAreDone(vars)
+  until: k3s_pods_are_ready
   when: k3s_verify_stage !== 'result'
   retries: <%= Math.ceil(k3s_verify_timeout / 2) %>
   delay: 2

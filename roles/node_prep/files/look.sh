@@ -20,6 +20,19 @@ for module in $modules; do
     /*) echo "loadable $module" ;;
   esac
 done
+# With forwarding, an interface keeps the routes of router advertisements only if accept_ra is 2, so that is set first.
+case " $* " in
+  *' net.ipv6.conf.all.forwarding=1 '*)
+    for folder in /proc/sys/net/ipv6/conf/*; do
+      case ${folder##*/} in all | default | lo | cni* | flannel* | veth* | cali* | cilium* | lxc* | kube-* | docker*) continue ;; esac
+      accepts=$(cat "$folder/accept_ra" 2>/dev/null) forwards=$(cat "$folder/forwarding" 2>/dev/null)
+      case $accepts$forwards in 10 | 2?) ;; *) continue ;; esac
+      key=net.ipv6.conf.$(echo "${folder##*/}" | tr . /).accept_ra
+      echo "advertised $key"
+      case "$accepts $* " in 2* | *" $key="*) ;; *) echo "sysctl $key $accepts" ;; esac
+    done
+    ;;
+esac
 tab=$(printf '\t')
 for pair; do
   path=${pair%%=*}
@@ -29,6 +42,8 @@ for pair; do
       *) break ;;
     esac
   done
+  # In a key, a slash is a dot in the name of an interface.
+  case ${pair%%=*} in net.*/*) path=$(echo "${pair%%=*}" | tr ./ /.) ;; esac
   now=
   { IFS= read -r now <"/proc/sys/$path"; } 2>/dev/null
   while :; do

@@ -27,7 +27,8 @@ node_prep_iptables: <%= node_prep_said.find(([key]) => key === 'iptables')?.[1] 
 node_prep_old_iptables: <%= /^v1\.8\.[0-4]$/.test(node_prep_iptables) %>
 
 node_prep_has_ipv6: <%= [...k3s_cluster_cidrs, ...k3s_service_cidrs].some(cidr => cidr.includes(':')) %>
-# Forwarding of IPv6 makes a host deaf to router advertisements: only where pods speak it.
+# The accept_ra settings of interfaces whose router advertisements the kernel handles.
+node_prep_advertised: <%= node_prep_said.filter(([key]) => key === 'advertised').map(words => words[1]) %>
 node_prep_wanted: <%= k3sKernelSettings(vars) %>
 
 # What k3s is told in a file of its own: words of the user for the same win.

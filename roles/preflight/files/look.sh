@@ -1,9 +1,10 @@
 #!/bin/sh
 # Reads what the facts do not contain, before anything is changed. Prints a finding on each line.
-# look.sh DATA_DIR SECONDS PORTS PEERS ENDPOINT NAME MODULE
+# look.sh DATA_DIR SECONDS PORTS PEERS ENDPOINT NAME MODULE BIN_DIR
 #   PORTS: must be free, as 6443/tcp   PEERS: must be reachable within SECONDS, as 10.0.0.11/6443
 #   ENDPOINT: must accept connections, or empty   NAME: must resolve, or empty   MODULE: the kernel module of flannel, or empty
-data=$1 seconds=$2 ports=$3 peers=$4 endpoint=$5 name=$6 module=$7
+#   BIN_DIR: must be writable, or empty
+data=$1 seconds=$2 ports=$3 peers=$4 endpoint=$5 name=$6 module=$7 bin=${8-}
 
 # From the kernel's own tables, so that no program is needed; ports on the loopback count, too.
 listening() {
@@ -73,6 +74,12 @@ df -P -k "$folder" | sed -n '2s/^.* \([0-9][0-9]*\)  *[0-9][0-9]*% .*$/\1/p' | w
   echo "disk $((free / 1024)) $folder"
 done
 
+if [ -n "$bin" ]; then
+  folder=$bin
+  while [ ! -d "$folder" ]; do folder=$(dirname "$folder"); done
+  [ -w "$folder" ] || echo "readonly $bin"
+fi
+
 # Missing: neither built in nor loaded nor loadable.
 feature() { # MODULE FILE
   [ -e "$2" ] || grep -qw "$1" /proc/filesystems || modprobe -n -q "$1" 2>/dev/null || {
@@ -88,6 +95,8 @@ feature br_netfilter /proc/sys/net/bridge
 for place in "$data" /var/lib/rancher/k3s; do
   for left in server/db/etcd server/db/state.db server/token server/cred server/tls/client-admin.crt \
     agent/kubelet.kubeconfig agent/client-kubelet.crt; do
+    # A reset leaves the mount point of a disk, without content.
+    if grep -qF " $place/$left " /proc/mounts && [ -z "$(find "$place/$left" -type f)" ]; then continue; fi
     [ ! -e "$place/$left" ] || echo "left $place/$left"
   done
 done | sort -u

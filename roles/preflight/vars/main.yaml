@@ -3,7 +3,7 @@ preflight_is_new: <%= facts.k3s.service !== 'active' %>
 # The nodes in this run; with --limit not all of them.
 preflight_hosts: <%= k3s_nodes.filter(host => ansible_play_hosts.includes(host)) %>
 # Playbooks that know more than the inventory set these: how many nodes there will be, and the names of those outside this run.
-preflight_count: <%= k3s_nodes.length %>
+preflight_count: <%= k3s_members.length %>
 preflight_taken: []
 preflight_new_cluster: <%= k3s_servers.every(host => !ansible_play_hosts.includes(host) || hostvars[host].facts.k3s.role === null) %>
 
@@ -32,18 +32,19 @@ preflight_look_words:
   - "<%= preflight_balancer ? api_endpoint + '/' + api_port : '' %>"
   - "<%= ipVersion(api_endpoint) === null ? api_endpoint : '' %>"
   - <%= preflight_targets.kernel_module ?? '' %>
+  - "<%= facts.k3s.installed === null ? k3s_bin_dir : '' %>"
 
 # A release that some host has to download.
 preflight_downloads: <%= k3s_release !== null && (vars.airgap_dir ?? null) === null && preflight_outdated.length > 0 %>
 preflight_outdated: <%= preflight_hosts.filter(host => hostvars[host].facts.k3s.installed !== hostvars[host].k3s_release) %>
-preflight_release_url: <%= preflight_releases %>/<%= encodeURIComponent(k3s_release ?? '') %>/sha256sum-<%= facts.arch %>.txt
-preflight_releases: <%= vars.k3s_mirror ?? 'https://github.com/k3s-io/k3s/releases/download' %>
+preflight_release_url: <%= k3sReleaseUrl(vars) %>/sha256sum-<%= facts.arch %>.txt
 
 preflight_host:
   server: <%= k3s_is_server %>
   agent: <%= k3s_is_node %>
   facts: <%= facts %>
   kubelet_args: <%= [k3s_settings['kubelet-arg'] ?? []].flat() %>
+  node_ips: <%= [k3s_settings['node-ip'] ?? k3s_node_ip ?? []].flat().flatMap(each => each.split(',')) %>
   addresses: <%= preflight_links.flatMap(link => [...link.ipv4, ...link.ipv6]) %>
 # Interfaces that are not made by containers or k3s.
 preflight_links: >-

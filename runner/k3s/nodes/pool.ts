@@ -10,7 +10,7 @@ export interface PoolRequest {
 }
 
 /** Groups that scale.yaml makes during its run. */
-const temporary = ['k3s_join', 'k3s_leave', 'k3s_stay', 'k3s_idle']
+const temporary = ['k3s_join', 'k3s_leave', 'k3s_stay', 'k3s_idle', 'k3s_spare']
 
 /** Groups of agents alone. */
 export const poolsOf = ({ groups, agents }: Pick<PoolRequest, 'groups' | 'agents'>): string[] =>

@@ -6,6 +6,10 @@ export interface ScaleRequest {
   readonly candidates: readonly string[]
   /** How many of them should be nodes. Default: all. */
   readonly replicas?: number | undefined
+  /** Hosts beyond the declared size of their pool. */
+  readonly unwanted?: readonly string[]
+  /** The hosts that may join or leave (--limit). Default: all. */
+  readonly limit?: readonly string[] | undefined
 }
 
 /** Hosts, by what scaling does to them. */
@@ -21,14 +25,24 @@ export interface ScalePlan {
 }
 
 /** Changes as few nodes as possible: members stay, and the last in inventory order leave first. */
-export function planScale({ nodes, candidates, replicas = candidates.length }: ScaleRequest): ScalePlan {
+export function planScale({
+  nodes,
+  candidates,
+  replicas = candidates.length,
+  unwanted = [],
+  limit = candidates,
+}: ScaleRequest): ScalePlan {
   const nodeOf = new Map(nodes.flatMap((node) => (node.host === null ? [] : [[node.host, node] as const])))
   const members = candidates.filter((host) => nodeOf.has(host))
   const others = candidates.filter((host) => !nodeOf.has(host))
-  const wanted = new Set([...members, ...others].slice(0, replicas))
+  const wanted = new Set(
+    [...members, ...others].filter((host) => !unwanted.includes(host)).slice(0, replicas),
+  )
   // A member that is not Ready joins again: the run that added it may have been interrupted.
-  const join = candidates.filter((host) => wanted.has(host) && !nodeOf.get(host)?.ready)
-  const leave = members.filter((host) => !wanted.has(host)).reverse()
+  const join = candidates.filter(
+    (host) => limit.includes(host) && wanted.has(host) && !nodeOf.get(host)?.ready,
+  )
+  const leave = members.filter((host) => limit.includes(host) && !wanted.has(host)).reverse()
   return {
     join,
     leave,

@@ -76,7 +76,7 @@ function agentlessNode(
 }
 
 /** By name, else by address. */
-const hostOf = (
+export const hostOf = (
   { name, addresses }: Pick<KnownNode, 'name' | 'addresses'>,
   hosts: readonly InventoryHost[],
 ) =>

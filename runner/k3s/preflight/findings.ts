@@ -38,6 +38,8 @@ function problemOf(
       return Number(first) >= disk_mb
         ? undefined
         : `disk: ${first} MiB are free on ${second}, but a node needs ${disk_mb} MiB`
+    case 'readonly':
+      return `disk: ${first} is read-only: set k3s_bin_dir to a writable directory, such as /opt/bin`
     case 'missing':
       return `kernel: the module ${first} is missing`
     case 'left':

@@ -91,3 +91,24 @@ function sizeProblems(
       : []),
   ]
 }
+
+const familiesOf = (values: readonly string[]): string[] => [
+  ...new Set(values.map((value) => (value.includes(':') ? 'IPv6' : 'IPv4'))),
+]
+
+/** k3s starts only if services and the node have the address families of the pods. Without `nodeIps`, it finds them itself. */
+export function familyProblems({ cluster, service }: ClusterNetworks, nodeIps: readonly string[]): string[] {
+  const pods = familiesOf(cluster)
+  const services = familiesOf(service).join(' and ')
+  const problems = pods
+    .filter((family) => nodeIps.length > 0 && !familiesOf(nodeIps).includes(family))
+    .map(
+      (family) =>
+        `networks: cluster-cidr has ${family}, but the node address ${nodeIps.join(',')} does not: add an ${family} address to k3s_node_ip or node-ip, after a comma`,
+    )
+  if (pods.join(' and ') !== services)
+    problems.push(
+      `networks: cluster-cidr has ${pods.join(' and ')}, but service-cidr has ${services}: give both the same families, in the same order`,
+    )
+  return problems
+}

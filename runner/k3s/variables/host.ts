@@ -2,14 +2,15 @@ import { combine } from '../../expression/helpers/data.js'
 import { versionCompare } from '../../expression/versions.js'
 import { decision } from './decision.js'
 
-/** Settings of the kernel. Forwarding of IPv6 makes a host ignore router advertisements, so only clusters with IPv6 have it. */
+/** Settings of the kernel. accept_ra comes before IPv6 forwarding, which would delete the advertised routes. */
 export const k3sKernelSettings = decision(
-  ['node_prep_modules', 'node_prep_has_ipv6', 'node_prep_cis', 'node_prep_sysctls'],
+  ['node_prep_modules', 'node_prep_has_ipv6', 'node_prep_advertised', 'node_prep_cis', 'node_prep_sysctls'],
   (vars) => {
     const hasBridge = vars.node_prep_modules.includes('br_netfilter')
     return combine(
       { 'net.ipv4.ip_forward': 1 },
       hasBridge ? { 'net.bridge.bridge-nf-call-iptables': 1, 'net.bridge.bridge-nf-call-ip6tables': 1 } : {},
+      Object.fromEntries(vars.node_prep_advertised.map((key) => [key, 2])),
       vars.node_prep_has_ipv6 ? { 'net.ipv6.conf.all.forwarding': 1 } : {},
       vars.node_prep_cis
         ? {

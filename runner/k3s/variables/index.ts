@@ -4,11 +4,13 @@ import * as backup from './backup.js'
 import * as certificates from './certificates.js'
 import * as cluster from './cluster.js'
 import type { Decision } from './decision.js'
+import * as drain from './drain.js'
 import * as encryption from './encryption.js'
 import * as firewall from './firewall.js'
 import * as host from './host.js'
 import * as labels from './labels.js'
 import * as node from './node.js'
+import * as pools from './pools.js'
 import * as release from './release.js'
 import * as releaseChoice from './release-choice.js'
 import * as remove from './remove.js'
@@ -30,11 +32,13 @@ export const decisions: Readonly<Record<string, Decision>> = {
   ...backup,
   ...certificates,
   ...cluster,
+  ...drain,
   ...encryption,
   ...firewall,
   ...host,
   ...labels,
   ...node,
+  ...pools,
   ...release,
   ...releaseChoice,
   ...remove,

@@ -46,10 +46,17 @@ const reserved = /^([^/]+\.)?(kubernetes|k8s)\.io\//
 const allowed =
   /^(([^/]+\.)?(kubelet|node)\.kubernetes\.io\/|topology\.kubernetes\.io\/(zone|region)$|kubernetes\.io\/(hostname|arch|os)$)/
 
+const needsApi = (key: string): boolean => reserved.test(key) && !allowed.test(key)
+
+/** The labels that only the API can set. */
+export const k3sApiLabels = decision(['k3s_wanted_labels'], ({ k3s_wanted_labels: labels }) =>
+  Object.fromEntries(Object.entries(labels).filter(([key]) => needsApi(key))),
+)
+
 /** The labels that a node may give itself when it registers: with another one of Kubernetes' own, it would not start. */
 export const k3sLabels = decision(['k3s_wanted_labels'], ({ k3s_wanted_labels: labels }) =>
   Object.entries(labels)
-    .filter(([key, value]) => value !== null && (!reserved.test(key) || allowed.test(key)))
+    .filter(([key, value]) => value !== null && !needsApi(key))
     .map(([key, value]) => `${key}=${value}`),
 )
 

@@ -50,3 +50,26 @@ export const k3sNetworkConfig = decision(['k3s_node_ip', 'k3s_settings'], (vars)
     ...((flannelIface ?? null) === null ? {} : { 'flannel-iface': flannelIface }),
   }
 })
+
+/** The names of the nodes that were Ready when the API was last asked. */
+export const k3sReadyNodes = decision(['k3s_seen_nodes'], (vars) =>
+  Object.values(vars.k3s_seen_nodes)
+    .filter(({ status }) =>
+      status.conditions?.some((each) => each.type === 'Ready' && each.status === 'True'),
+    )
+    .map(({ metadata }) => metadata.name),
+)
+
+/** Whether the network plugin is still to be installed: flannel is off, and no node was Ready when the run began. */
+export const k3sAwaitsNetwork = decision(
+  ['k3s_server_settings', 'k3s_seen_nodes'],
+  (vars) => vars.k3s_server_settings['flannel-backend'] === 'none' && k3sReadyNodes(vars).length === 0,
+)
+
+/** Whether the inventory installs anything that may be a network plugin. */
+export const k3sMayInstallNetwork = decision(['k3s_servers', 'hostvars'], (vars) =>
+  vars.k3s_servers.some((host) => {
+    const server = vars.hostvars[host]!
+    return [server.k3s_charts, server.k3s_manifests, server.extra_manifests].some((list) => list?.length)
+  }),
+)

@@ -48,6 +48,11 @@ export interface RoleVariables {
   readonly k3s_running_servers: Hosts
   readonly k3s_nodes: Hosts
   readonly k3s_agents: Hosts
+  readonly k3s_members: Hosts
+  readonly k3s_drain: object
+  readonly k3s_drain_timeout: number | string | null
+  readonly k3s_before_node: Text
+  readonly k3s_after_node: Text
   readonly k3s_first_server: string
   readonly k3s_is_server: boolean
   readonly k3s_is_first_server: boolean
@@ -157,6 +162,7 @@ export interface RoleVariables {
 
   readonly node_prep_modules: readonly string[]
   readonly node_prep_loadable: readonly string[]
+  readonly node_prep_advertised: readonly string[]
   readonly node_prep_has_ipv6: boolean
   readonly node_prep_cis: boolean
   readonly node_prep_sysctls: Settings
@@ -282,6 +288,21 @@ export interface RoleVariables {
 /** What tasks set and register, and what only an inventory defines: missing where they did not. */
 export interface OptionalVariables {
   readonly ansible_host?: string
+  readonly extra_manifests?: readonly string[]
+  readonly inventory_dir?: Text
+  readonly server_group?: string
+  readonly agent_group?: string
+  readonly k3s_pool_sizes?: Readonly<Record<string, unknown>> | null
+  readonly k3s_pool_config?: { readonly stat?: { readonly exists: boolean } }
+  readonly k3s_health_nodes?: TaskResult
+  readonly k3s_health_outside?: LoopResult<string>
+  readonly k3s_leaving_down?: { readonly seen?: string }
+  readonly airgap_dir?: Text
+  readonly k3s_mirror?: string
+  readonly k3s_pause_image?: Text
+  readonly cgroup_containerd_file?: TaskResult
+  readonly k3s_verify_nodes?: TaskResult
+  readonly k3s_verify_storage?: TaskResult
   readonly ansible_failed_result?: { readonly msg?: string; readonly stderr?: string }
   readonly k3s_channels?: { readonly json?: { readonly data?: readonly { id: string; latest?: string }[] } }
   readonly k3s_inherited_release?: Text

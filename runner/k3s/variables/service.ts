@@ -122,7 +122,7 @@ const minorOf = (release: string | null) => (release ?? '').split('.').slice(0, 
 export const k3sDrains = decision(
   [
     'k3s_is_node',
-    'k3s_nodes',
+    'k3s_members',
     'k3s_changes_release',
     'facts',
     'k3s_upgrade_drain',
@@ -130,7 +130,7 @@ export const k3sDrains = decision(
     'k3s_release',
   ],
   (vars) => {
-    if (!vars.k3s_is_node || vars.k3s_nodes.length < 2) return false
+    if (!vars.k3s_is_node || vars.k3s_members.length < 2) return false
     // An interrupted upgrade had drained it.
     if (vars.k3s_left_before === true) return true
     if (!vars.k3s_changes_release || vars.facts.k3s.service !== 'active') return false
@@ -147,13 +147,17 @@ export const k3sCanAsk = decision(
   (vars) => {
     if (vars.k3s_kubectl_host === vars.inventory_hostname) return true
     if (!vars.k3s_is_node) return false
-    return !vars.k3s_is_server || vars.hostvars[vars.k3s_kubectl_host]!.facts.k3s.service === 'active'
+    return (
+      !vars.k3s_is_server || vars.hostvars[vars.k3s_kubectl_host]!.k3s_own_facts?.k3s.service === 'active'
+    )
   },
 )
 
 /** Why k3s does not run, and what to do. */
 export const k3sFailure = decision(['k3s_unit', 'k3s_from_release'], (vars) => {
   const { msg, stderr } = vars.ansible_failed_result ?? {}
+  // k3s was not touched, and the message names the pods.
+  if (msg?.startsWith('could not drain')) return msg
   const last = (stderr ?? '').trim().split('\n').at(-1)!
   return [
     `${(msg ?? `${vars.k3s_unit} does not run`).split('\n')[0]}${last === '' ? '' : `: ${last}`}`,

@@ -32,3 +32,15 @@ export const k3sStatusHosts = decision(
           : vars.hostvars[host]!.k3s_status_host
       }),
 )
+
+/** The list of nodes, as JSON, of each server that answered the role k3s_health. */
+export const k3sHealthAnswers = decision(['k3s_servers', 'hostvars'], (vars) =>
+  Object.fromEntries(
+    vars.k3s_servers.flatMap((host) => {
+      const answer =
+        vars.hostvars[host]!.k3s_health_nodes ??
+        vars.k3s_health_outside?.results?.find(({ item }) => item === host)
+      return answer?.rc === 0 ? [[host, answer.stdout ?? '']] : []
+    }),
+  ),
+)

@@ -51,7 +51,10 @@ export interface NodeObject {
     readonly labels: Readonly<Record<string, string>>
     readonly annotations?: Readonly<Record<string, string>>
   }
-  readonly status: { readonly nodeInfo: { readonly kubeletVersion: string } }
+  readonly status: {
+    readonly nodeInfo: { readonly kubeletVersion: string }
+    readonly conditions?: readonly { readonly type: string; readonly status: string }[]
+  }
 }
 
 /** A file that a role writes. */
@@ -66,6 +69,9 @@ export interface ServiceFile {
 
 /** A node that leaves the cluster. */
 export interface LeavingNode {
+  readonly ready: boolean
+  readonly cordoned: boolean
+  readonly version: Text
   readonly name: string
   readonly host: string | null
   readonly server: boolean

@@ -10,3 +10,13 @@ export const k3sPodsAreDone = decision(
       return isServer || status.phase === done || status.phase === 'Failed'
     }),
 )
+
+/** An image that needs no download: that of local-path-provisioner's helper, or the busybox of k3s that a node has. */
+export const k3sVerifyImage = decision(['k3s_server_settings'], (vars) => {
+  const helper = /^\s*image:\s*["']?([^\s"']+)/m.exec(vars.k3s_verify_storage?.stdout ?? '')?.[1]
+  const present = /"([^"]*rancher\/mirrored-library-busybox:[^"]+)"/.exec(
+    vars.k3s_verify_nodes?.stdout ?? '',
+  )?.[1]
+  const registry = vars.k3s_server_settings['system-default-registry'] ?? 'docker.io'
+  return helper ?? present ?? `${registry}/rancher/mirrored-library-busybox:1.37.0`
+})

@@ -2,6 +2,7 @@ import { k3sFirewallPlanModule } from '../k3s/firewall-plan.js'
 import { k3sAddonsPlanModule } from '../k3s/k3s-addons-plan.js'
 import { k3sCaChangesModule, k3sServiceKeyModule } from '../k3s/k3s-ca.js'
 import { k3sCertificatesModule } from '../k3s/k3s-certificates.js'
+import { k3sDrainCheckModule } from '../k3s/k3s-drain-check.js'
 import { k3sEncryptionPlanModule } from '../k3s/k3s-encryption-plan.js'
 import { k3sExpiredBackupsModule } from '../k3s/k3s-expired-backups.js'
 import { k3sKubeconfigModule } from '../k3s/k3s-kubeconfig.js'
@@ -13,6 +14,7 @@ import { k3sRollbackCheckModule } from '../k3s/k3s-rollback-check.js'
 import { k3sRuntimeCheckModule } from '../k3s/k3s-runtime-check.js'
 import { k3sScalePlanModule } from '../k3s/k3s-scale-plan.js'
 import { k3sS3RequestModule, k3sSnapshotsModule } from '../k3s/k3s-snapshots.js'
+import { k3sSpareHostsModule } from '../k3s/k3s-spare-hosts.js'
 import { k3sStatusModule } from '../k3s/k3s-status.js'
 import { k3sUnusedVariablesModule } from '../k3s/k3s-unused-variables.js'
 import { k3sUpgradeCheckModule } from '../k3s/k3s-upgrade-check.js'
@@ -58,6 +60,8 @@ export const controlModules: Readonly<Record<string, ControlModule>> = {
   k3s_rollback_check: k3sRollbackCheckModule,
   k3s_runtime_check: k3sRuntimeCheckModule,
   k3s_s3_request: k3sS3RequestModule,
+  k3s_drain_check: k3sDrainCheckModule,
+  k3s_spare_hosts: k3sSpareHostsModule,
   k3s_scale_plan: k3sScalePlanModule,
   k3s_selinux_repository: k3sSelinuxRepositoryModule,
   k3s_service_key: k3sServiceKeyModule,

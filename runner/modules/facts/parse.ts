@@ -39,8 +39,6 @@ const architectures: Readonly<Record<string, string>> = {
   amd64: 'amd64',
   aarch64: 'arm64',
   arm64: 'arm64',
-  armv7l: 'arm',
-  armv6l: 'arm',
   i686: '386',
   i386: '386',
 }
@@ -89,7 +87,7 @@ function readMin({ all, first }: Answer) {
     kernel: first('kernel'),
     kernel_version: first('kernel_version'),
     machine,
-    arch: architectures[machine] ?? machine,
+    arch: architectures[machine] ?? (machine.startsWith('arm') ? 'arm' : machine),
     init: first('init'),
     package_manager: manager === 'apt-get' ? 'apt' : manager,
     cgroup: readCgroup(all('cgroup_mounts'), all('cgroup_controllers'), all('cgroups')),

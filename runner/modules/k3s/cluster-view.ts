@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { type ClusterView, type InventoryHost, type ServerAnswer, viewCluster } from '../../k3s/nodes/view.js'
-import { bool, name, text } from '../kit/schema.js'
+import { bool, int, name, text } from '../kit/schema.js'
 
 const node = z.looseObject({
   name,
@@ -21,6 +21,13 @@ export const answersArgument = z
 export const hostsArgument = z
   .array(z.strictObject({ name, server: bool, agent: bool, addresses: z.array(text) }))
   .describe('The servers and agents of the inventory.')
+
+export const groupsArgument = z.record(z.string(), z.array(text)).describe('The groups of the inventory.')
+
+export const sizesArgument = z
+  .array(z.strictObject({ pool: name, size: int }).transform(({ pool, size }) => [pool, size] as const))
+  .default([])
+  .describe('The entries of `k3s_pool_sizes`.')
 
 export const errorsArgument = z
   .record(z.string(), text)

@@ -6,9 +6,11 @@ import {
   alteredFiles,
   type ChecksumList,
   findReleaseFolder,
+  imageArchive,
   listedFiles,
   ReleaseFilesError,
   releaseFiles,
+  sharedImages,
 } from '../../k3s/release-files.js'
 import { sharedCalls } from '../../transport/shared-calls.js'
 import { type Control, defineControl } from '../control/control.js'
@@ -53,6 +55,7 @@ export const k3sReleaseFilesModule = defineControl({
         given ?? (await shareList(JSON.stringify([root, release]), () => listFiles(root, release)))
       const folder = findReleaseFolder(root, files, release)
       const inFolder = files.filter((file) => file.startsWith(`${folder}/`))
+      const shared = sharedImages(resolve(root), folder, files)
       const known = verify
         ? await readLists(inFolder, control.files)
         : lists.map(({ item, text }) => ({ path: item, text }))
@@ -66,9 +69,9 @@ export const k3sReleaseFilesModule = defineControl({
         fields: {
           folder,
           release,
-          ...(given === undefined ? { stamp: await stampOf(inFolder) } : {}),
+          ...(given === undefined ? { stamp: await stampOf([...inFolder, ...shared]) } : {}),
           listed: listedFiles(known, inFolder),
-          ...(arch === undefined ? {} : releaseFiles(folder, inFolder, arch)),
+          ...(arch === undefined ? {} : releaseFiles(folder, inFolder, arch, shared)),
         },
       }
     } catch (error) {
@@ -100,7 +103,9 @@ async function filesIn(folder: string, depth: number): Promise<string[]> {
     const path = join(folder, name)
     const entry = await stat(path).catch(() => undefined)
     if (entry?.isDirectory()) return depth > 1 ? filesIn(path, depth - 1) : []
-    return entry?.isFile() && (name.startsWith('k3s') || checksumFile.test(name)) ? [path] : []
+    return entry?.isFile() && (name.startsWith('k3s') || checksumFile.test(name) || imageArchive.test(name))
+      ? [path]
+      : []
   })
   return (await Promise.all(found)).flat()
 }

@@ -2,12 +2,20 @@ import { z } from 'zod'
 import { joinAddress, joinProblem } from '../../k3s/nodes/joining.js'
 import { choosePool } from '../../k3s/nodes/pool.js'
 import { reportPools } from '../../k3s/nodes/pool-report.js'
+import { beyondSize, sizesProblem } from '../../k3s/nodes/pool-sizes.js'
 import { withReason } from '../../k3s/nodes/removal.js'
 import { planScale, type ScalePlan } from '../../k3s/nodes/scale.js'
 import { defineControl } from '../control/control.js'
 import { ModuleFailure } from '../kit/module.js'
 import { bool, int, name, text } from '../kit/schema.js'
-import { answersArgument, errorsArgument, hostsArgument, viewOf } from './cluster-view.js'
+import {
+  answersArgument,
+  errorsArgument,
+  groupsArgument,
+  hostsArgument,
+  sizesArgument,
+  viewOf,
+} from './cluster-view.js'
 
 export const k3sScalePlanModule = defineControl({
   name: 'k3s_scale_plan',
@@ -25,7 +33,9 @@ export const k3sScalePlanModule = defineControl({
     answers: answersArgument.optional(),
     errors: errorsArgument,
     hosts: hostsArgument,
-    groups: z.record(z.string(), z.array(text)).describe('The groups of the inventory.'),
+    groups: groupsArgument,
+    sizes: sizesArgument,
+    limit: z.array(text).optional().describe('The hosts that may join or leave. Default: all.'),
     server_group: name.default('server').describe('The group of the servers.'),
     agent_group: name.default('agent').describe('The group of the agents.'),
     pool: name.nullable().default(null).describe('Group of agents to resize. Default: the whole inventory.'),
@@ -54,6 +64,8 @@ export const k3sScalePlanModule = defineControl({
     const agents = hosts.filter(({ server }) => !server).map(({ name }) => name)
     const chosen = choosePool({ groups, serverGroup, servers, agents, pool, replicas })
     if ('problem' in chosen) throw refusal(chosen.problem)
+    const conflict = sizesProblem(rest.sizes, { groups, agents, pool, replicas })
+    if (conflict !== undefined) throw refusal(conflict)
     if (answers === undefined) return {}
     const view = viewOf(answers, hosts)
     if (view.answering.length === 0)
@@ -62,10 +74,29 @@ export const k3sScalePlanModule = defineControl({
       )
     const lines = reportPools({ ...view, groups, serverGroup, agentGroup, agents, pool })
     if (rest.report) return { fields: { lines }, says: lines }
-    const plan = planScale({ ...view, ...chosen, replicas: replicas ?? undefined })
+    const unwanted = beyondSize(
+      rest.sizes,
+      groups,
+      view.nodes.flatMap(({ host }) => host ?? []),
+    )
+    const plan = planScale({
+      ...view,
+      ...chosen,
+      unwanted,
+      limit: rest.limit,
+      replicas: replicas ?? undefined,
+    })
     const { release, external_database: externalDatabase } = rest
     const problem = joinProblem({ ...view, join: plan.join, servers, release, externalDatabase })
     if (problem !== undefined) throw refusal(problem)
+    if (
+      replicas !== null &&
+      replicas < chosen.candidates.length &&
+      !rest.sizes.some(([name]) => name === pool)
+    )
+      lines.push(
+        `to keep this size when cluster.yaml runs, set k3s_pool_sizes: { ${pool}: ${replicas} } in the inventory`,
+      )
     const action = Object.fromEntries(
       (['join', 'leave', 'stay', 'idle'] as const).flatMap((key) => plan[key].map((host) => [host, key])),
     )

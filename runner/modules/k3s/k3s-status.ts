@@ -3,6 +3,7 @@ import { type ClusterItem, statusOf } from '../../k3s/status.js'
 import { statusLines, statusRows } from '../../k3s/status-text.js'
 import { defineControl } from '../control/control.js'
 import { bool, int, text } from '../kit/schema.js'
+import { hostsArgument } from './cluster-view.js'
 import { alignColumns } from './table.js'
 
 const host = z
@@ -33,6 +34,8 @@ export const k3sStatusModule = defineControl({
   args: z.strictObject({
     cluster: text.describe('Name of the cluster.'),
     hosts: z.array(host).describe('The hosts of the cluster, each with the data that was read there.'),
+    others: hostsArgument.default([]).describe('The hosts of the inventory that are not in this run.'),
+    problems: z.array(text).default([]).describe('Problems that earlier tasks have found.'),
     said: z.string().nullable().default(null).describe('Nodes and pods as JSON, from a server.'),
     asked: bool.default(true).describe('Whether the run includes a server.'),
     agentless: z
@@ -45,9 +48,19 @@ export const k3sStatusModule = defineControl({
   }),
   once: true,
   readOnly: true,
-  run({ cluster, hosts, said, asked, min_days: minDays, database, agentless, etcd }) {
+  run({ cluster, hosts, others, problems, said, asked, min_days: minDays, database, agentless, etcd }) {
     const items = said === null ? null : (JSON.parse(said) as { items: ClusterItem[] }).items
-    const status = statusOf({ cluster, hosts, items, agentless, asked, minDays, now: new Date() })
+    const status = statusOf({
+      cluster,
+      hosts,
+      others,
+      problems,
+      items,
+      agentless,
+      asked,
+      minDays,
+      now: new Date(),
+    })
     return {
       fields: {
         status,

@@ -4,7 +4,7 @@ import { checkConfigFindings } from '../../k3s/preflight/check-config.js'
 import { clusterProblems, clusterWarnings, installerWarnings } from '../../k3s/preflight/cluster.js'
 import { findingProblems } from '../../k3s/preflight/findings.js'
 import { identityProblems, type PreflightFacts, systemProblems } from '../../k3s/preflight/host.js'
-import { networkProblems } from '../../k3s/preflight/networks.js'
+import { familyProblems, networkProblems } from '../../k3s/preflight/networks.js'
 import { defineControl } from '../control/control.js'
 import { bool, int, text } from '../kit/schema.js'
 
@@ -27,6 +27,7 @@ const args = z.strictObject({
       agent: bool.default(true).describe('Whether the host runs pods.'),
       facts: z.looseObject({}).describe('The facts of the host, from the module `setup`.'),
       kubelet_args: texts.default([]).describe('`kubelet-arg`'),
+      node_ips: texts.default([]).describe('`node-ip`'),
       addresses: texts.describe('The addresses of the host, except in the pod network.'),
     })
     .describe('The facts of the host, and its role in the cluster.'),
@@ -87,6 +88,7 @@ export const k3sPreflightModule = defineControl({
       ...(cgroup === null ? [] : [`cgroup: ${cgroup}`]),
       ...given.problems,
       ...networkProblems(networks, host.addresses, cluster.nodes),
+      ...familyProblems(networks, host.node_ips),
       ...clusterProblems(cluster),
       ...findingProblems(given.findings, {
         starting: ['activating', 'reloading', 'deactivating'].includes(service ?? ''),

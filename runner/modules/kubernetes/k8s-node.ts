@@ -10,7 +10,7 @@ import { planNode } from './lib/plan.js'
 const script = shellScript(
   'probe-node',
   'probe',
-  ['kubectl', 'name', 'pods', 'timeout'],
+  ['kubectl', 'name', 'pods', 'selector', 'timeout'],
   `${kubectlFunction}${retryFunction}err=$(mktemp) || exit 1
 trap 'rm -f -- "$err"' EXIT
 if ! out=$(retry kube get node "$name" -o json "--request-timeout=\${timeout}s" 2>"$err"); then
@@ -20,7 +20,9 @@ if ! out=$(retry kube get node "$name" -o json "--request-timeout=\${timeout}s" 
 fi
 echo there
 if [ "$pods" = yes ]; then
-  retry kube get pods --all-namespaces --field-selector "spec.nodeName=$name" -o json "--request-timeout=\${timeout}s" |
+  set --
+  [ -z "$selector" ] || set -- -l "$selector"
+  retry kube get pods "$@" --all-namespaces --field-selector "spec.nodeName=$name" -o json "--request-timeout=\${timeout}s" |
     tr '\\n' ' ' || exit 1
 fi
 echo
@@ -46,6 +48,7 @@ export const k8sNode = defineModule({
       kubectl: kubectlLine(args.kubectl),
       name: args.name,
       pods,
+      selector: args.drain?.pod_selector ?? '',
       timeout: `${Math.ceil(args.timeout)}`,
     }
     const body = outputText((await host.query(script(values))).stdout)

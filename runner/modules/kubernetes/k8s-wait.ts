@@ -15,6 +15,9 @@ const args = z
         'With `ready: true`, seconds since 1970 by the clock of the node: only what its kubelet has reported since then counts. After a restart, ' +
           'the API still shows the node as it was before, for up to a minute.',
       ),
+    without_network: bool
+      .default(false)
+      .describe('With `ready: true`, also accept a node that only lacks its network plugin.'),
     voter: bool
       .optional()
       .describe('Wait until the condition EtcdIsVoter of the node has this value. k3s sets it.'),
@@ -31,6 +34,7 @@ const args = z
     if (!value.api && value.node === undefined) issue('set either node or api')
     if (value.node === undefined && (ofNode || value.absent)) issue('needs node')
     if (value.since !== undefined && value.ready !== true) issue('since needs ready: true')
+    if (value.without_network && value.ready !== true) issue('without_network needs ready: true')
     if (value.absent && ofNode) issue('an absent node has no conditions')
     if (value.node !== undefined && !ofNode && !value.absent)
       issue('set a condition to wait for: ready, voter, version or absent')
@@ -41,13 +45,25 @@ type Args = z.output<typeof args>
 const script = shellScript(
   'k8s-wait',
   'probe',
-  ['kubectl', 'node', 'ready', 'since', 'voter', 'version', 'absent', 'api', 'limit', 'pause'],
+  [
+    'kubectl',
+    'node',
+    'ready',
+    'without_network',
+    'since',
+    'voter',
+    'version',
+    'absent',
+    'api',
+    'limit',
+    'pause',
+  ],
   `${kubectlFunction}dir=$(mktemp -d) || exit 1
 err=$dir/err
 watcher=''
 trap '[ -z "$watcher" ] || kill "$watcher" 2>/dev/null; rm -rf -- "$dir"' EXIT
 trap 'exit 143' HUP INT TERM
-format='jsonpath={.status.nodeInfo.kubeletVersion} {range .status.conditions[*]}{.type}={.status} {end}{.status.conditions[?(@.type=="Ready")].lastHeartbeatTime}{"\\n"}'
+format='jsonpath={.status.nodeInfo.kubeletVersion} {range .status.conditions[*]}{.type}={.status} {end}{.status.conditions[?(@.type=="Ready")].lastHeartbeatTime}|{.status.conditions[?(@.type=="Ready")].message}{"\\n"}'
 check_api() {
   [ "$api" = yes ] || return 0
   seen='the API is ready'
@@ -62,11 +78,11 @@ watch_node() {
   [ "$left" -le 20 ] || left=20
   [ -p "$dir/events" ] || mkfifo "$dir/events" || return 1
   # kubectl evaluates a range only for the first event, so types and values are printed as two lists.
-  lists='jsonpath={.status.nodeInfo.kubeletVersion}|{.status.conditions[*].type}|{.status.conditions[*].status} |{.status.conditions[?(@.type=="Ready")].lastHeartbeatTime}{"\\n"}'
+  lists='jsonpath={.status.nodeInfo.kubeletVersion}|{.status.conditions[*].type}|{.status.conditions[*].status} |{.status.conditions[?(@.type=="Ready")].lastHeartbeatTime}|{.status.conditions[?(@.type=="Ready")].message}{"\\n"}'
   set -- get nodes --field-selector "metadata.name=$node" --watch "--request-timeout=\${left}s" -o "$lists"
   (eval "exec env $kubectl \\"\\$@\\"") </dev/null 2>/dev/null >"$dir/events" &
   watcher=$!
-  while IFS='|' read -r seen types values reported; do
+  while IFS='|' read -r seen types values reported reason; do
     for type in $types; do
       seen="$seen $type=\${values%% *}"
       values=\${values#* }
@@ -90,13 +106,19 @@ check_node() {
     seen="kubectl fails: $(tail -n 1 "$err")"
     return 1
   fi
+  reason=\${seen#"\${seen%%|*}"}
+  reason=\${reason#|} seen=\${seen%%|*}
   [ "$absent" = no ] && matches
 }
 matches() {
   reported=\${seen##* }
   seen=\${seen% *}
   if [ -n "$version" ] && [ "\${seen%% *}" != "$version" ]; then return 1; fi
-  if [ -n "$ready" ]; then condition Ready "$ready" || return 1; fi
+  if [ -n "$ready" ] && ! condition Ready "$ready"; then
+    seen="$seen\${reason:+ ($reason)}"
+    # kubelet puts several reasons into brackets.
+    case $without_network$reason in 'yescontainer runtime network not ready'*) ;; *) return 1 ;; esac
+  fi
   if [ -n "$since" ] && [ "0$(printf '%s' "$reported" | tr -cd 0-9)" -lt "$since" ]; then
     seen="the kubelet of $node has not reported since its restart"
     return 1
@@ -132,6 +154,7 @@ function scriptFor(args: Args, limit: number) {
     node: args.node ?? '',
     ready: yesNo(args.ready),
     since: args.since === undefined ? '' : digitsOf(args.since),
+    without_network: yesNo(args.without_network),
     voter: yesNo(args.voter),
     version: args.version ?? '',
     absent: yesNo(args.absent),

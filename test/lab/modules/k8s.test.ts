@@ -150,7 +150,7 @@ describe.each(shellNames)('under %s', (shell) => {
     const drain = { timeout: 1, force: true, grace_period: 0 }
     const error = await play('k8s_node', { name: 'server-1', drain }).catch((e) => e)
     expect(error.message).toMatch(
-      /could not drain node server-1 .* within 1 s:\nthe PodDisruptionBudget of pod default\/guarded-\S+ does not allow its eviction one-of-guarded\n/,
+      /could not drain node server-1 .* within 1 s:\nthe PodDisruptionBudget one-of-guarded of pod default\/guarded-\S+ does not allow its eviction\n/,
     )
     expect(error.fields.held).toEqual([{ pod: guarded, budgets: ['one-of-guarded'] }])
     expect((await play('k8s_node', { name: 'server-1' })).fields.node).toMatchObject({ unschedulable: true })

@@ -52,7 +52,10 @@ it('names what the inventory wants of a cluster that none can be', async () => {
         api_endpoint: 'api.no-such-name.invalid',
         preflight_server_memory_mb: 100_000_000,
         preflight_disk_mb: 100_000_000,
-        server_config_yaml: { 'cluster-cidr': '10.0.0.0/8,fd00:42::/63', 'service-cidr': '10.43.0.0/16' },
+        server_config_yaml: {
+          'cluster-cidr': '10.0.0.0/8,fd00:42::/63',
+          'service-cidr': '10.43.0.0/16,fd43::/112',
+        },
       },
       ['server-3'],
     ),

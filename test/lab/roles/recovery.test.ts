@@ -9,6 +9,7 @@ import { root } from './play.js'
 // The steps of `npm run test:real` that need no containers. These inventories have no token.
 describe.each([
   ['init', ['create', 'stopped', 'backup', 'token', 'channel', 'rollback', 'move']],
+  ['single', ['create', 'pools', 'budget', 'limit', 'reset', 'plugin']],
   ['split', ['create', 'quorum', 'stopped', 'backup', 'upgrade', 'token', 'rollback', 'move']],
 ] as const)('the inventory %s', (name, steps) => {
   const lab = openLab(ourLabDir())

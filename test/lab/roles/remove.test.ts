@@ -111,7 +111,7 @@ describe('the removal of an agent', () => {
     expect(await waitFor(async () => (await kubectl('get pods')).includes('Running'), 20_000, 300)).toBe(true)
     const kept = await remove('agent-2', '-e', 'k3s_drain_timeout=2')
     expect(kept.code).toBe(2)
-    expect(failures(kept)).toMatch(/still work: agent-2 it could not be drained/)
+    expect(failures(kept)).toMatch(/still work: agent-2 [\s\S]*PodDisruptionBudget \S+ of pod default\//)
     expect(await cluster()).toContain('agent-2 Ready')
     expect(await lab.exec('agent-2', 'systemctl is-active k3s-agent')).toMatchObject({ code: 0 })
   })

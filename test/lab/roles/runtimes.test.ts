@@ -323,7 +323,7 @@ describe('a runtime', () => {
     expect(changes(await play(inventory, 'cluster', ...limited))).toEqual({ 'agent-2': 0 })
   })
 
-  it('has its own settings again after a reset', async () => {
+  it('has its own settings again after a reset, and no pods', async () => {
     const crioFile = '/etc/crio/crio.conf.d/99-tsplay-k3s.conf'
     const read = async () => {
       const looks = {
@@ -343,7 +343,11 @@ describe('a runtime', () => {
       expect.stringContaining('/etc/containerd/config.toml'),
       expect.stringContaining('cgroup_manager'),
     ])
+    const containers = `tar c /etc/hostname | docker import - image && docker create --name other image x &&
+      docker create --name pod --label io.kubernetes.pod.uid=1 image x`
+    expect(await k3s.sh('agent-1', containers)).toMatchObject({ code: 0 })
     expect(failures(await play(inventory, 'reset', '-e', 'confirm=yes'))).toBe('')
+    expect((await k3s.sh('agent-1', 'docker ps --all --format {{.Names}}')).text).toBe('other\n')
     expect(await read()).toEqual(['', '', ''])
     expect((await k3s.sh('agent-2', 'ls /etc/containerd')).text).toBe('config.toml\n')
   })

@@ -156,6 +156,9 @@ describe('a pool', () => {
     expect(wrong(await scale())).toBe('')
     expect(await cluster()).toContain('gpu-2 Ready')
     const address = lab.hosts.find((host) => host.name === 'server-3')!.address
+    const pod =
+      '{ apiVersion: v1, kind: Pod, metadata: { name: a }, spec: { nodeName: gpu-2, containers: [{ name: a, image: a }] } }'
+    await lab.exec('server-1', `printf '%s\\n' --- '${pod}' | sudo k3s kubectl apply -f -`)
     await lab.exec('server-1', `sudo sh -c '${drainFails}'`)
     const kept = await scale('pool=gpu', 'replicas=1')
     await lab.exec('server-1', 'sudo rm /etc/tsplay-lab/k3s-faults.json')

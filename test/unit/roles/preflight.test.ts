@@ -198,7 +198,7 @@ it.each([
     ['networks: cluster-cidr fd00:42::/63 has room for 2 nodes with a /64 each, not for 3'],
   ],
 ])('of the network %s says %j', (cidr, said) => {
-  expect(problems({}, { server_config_yaml: { 'cluster-cidr': cidr } }).a).toEqual(said)
+  expect(problems({}, { server_config_yaml: networks(cidr) }).a).toEqual(said)
 })
 
 it.each<[string, string | string[], string | undefined]>([
@@ -229,10 +229,16 @@ it.each<[string, string | string[], string | undefined]>([
   ],
   ['10.42.0.0/16,fd00:42::/48', 'node-cidr-mask-size=64', 'is for one family, but cluster-cidr has two'],
 ])('counts nodes in %s by the size that %s gives each of them', (cidr, args, said) => {
-  const config = { 'cluster-cidr': cidr, 'kube-controller-manager-arg': args }
+  const config = { ...networks(cidr), 'kube-controller-manager-arg': args }
   const found = problems({}, { server_config_yaml: config }).s
   expect(found).toEqual(said === undefined ? [] : [expect.stringContaining(said)])
 })
+
+/** A network of pods, and one of services with the same families. */
+function networks(cidrs: string) {
+  const services = cidrs.split(',').map((cidr) => (cidr.includes(':') ? 'fd43::/112' : '10.43.0.0/16'))
+  return { 'cluster-cidr': cidrs, 'service-cidr': services.join(',') }
+}
 
 it('refuses names of files that lead elsewhere', () => {
   const files = { 'audit.yaml': 'a', '../k3s.yaml': 'b', '': 'c', '.hidden': 'd' }

@@ -26,7 +26,6 @@ case "$1 $2" in
   create*) cat >created; echo 'present true- - -' >edge.node ;;
   annotate*) if [ -e refuses ]; then rm refuses; else name=$(node "$@") && echo 'present true- done- -' >"$name.node"; fi ;;
   'delete node') rm -f "$3.node" ;;
-  'drain '*) [ ! -e stuck ] || { echo 'error: a budget keeps a pod' >&2; exit 1; } ;;
 esac
 `
 
@@ -79,26 +78,11 @@ describe.each(shells)('in %s', (...shell) => {
   it('the API is asked again while etcd elects a leader', () => {
     const given = { 's1.node': 'present true- - -', elects: '' }
     expect(run(shell, 'remove.sh', ['5', 's1'], given).lines).toEqual(['gone s1'])
-    const ready = { 'a1.node': '- True-', elects: '' }
-    expect(run(shell, 'drain.sh', ['5', 'no', 'a1'], ready).lines).toContain('drained a1')
   })
 
   it('an agent leaves without etcd, and one that is gone already leaves nothing', () => {
     const { lines, calls } = run(shell, 'remove.sh', ['5', 'a1', 'a2'], { 'a1.node': 'present - - -' })
     expect(lines).toEqual(['gone a1', 'absent a2'])
     expect(calls.filter((call) => call.includes('annotate'))).toEqual([])
-  })
-
-  it('a node that cannot be drained is uncordoned, and the others are drained', () => {
-    const nodes = { 'a1.node': '- True-', 'a2.node': '- False-', 'a3.node': 'true- True-' }
-    const { lines, calls } = run(shell, 'drain.sh', ['5', 'no', 'a1', 'a2'], { ...nodes, stuck: '' })
-    expect(lines.slice(0, 2)).toEqual([
-      'kept a1 it could not be drained: error: a budget keeps a pod',
-      'down a2',
-    ])
-    expect(calls.at(-1)).toMatch(/get node a2|uncordon a1/)
-    expect(calls).toContain('kubectl uncordon a1')
-    const forced = run(shell, 'drain.sh', ['5', 'yes', 'a1', 'a3'], { ...nodes, stuck: '' })
-    expect(forced.lines).toEqual(['drained a1', 'drained a3', 'cordoned a1'])
   })
 })

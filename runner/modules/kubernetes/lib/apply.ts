@@ -11,7 +11,7 @@ import type { NodeStep } from './plan.js'
 const script = shellScript(
   'apply-node',
   'apply',
-  ['kubectl', 'name', 'steps', 'timeout'],
+  ['kubectl', 'name', 'steps', 'cordoned', 'timeout'],
   `# shellcheck disable=SC2317 # retry calls it
 ${kubectlFunction}${retryFunction}# shellcheck disable=SC2317 # the steps call it
 held() {
@@ -19,6 +19,16 @@ held() {
   echo '=== budgets'
   kube get poddisruptionbudgets --all-namespaces -o json "--request-timeout=\${timeout}s"
 }
+# In the background, because the script is killed a second after the signal.
+# shellcheck disable=SC2317 # the trap calls it
+give_up() {
+  (
+    trap '' HUP INT TERM
+    for node in $cordoned; do kube uncordon "$node"; done
+  ) >/dev/null 2>&1 &
+  exit 143
+}
+[ -z "$cordoned" ] || trap give_up HUP INT TERM
 eval "$steps"
 echo '=== node'
 retry kube get node "$name" -o json 2>/dev/null
@@ -41,6 +51,7 @@ export async function applyNode(
   const values = {
     kubectl: kubectlLine(args.kubectl),
     name,
+    cordoned: args.uncordon_if_killed.join(' '),
     steps: lines.join('\n'),
     timeout: `${Math.ceil(args.timeout)}`,
   }
@@ -59,8 +70,8 @@ function stepFailure(args: NodeArgs, step: NodeStep | undefined, { code, ...outp
   const held = step?.drains ? heldPods(stderr, pods, budgets) : []
   if (held.length === 0) return new ModuleFailure(`${doing}: ${said}`, { rc: code, stderr })
   const advice =
-    'Add replicas on other nodes so that the budget allows an eviction, increase drain.timeout, or ignore the budgets ' +
-    'with drain.disable_eviction.'
+    'Add replicas on other nodes so that the budget allows an eviction, or change the options of the drain (k3s_drain in the k3s playbooks): ' +
+    'a longer timeout, a pod_selector without these pods, or disable_eviction to ignore budgets.'
   const message = `${doing} within ${args.drain?.timeout} s:\n${heldText(held)}\n${advice}\nkubectl printed: ${said}`
   return new ModuleFailure(message, { rc: code, stderr, held })
 }

@@ -53,7 +53,7 @@ export function heldPods(said: string, pods: string, budgets: string): HeldPod[]
 export function heldText(held: readonly HeldPod[]): string {
   const lines = held.map(({ pod, budgets }) => {
     const named = budgets.length > 0 ? ` ${budgets.join(', ')}` : ''
-    return `the PodDisruptionBudget of pod ${pod} does not allow its eviction${named}`
+    return `the PodDisruptionBudget${named} of pod ${pod} does not allow its eviction`
   })
   return lines.join('\n')
 }

@@ -9,36 +9,43 @@ const taint = text.refine((v) => /^[^\s=:]+(=[^\s=:]*)?:(NoSchedule|PreferNoSche
   message: 'must be key=value:Effect',
 })
 
+export const drainArgs = z.strictObject({
+  timeout: seconds
+    .refine((v) => v > 0, 'must be more than 0, because kubectl would wait forever')
+    .default(300)
+    .describe(
+      'Time limit for the eviction of all pods, in seconds. Evictions that a PodDisruptionBudget refuses are retried until then.',
+    ),
+  force: bool.default(false).describe('Also evict pods without a controller. Nothing starts them again.'),
+  grace_period: int.optional().describe('Grace period of each pod in seconds, instead of its own.'),
+  delete_emptydir_data: bool
+    .default(true)
+    .describe('Also evict pods with `emptyDir` volumes, whose data is lost.'),
+  ignore_daemonsets: bool
+    .default(true)
+    .describe('Leave pods of DaemonSets on the node. If false, they are an error.'),
+  pod_selector: text
+    .optional()
+    .describe('Evict only the pods that match this label selector, such as `app!=storage`.'),
+  skip_wait_for_delete_timeout: int
+    .optional()
+    .describe('Do not wait for pods that have been terminating for this many seconds.'),
+  disable_eviction: bool
+    .default(false)
+    .describe('Delete pods instead of evicting them; this ignores disruption budgets.'),
+})
+
 export const nodeArgs = z
   .strictObject({
     name: nodeName,
     kubectl,
     state: z.enum(['info', 'absent']).default('info').describe('`absent`: remove the node from the cluster.'),
     schedulable: bool.optional().describe('false cordons the node, true uncordons it.'),
-    drain: z
-      .strictObject({
-        timeout: seconds
-          .refine((v) => v > 0, 'must be more than 0, because kubectl would wait forever')
-          .default(300)
-          .describe(
-            'Time limit for the eviction of all pods, in seconds. Evictions that a PodDisruptionBudget refuses are retried until then.',
-          ),
-        force: bool
-          .default(false)
-          .describe('Also evict pods without a controller. Nothing starts them again.'),
-        grace_period: int.optional().describe('Grace period of each pod in seconds, instead of its own.'),
-        delete_emptydir_data: bool
-          .default(true)
-          .describe('Also evict pods with `emptyDir` volumes, whose data is lost.'),
-        ignore_daemonsets: bool
-          .default(true)
-          .describe('Leave pods of DaemonSets on the node. If false, they are an error.'),
-        disable_eviction: bool
-          .default(false)
-          .describe('Delete pods instead of evicting them; this ignores disruption budgets.'),
-      })
-      .optional()
-      .describe('Cordon the node and move its pods away.'),
+    drain: drainArgs.optional().describe('Cordon the node and move its pods away.'),
+    uncordon_if_killed: z
+      .array(nodeName)
+      .default([])
+      .describe('Nodes to uncordon if the run is killed during this task.'),
     labels: values.describe('Labels to set; null removes a label. Other labels stay.'),
     annotations: values.describe('Annotations to set; null removes an annotation. Others stay.'),
     taints: z

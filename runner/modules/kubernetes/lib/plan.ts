@@ -46,6 +46,9 @@ function scheduleSteps(
     if (drain.delete_emptydir_data) words.push('--delete-emptydir-data')
     if (drain.force) words.push('--force')
     if (drain.disable_eviction) words.push('--disable-eviction')
+    if (drain.pod_selector) words.push(`--pod-selector=${drain.pod_selector}`)
+    if (drain.skip_wait_for_delete_timeout !== undefined)
+      words.push(`--skip-wait-for-delete-timeout=${drain.skip_wait_for_delete_timeout}`)
     if (drain.grace_period !== undefined) words.push(`--grace-period=${drain.grace_period}`)
     return [
       {

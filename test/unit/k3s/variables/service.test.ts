@@ -74,7 +74,7 @@ describe('a change of the release', () => {
   const node = {
     ...change,
     k3s_is_node: true,
-    k3s_nodes: ['a', 'b'],
+    k3s_members: ['a', 'b'],
     k3s_changes_release: true,
     k3s_upgrade_drain: 'auto',
   }
@@ -87,7 +87,7 @@ describe('a change of the release', () => {
       true,
     ],
     ['drains never', { k3s_upgrade_drain: 'never' }, false],
-    ['does not drain the only node', { k3s_nodes: ['a'] }, false],
+    ['does not drain the only node', { k3s_members: ['a'] }, false],
     ['drains again after an interruption', { k3s_left_before: true, k3s_changes_release: false }, true],
     ['does not drain a server without an agent', { k3s_is_node: false, k3s_left_before: true }, false],
   ])('%s', (_, given, expected) => {
@@ -102,7 +102,10 @@ it.each([
   [{ k3s_kubectl_host: 'c', k3s_is_server: true }, false],
   [{ k3s_kubectl_host: 'b', k3s_is_server: true, k3s_is_node: false }, false],
 ])('whether a server can be asked about a node: %j', (given, expected) => {
-  const hostvars = { b: { facts: { k3s: { service: 'active' } } }, c: { facts: { k3s: { service: null } } } }
+  const hostvars = {
+    b: { k3s_own_facts: { k3s: { service: 'active' } } },
+    c: { k3s_own_facts: { k3s: { service: null } } },
+  }
   expect(k3sCanAsk(vars({ inventory_hostname: 'a', k3s_is_node: true, hostvars, ...given }))).toBe(expected)
 })
 

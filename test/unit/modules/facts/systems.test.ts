@@ -117,3 +117,11 @@ test('a container without systemd', () => {
 test('what was not asked for is not there', () => {
   expect(Object.keys(readFacts('== end\n', asked, ['network', 'local']))).toEqual(['network', 'local'])
 })
+
+test.each([
+  ['armv7l', 'arm'],
+  ['armv8l', 'arm'],
+  ['arm64', 'arm64'],
+])('the machine %s has the architecture %s', (machine, arch) => {
+  expect(facts(`== machine\n${machine}`)).toMatchObject({ arch })
+})

@@ -256,3 +256,21 @@ test.each(shellNames)('k8s_wait in %s follows a new node with a watch', async (s
     'last seen: v1 Ready=True',
   )
 })
+
+test('k8s_wait shows why a node is not Ready, and can accept a missing network plugin alone', async () => {
+  const network = 'container runtime network not ready: NetworkReady=false'
+  const report = (message: string) =>
+    setStatus('node/bare', { conditions: [{ type: 'Ready', status: 'False', message }] })
+  const args = {
+    node: 'bare',
+    ready: true,
+    without_network: true,
+    kubectl: loggingKubectl('bare').path,
+    timeout: 1,
+  }
+  await run('k8s', { kind: 'Node', name: 'bare' })
+  await report(`[${network}, PLEG is not healthy]`)
+  await expect(run('k8s_wait', args)).rejects.toThrow('PLEG is not healthy')
+  await report(network)
+  expect((await run('k8s_wait', args)).fields.seen).toContain(network)
+})

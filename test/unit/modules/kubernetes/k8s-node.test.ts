@@ -71,7 +71,7 @@ test('a pod that is held back is told with its budgets', () => {
   )
   const held = heldPods(said, pods, budgets)
   expect(held).toEqual([{ pod: 'default/web-1', budgets: ['web'] }])
-  expect(heldText(held)).toBe('the PodDisruptionBudget of pod default/web-1 does not allow its eviction web')
+  expect(heldText(held)).toBe('the PodDisruptionBudget web of pod default/web-1 does not allow its eviction')
   expect(heldText(heldPods(said, pods, ''))).toBe(
     'the PodDisruptionBudget of pod default/web-1 does not allow its eviction',
   )

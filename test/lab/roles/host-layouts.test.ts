@@ -1,0 +1,133 @@
+import { createHash } from 'node:crypto'
+import { once } from 'node:events'
+import { writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { temporaryFolder } from '../../support/playbook.js'
+import { k3sHosts } from '../k3s/hosts.js'
+import { openLab } from '../lab.js'
+import { ourLabDir } from '../ours.js'
+import { changes, failures, type Played, play } from './play.js'
+
+const host = 'server-3'
+const lab = openLab(ourLabDir())
+const version = 'v1.34.2+k3s1'
+const binary = `#!/bin/sh\necho k3s version ${version}\n`
+
+async function sh(script: string): Promise<string> {
+  const { code, text } = await k3sHosts(lab).sh(host, `set -e\n${script}`)
+  expect(code, text).toBe(0)
+  return text.trim()
+}
+
+function tryRole(role: string, vars: object): Promise<Played> {
+  const path = join(lab.dir, 'layout.yaml')
+  writeFileSync(path, JSON.stringify([{ hosts: host, become: true, gather_facts: true, roles: [role] }]))
+  return play(lab.inventoryPath, path, '-e', JSON.stringify({ k3s_version: version, ...vars }))
+}
+
+/** Returns the number of changes. */
+async function runRole(role: string, vars: object = {}): Promise<number | undefined> {
+  const run = await tryRole(role, vars)
+  expect(failures(run)).toBe('')
+  return changes(run)[host]
+}
+
+beforeAll(() => lab.fresh(host))
+afterAll(() => lab.fresh(host))
+
+it('reset empties the disks of k3s, keeps volumes and shares, and removes the interfaces of Cilium', async () => {
+  const disks = '/srv/k3s/server/db /srv/k3s/agent /srv/k3s/storage /var/lib/kubelet'
+  await sh(`mkdir -p /etc/rancher/k3s /var/lib/rancher /srv/volume; ln -s /srv/k3s /var/lib/rancher/k3s
+    for disk in ${disks}; do mkdir -p $disk; mount -t tmpfs disk $disk; touch $disk/.old; done
+    touch /srv/volume/data /srv/k3s/server/token
+    for point in '/var/lib/kubelet/pods/a/pvc 1/mount' /srv/k3s/server/db/snapshots; do
+      mkdir -p "$point"; mount --bind /srv/volume "$point"
+    done
+    ip link add cilium_host type veth peer name cilium_net; ip link add lxcbr0 type bridge; iptables -N CILIUM_INPUT`)
+  const vars = { k3s_server_location: '/srv/k3s' }
+  await runRole('k3s_reset', vars)
+  expect(await sh('find /srv/k3s /srv/volume /var/lib/kubelet -type f')).toBe(
+    '/srv/k3s/storage/.old\n/srv/volume/data',
+  )
+  expect(await sh("(ls /sys/class/net; iptables-save) | grep -iE 'cilium|lxc'")).toBe('lxcbr0')
+  expect(await runRole('k3s_reset', vars)).toBe(0)
+  await sh(`umount ${disks}; ip link delete lxcbr0`)
+})
+
+it('IPv6 forwarding keeps router advertisements where the kernel handled them, until a reset', async () => {
+  const accepted = 'cd /proc/sys/net/ipv6/conf; cat up.7/accept_ra managed/accept_ra all/forwarding | xargs'
+  await sh(`sysctl -qw net.ipv6.conf.all.forwarding=0; ip link add up.7 type veth peer name managed
+    sysctl -qw net.ipv6.conf.up/7.accept_ra=1 net.ipv6.conf.managed.accept_ra=0`)
+  const vars = { server_config_yaml: { 'cluster-cidr': '10.42.0.0/16,fd00:42::/56' } }
+  await runRole('node_prep', vars)
+  expect(await sh(accepted)).toBe('2 0 1')
+  expect(await sh('cat /etc/sysctl.d/90-tsplay-k3s.conf')).toMatch(
+    /up\/7\.accept_ra = 2\n[\s\S]*all\.forwarding/,
+  )
+  expect(await runRole('node_prep', vars)).toBe(0)
+  await runRole('k3s_reset')
+  expect(await sh(accepted)).toBe('1 0 0')
+})
+
+it('preflight refuses a read-only directory for the binary, and a node address of one family for two', async () => {
+  await sh('mkdir /srv/usr; mount -t tmpfs -o ro none /srv/usr')
+  const refused = await tryRole('preflight', {
+    k3s_bin_dir: '/srv/usr/bin',
+    server_config_yaml: {
+      'cluster-cidr': '10.42.0.0/16,fd00:42::/56',
+      'node-ip': k3sHosts(lab).address(host),
+    },
+  })
+  expect(failures(refused)).toMatch(
+    /add an IPv6 address.*service-cidr has IPv4.*\/srv\/usr\/bin is read-only/,
+  )
+})
+
+it('airgap_dir brings the images of the user for the architecture of the host', async () => {
+  const folder = temporaryFolder({
+    [`${version}/k3s`]: binary,
+    [`${version}/app.tar`]: '',
+    [`${version}/app-s390x.tar`]: '',
+    'shared.tar.zst': '',
+    'etcd-v3.5.21-linux-amd64.tar.gz': '',
+  })
+  await runRole('k3s_binary', { airgap_dir: folder, k3s_bin_dir: '/opt/airgap' })
+  expect(await sh('ls /var/lib/rancher/k3s/agent/images')).toBe('app.tar\nshared.tar.zst')
+})
+
+it.each(['host', 'controller'])(
+  'a download by the %s from a mirror with tags survives a broken transfer',
+  async (by) => {
+    let transfers = 0
+    const mirror = createServer(({ url = '' }, response) => {
+      if (!url.startsWith('/v1.34.2-k3s1/')) response.writeHead(404).end()
+      else if (url.endsWith('.txt')) response.end(createHash('sha256').update(binary).digest('hex'))
+      else if (transfers++ > 0) response.end(binary)
+      else response.writeHead(200, { 'content-length': 999 }).write('#', () => response.destroy())
+    })
+    const address = k3sHosts(lab).address(host).replace(/\d+$/, '1')
+    await once(mirror.listen(0, address), 'listening')
+    onTestFinished(() => void mirror.close())
+    if (by === 'controller') await sh('rm -f /usr/bin/curl /usr/bin/wget')
+    await runRole('k3s_binary', {
+      airgap_dir: null,
+      k3s_bin_dir: `/opt/${by}`,
+      k3s_mirror: `http://${address}:${(mirror.address() as AddressInfo).port}/{tag}`,
+      extra_install_envs: { no_proxy: address },
+    })
+    expect([await sh(`/opt/${by}/k3s`), transfers]).toEqual([`k3s version ${version}`, 2])
+  },
+)
+
+it('firewall_enable opens the tables that nftables loads at its start, in one run', async () => {
+  await sh(
+    `printf '%s\\n' 'flush ruleset' 'table inet filter {' 'chain forward { type filter hook forward priority 0; policy drop; }' '}' >/etc/nftables.conf`,
+  )
+  const vars = { firewall_enable: true, firewall_kind: 'nftables' }
+  await runRole('firewall', vars)
+  expect(await sh('nft list chain inet filter forward')).toContain('jump tsplay-k3s-forward')
+  expect(await runRole('firewall', vars)).toBe(0)
+})

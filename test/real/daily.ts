@@ -1,0 +1,123 @@
+import assert from 'node:assert/strict'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { busybox, eventually, isReal } from './canaries.js'
+import type { Cluster } from './cluster.js'
+import { leftovers } from './leftovers.js'
+
+/** No playbook joins a spare host. Ends with that host as a node, with a label that needs the API. */
+export async function pools(cluster: Cluster): Promise<void> {
+  const { pool, agent, spare } = cluster.topology
+  cluster.place({ [pool]: [spare, agent] })
+  assert.match(await cluster.play('upgrade'), /so this host is skipped/)
+  cluster.set({ k3s_pool_sizes: { [pool]: 1 } })
+  await cluster.lab.cut(spare)
+  assert.match(await cluster.play('cluster'), /^no changes on /m)
+  assert.doesNotMatch(await cluster.play('status'), new RegExp(`${spare}: `))
+  await cluster.lab.boot(spare)
+  await cluster.play('stop')
+  await cluster.play('start')
+  assert.equal(await cluster.sh(spare, leftovers), '')
+  await cluster.refuses(/contradicts the inventory/, 'scale', `pool=${pool}`, 'replicas=2')
+  cluster.set({
+    k3s_pool_sizes: { [pool]: 2 },
+    k3s_node_labels: { 'node-role.kubernetes.io/worker': 'true' },
+  })
+  await cluster.play('scale')
+  assert.match(await cluster.kubectl(`get node ${spare}`), / Ready +worker /)
+  assert.match(await cluster.play('scale'), /^no changes on /m)
+}
+
+/** Writes hooks that log their calls to /var/tmp/hooks, and returns their variables. */
+function hooks(cluster: Cluster): string[] {
+  return ['before', 'after'].map((time) => {
+    const task = `- shell: test <%= vars.hook_passes ?? 1 %> = 1 && echo ${time} <%= k3s_node_action %> >>/var/tmp/hooks\n`
+    writeFileSync(join(cluster.dir, `${time}.yaml`), task)
+    return `k3s_${time}_node=${time}.yaml`
+  })
+}
+
+/** After `pools`: a failed hook and a budget each keep a node, and a pod selector lets it leave. */
+export async function budget(cluster: Cluster): Promise<void> {
+  const { pool, spare } = cluster.topology
+  await cluster.kubectl(`apply -f - <<END
+apiVersion: v1
+kind: Pod
+metadata: { name: storage, labels: { app: storage } }
+spec: { nodeName: ${spare}, containers: [{ name: main, image: "${await busybox(cluster)}", command: [sleep, "86399"] }] }
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: { name: keep-storage }
+spec: { minAvailable: 1, selector: { matchLabels: { app: storage } } }
+END`)
+  await eventually(async () => assert.match(await cluster.kubectl('get pod storage'), /Running/))
+  cluster.set({ k3s_pool_sizes: { [pool]: 1 } })
+  await cluster.refuses(/more nodes than k3s_pool_sizes/, 'status', 'strict=true')
+  await cluster.refuses(/pod_selecter/, 'upgrade', '{"k3s_drain":{"pod_selecter":"a"}}')
+  await cluster.refuses(/Budget keep-storage of pod default\/storage/, 'scale', '{"k3s_drain":{"timeout":3}}')
+  const selector = '{"k3s_drain":{"pod_selector":"app!=storage"}}'
+  await cluster.refuses(/before\.yaml/, 'scale', selector, ...hooks(cluster), 'hook_passes=0')
+  assert.match(await cluster.kubectl(`get node ${spare}`), / Ready /)
+  await cluster.play('scale', selector, ...hooks(cluster))
+  assert.equal(await cluster.sh(spare, `cat /var/tmp/hooks; ${leftovers}`), 'before remove\nafter remove')
+  await cluster.kubectl('delete pod storage --force --ignore-not-found')
+  cluster.set({ k3s_pool_sizes: {} })
+  cluster.place({})
+}
+
+/** Playbooks work with --limit, or refuse it before a change. */
+export async function limit(cluster: Cluster): Promise<void> {
+  const { agent } = cluster.topology
+  const only = `--limit=${agent}`
+  assert.doesNotMatch(await cluster.play('reboot', only, 'drain=true', ...hooks(cluster)), /no host matches/)
+  cluster.set({ agent_config_yaml: { 'kubelet-arg': ['max-pods=100'] } })
+  await cluster.play('cluster', only, ...hooks(cluster))
+  assert.equal(
+    await cluster.sh(agent, 'xargs </var/tmp/hooks'),
+    'before reboot after reboot before restart after restart',
+  )
+  assert.doesNotMatch(await cluster.play('status', '--limit=server-1'), /not in the inventory/)
+  for (const playbook of ['token', 'restore', 'secrets-encryption'])
+    await cluster.refuses(/--limit excludes server-1/, playbook, only, 'rotate=true')
+  await cluster.refuses(/--limit excludes agent/, 'remove-node', '--limit=server-1', `node=${agent}`)
+}
+
+/** A minimal network plugin: a DaemonSet that writes a CNI configuration. */
+const pluginManifest = (image: string) => `apiVersion: apps/v1
+kind: DaemonSet
+metadata: { name: plugin, namespace: kube-system }
+spec:
+  selector: { matchLabels: { app: plugin } }
+  template:
+    metadata: { labels: { app: plugin } }
+    spec:
+      hostNetwork: true
+      tolerations: [{ operator: Exists }]
+      volumes: [{ name: cni, hostPath: { path: /etc/cni/net.d, type: DirectoryOrCreate } }]
+      containers:
+        - name: main
+          image: ${image}
+          volumeMounts: [{ name: cni, mountPath: /cni }]
+          env: [{ name: CONFIG, value: '{"cniVersion":"1.0.0","name":"lab","plugins":[{"type":"bridge"}]}' }]
+          command: [sh, -c, 'echo "$CONFIG" >/cni/10-lab.conflist; sleep 86399']
+`
+
+/** After `reset`: a cluster without flannel is created, and the network plugin of its manifests makes it Ready. */
+export async function plugin(cluster: Cluster): Promise<void> {
+  const faults = '/etc/tsplay-lab/k3s-faults.json'
+  if (!isReal(cluster))
+    await cluster.onAll(
+      `mkdir -p /etc/tsplay-lab; echo '{"faults":{"node-ready":{"mode":"fail"}}}' >${faults}`,
+    )
+  cluster.set({ server_config_yaml: { 'flannel-backend': 'none' }, k3s_network_policy: false })
+  assert.match(await cluster.play('cluster'), /until you install a network/)
+  const file = join(cluster.dir, 'plugin.yaml')
+  cluster.set({ k3s_manifests: [file] })
+  writeFileSync(file, 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: no-plugin }\n')
+  await cluster.refuses(/network not ready/, 'cluster', 'k3s_ready_timeout=1')
+  if (!isReal(cluster)) return
+  writeFileSync(file, pluginManifest(await busybox(cluster)))
+  await cluster.play('cluster')
+  assert.doesNotMatch(await cluster.kubectl('get nodes'), /NotReady/)
+}
