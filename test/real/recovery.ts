@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
-import { readdirSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { checkRelease } from './canaries.js'
 import type { Cluster } from './cluster.js'
+import { databaseHost } from './topologies.js'
 
 const server = '/var/lib/rancher/k3s/server'
 
@@ -38,6 +39,17 @@ export async function backup(cluster: Cluster): Promise<void> {
   if (cluster.topology.datastore !== 'external') return void (await cluster.play('backup', 'sqlite=stop'))
   await cluster.refuses(/Back up the database with its own tools.*server\/token/, 'backup')
   await cluster.refuses(/restore the database with its own tools/, 'restore', 'snapshot=latest')
+  await cluster.sh(databaseHost, 'runuser -u postgres -- pg_dump --clean k3s >/root/k3s.sql')
+  writeFileSync(join(cluster.dir, 'token'), await password(cluster))
+}
+
+/** Follows the advice of restore.yaml for an external database. */
+async function restoreDatabase(cluster: Cluster): Promise<void> {
+  await cluster.play('stop')
+  await cluster.sh(databaseHost, 'runuser -u postgres -- psql -q -v ON_ERROR_STOP=1 k3s </root/k3s.sql')
+  await cluster.onAll(`mv ${server}/cred ${server}/cred.old`, cluster.topology.servers)
+  cluster.set({ token: readFileSync(join(cluster.dir, 'token'), 'utf8') })
+  await cluster.play('cluster')
 }
 
 /** After a rotation, every server refuses the old token and accepts the new one. */
@@ -72,7 +84,10 @@ export async function refusals(cluster: Cluster): Promise<void> {
   )
 }
 
-export const restore = (cluster: Cluster): Promise<void> => goBack(cluster, `backup=${lastBackup(cluster)}`)
+export const restore = (cluster: Cluster): Promise<void> =>
+  cluster.topology.datastore === 'external'
+    ? restoreDatabase(cluster)
+    : goBack(cluster, `backup=${lastBackup(cluster)}`)
 
 /** Restores what the upgrade has saved, on the first server. */
 export async function rollback(cluster: Cluster): Promise<void> {

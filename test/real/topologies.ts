@@ -76,7 +76,7 @@ export const topologies = {
   database: {
     ...plain(['server-1', 'server-2']),
     datastore: 'external',
-    steps: ['create', 'backup', 'token', 'upgrade', 'reset'],
+    steps: ['create', 'backup', 'token', 'restore', 'upgrade', 'reset'],
   },
   init: {
     ...plain(['server-1']),

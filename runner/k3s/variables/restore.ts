@@ -8,7 +8,10 @@ export const k3sRestoreProblem = decision(
   ['k3s_external_database', 'backup', 'from', 'snapshot', 'k3s_servers'],
   (vars) => {
     if (vars.k3s_external_database)
-      return 'this cluster stores its data in an external database: run stop.yaml, restore the database with its own tools, set the token of that time in the inventory, and run cluster.yaml'
+      return (
+        'this cluster stores its data in an external database: run stop.yaml, restore the database with its own tools, ' +
+        'move server/cred of the data directory aside on each server, set the token of that time in the inventory, and run cluster.yaml'
+      )
     if ([vars.backup, vars.from, vars.snapshot].filter((source) => source !== null).length !== 1)
       return 'add one of -e backup=DIRECTORY, -e snapshot=NAME (or latest), and -e from=SERVER if too few servers remain'
     return `from and lost must be different servers of the inventory (${vars.k3s_servers.join(', ')})`

@@ -66,6 +66,14 @@ describe('the first cluster', () => {
     expect([check.code, changes(check)]).toEqual([0, none])
   })
 
+  it('copies a file of the release again after it was altered on a host', async () => {
+    await lab.exec(
+      'agent-1',
+      "sudo sh -c 'printf X | dd conv=notrunc of=$(ls /var/lib/rancher/k3s/agent/images/*)'",
+    )
+    expect(changes(await play(lab.inventoryPath, 'cluster'))).toEqual({ ...none, 'agent-1': 1 })
+  })
+
   it('is started again where all servers are stopped', async () => {
     await everywhere('sudo systemctl stop k3s k3s-agent 2>/dev/null')
     const started = await play(lab.inventoryPath, 'cluster')
