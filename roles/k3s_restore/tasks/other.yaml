@@ -13,8 +13,13 @@
     - name: Create the configuration directory
       file: { path: <%= dirname(k3s_rejoin_file) %>, state: directory, mode: '0755' }
 
+    # The first server has no token in its configuration unless the inventory sets one.
     - name: Configure the server to join
-      copy: { content: "<%= 'server: ' + k3s_rejoin_url + '\\n' %>", dest: <%= k3s_rejoin_file %>, mode: '0600' }
+      copy:
+        content: "<%= toYaml({ server: k3s_rejoin_url, token: hostvars[k3s_restore_server].k3s_restored_token?.text?.trim() ?? '' }) %>"
+        dest: <%= k3s_rejoin_file %>
+        mode: '0600'
+      no_log: true
 
     - name: Record that the old data is aside
       copy: { content: "<%= k3s_restore_id + ' aside ' + k3s_restore_since + '\\n' %>", dest: <%= k3s_restore_file %>, mode: '0600' }

@@ -1,4 +1,5 @@
 import { createHash, randomBytes } from 'node:crypto'
+import fs from 'node:fs'
 import path from 'node:path'
 import { readText, writeFile } from '../core/files.js'
 import type { Member } from './members.js'
@@ -16,6 +17,7 @@ function memberName(dbDir: string, nodeName: string): string {
   const known = readText(file)
   if (known !== undefined) return known
   const name = `${nodeName}-${randomBytes(4).toString('hex')}`
+  fs.mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 })
   writeFile(file, name)
   return name
 }
