@@ -21,6 +21,7 @@ export interface ProcessOptions {
   readonly env?: Readonly<Record<string, string>>
   /** After this the process and all that it started are killed. Default ten minutes. */
   readonly timeoutMs?: number
+  readonly cwd?: string
 }
 
 /** The built command as it is. */
@@ -51,7 +52,7 @@ export function runAnyway(command: readonly string[], options: ProcessOptions = 
   const started = performance.now()
   return new Promise((resolve, reject) => {
     const child = spawn(program, args, {
-      cwd: root,
+      cwd: options.cwd ?? root,
       // Programs are compared with their logins; where they are not, the benchmark says so.
       env: { ...inherited, TSPLAY_KEEP_CONNECTIONS: '', ...env },
       // A group of its own, so that all of it can be ended.

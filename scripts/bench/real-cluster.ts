@@ -58,6 +58,8 @@ function install(checkout: string, lab: Lab): Promise<unknown> {
       join(checkout, 'playbooks/cluster.yaml'),
     ]
     return runProcess(argv, {
+      // Roles in the current directory would replace those of the checkout.
+      cwd: checkout,
       env: { TSPLAY_JOURNAL: 'none', TSPLAY_KEEP_CONNECTIONS: '0' },
       timeoutMs: 900_000,
     })

@@ -141,7 +141,10 @@ export class Cluster {
     const options = words.flatMap((word) => (word.startsWith('-') ? [word] : ['-e', word]))
     const path = join(this.build.root, `playbooks/${playbook}.yaml`)
     const argv = [this.build.program, '-i', this.inventory, path, '--output', 'plain', ...options]
-    const { code, stdout, stderr } = await run(process.execPath, argv, { timeoutMs: 1_500_000 })
+    const { code, stdout, stderr } = await run(process.execPath, argv, {
+      cwd: this.build.root,
+      timeoutMs: 1_500_000,
+    })
     const [command, output] = [[playbook, ...options].join(' '), stdout + stderr]
     appendFileSync(join(this.dir, 'playbooks.log'), `$ ${command}\n${output}\n`)
     assert.ok(code === expected, `${command} ended with ${code}:\n${output.slice(-3000)}`)
