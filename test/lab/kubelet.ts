@@ -43,11 +43,14 @@ if [ -n "$bundle" ]; then sed -i 's/"oomScoreAdj": *-[0-9]*/"oomScoreAdj":0/' "$
 exec ${PROGRAMS}/current/bin/runc "$@"
 `
 
-/** k3s looks for programs in data/cni first. It is there once k3s has unpacked its own, and again after a reset. */
+/**
+ * k3s looks for programs in data/cni first. It is there once k3s has unpacked its own, and again after a reset. The copy is only made
+ * while k3s is enabled: otherwise it could land in the directory while a reset deletes it.
+ */
 const RUNC_UNIT = `[Unit]
 ConditionCapability=!CAP_SYS_RESOURCE
 [Service]
-ExecStart=/bin/sh -c 'while sleep 1; do [ ! -d ${PROGRAMS}/cni ] || [ -e ${PROGRAMS}/cni/runc ] || cp /usr/local/lib/lab-runc ${PROGRAMS}/cni/runc; done'
+ExecStart=/bin/sh -c 'while sleep 1; do [ ! -d ${PROGRAMS}/cni ] || [ -e ${PROGRAMS}/cni/runc ] || ! ls /etc/systemd/system/*.wants/k3s* >/dev/null 2>&1 || cp /usr/local/lib/lab-runc ${PROGRAMS}/cni/runc; done'
 Restart=always
 [Install]
 WantedBy=multi-user.target
