@@ -249,16 +249,6 @@ describe.each(shellNames)('under %s', (shell) => {
   })
 })
 
-test('a server that does not run is told as such', async () => {
-  // The unit of Debian's PostgreSQL only brings others, whose end nobody would wait for.
-  await sh("systemctl stop postgresql 'postgresql@*' mariadb")
-  for (const module of ['postgresql_db', 'mysql_db']) {
-    const { change } = await play(module, { name: 'x' }, false)
-    expect(change?.requires?.[0]).toMatch(/^unit:/)
-    await expect(play(module, { name: 'x' })).rejects.toThrow('the database server does not answer')
-  }
-})
-
 test('mysql_user sets a password together with a plugin', async () => {
   const login = (password: string) =>
     play('mysql_query', { query: 'SELECT 1', login_user: 'both', login_password: password })
@@ -311,4 +301,15 @@ test('postgresql_db restores SQL as session_role', async () => {
   await sh("echo 'SELECT current_user;' >/tmp/role.sql")
   const args = { name: 'postgres', state: 'restore', target: '/tmp/role.sql', session_role: 'pg_monitor' }
   expect((await play('postgresql_db', args)).fields.msg).toContain('pg_monitor')
+})
+
+// Last, because it stops the servers.
+test('reports a stopped server', async () => {
+  // Debian's postgresql unit only starts the instances, and does not wait until they stop.
+  await sh("systemctl stop postgresql 'postgresql@*' mariadb")
+  for (const module of ['postgresql_db', 'mysql_db']) {
+    const { change } = await play(module, { name: 'x' }, false)
+    expect(change?.requires?.[0]).toMatch(/^unit:/)
+    await expect(play(module, { name: 'x' })).rejects.toThrow('the database server does not answer')
+  }
 })

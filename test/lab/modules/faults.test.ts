@@ -114,14 +114,14 @@ mkdir -p /root/pieces && cd /root && yes 'new line' | head -n 20000 >f && tar -c
   afterAll(() => sh(`umount ${folders.join(' ')} ${dir}; rm -rf /root/pieces`))
 
   test.each(named)('%s leaves the old file, and nothing beside it', async (_name, writer) => {
-    const { module, args, folder: place = dir, file = 'f', full } = writer
-    await sh(`cd ${dir} && rm -rf ./* ./.[!.]* && yes 'old line' | head -n 4500 >${file}
+    const { module, args, folder: place = dir, file = 'f', full, oldLine = 'old line' } = writer
+    await sh(`cd ${dir} && rm -rf ./* ./.[!.]* && yes '${oldLine}' | head -n 4500 >${file}
 ${full ? 'head -c 65536 /dev/zero >full 2>/dev/null || :' : ''}`)
     const error = await failure(module, args(site))
     expect(error.message).toContain('No space left on device')
     expect(error.message).toContain(place)
     expect(await sh(`ls -A -I full ${dir}`)).toBe(`${file}\n`)
-    expect(await sumOnHost(file)).toBe(sumOf(old))
+    expect(await sumOnHost(file)).toBe(sumOf(`${oldLine}\n`.repeat(4500)))
   })
 })
 

@@ -11,6 +11,8 @@ export interface Writer {
   /** A folder that the module itself chooses; the small disk stands there, too. */
   readonly folder?: string
   readonly file?: string
+  /** The lines of the old file, if the module refuses to replace other data. */
+  readonly oldLine?: string
   /** What it writes is small: not a page is left. */
   readonly full?: true
 }
@@ -59,7 +61,7 @@ export const writers: readonly Writer[] = [
     module: 'mount',
     args: () => ({ path: '/mnt/a', src: 'a', fstype: 'tmpfs', state: 'present', fstab: f }),
   },
-  { module: 'swap', args: () => ({ state: 'present', path: f, size: '1M' }) },
+  { module: 'swap', args: () => ({ state: 'present', path: f, size: '1M' }), oldLine: 'SWAPSPACE2' },
   { module: 'selinux', args: () => ({ state: 'disabled', configfile: f }) },
   {
     module: 'nftables',

@@ -82,7 +82,7 @@ describe('the first cluster', () => {
   })
 
   it('keeps its token where only root reads it', async () => {
-    const readable = `sudo grep -rls ${token} /etc /usr/local /home | xargs -r sudo stat -c %a | sort -u`
+    const readable = `sudo grep -rls ${token} /etc /usr/local /home /var/lib/rancher/k3s/server/token | xargs -r sudo stat -c %a | sort -u`
     expect(await everywhere(readable)).toEqual(Object.fromEntries(nodes.map((name) => [name, '600'])))
     const argv = await everywhere(
       'for p in /proc/[0-9]*; do tr "\\0" " " <$p/cmdline; done | grep "k3s [sa]"',

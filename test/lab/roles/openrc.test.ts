@@ -32,6 +32,7 @@ const partsOf = (...tasks: object[]): string => {
   writeFileSync(path, stringify([one]))
   return path
 }
+const server = '/var/lib/rancher/k3s/server'
 const script = `#!/sbin/openrc-run
 command=/bin/sleep command_args=1000 command_background=true pidfile=/run/k3s-lab.pid
 `
@@ -49,17 +50,20 @@ beforeAll(async () => {
 afterAll(() => lab.fresh('server-1'))
 
 describe('an upgrade of a server with SQLite, under OpenRC', () => {
-  it('starts the k3s that was stopped for a copy of its database, where that cannot be made', async () => {
+  it('starts k3s again if the copy of its database fails', async () => {
     const pid = async () =>
       (await k3s.sh('server-1', 'rc-service k3s status >/dev/null && cat /run/k3s-lab.pid')).text
     const before = await pid()
+    const tooLarge = `mkdir -p ${server}/db ${server}/tsplay && cd ${server} &&
+      mount -t tmpfs -o size=4k tmpfs tsplay && head -c 65536 /dev/urandom >db/state.db`
+    expect((await k3s.sh('server-1', tooLarge)).code).toBe(0)
     const copy = {
       block: [{ include_role: { name: 'k3s_upgrade', tasks_from: 'database' } }],
       rescue: [{ include_role: { name: 'k3s_service', tasks_from: 'failed' } }],
     }
     const failed = await play(inventory(), partsOf(copy))
     expect(failures(failed)).toMatch(
-      /Report the failure on server-1: non-zero return code: .*No such file or directory/,
+      /Report the failure on server-1: non-zero return code: .*No space left on device/,
     )
     expect(await pid()).toMatch(/^\d+\n$/)
     expect(await pid()).not.toBe(before)

@@ -14,8 +14,9 @@ import { createServer as createSecureServer } from 'node:https'
 import type { AddressInfo, Server } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import { getUrl } from '../../../../runner/modules/files/get-url.js'
+import { RunStore } from '../../../../runner/modules/kit/run-store.js'
 import { uri } from '../../../../runner/modules/network/uri.js'
 import { Secret } from '../../../../runner/secrets/secret.js'
 import { issue } from '../../../lab/k3s/src/pki/issue.js'
@@ -223,8 +224,11 @@ test('the controller fetches once for all hosts, and not where the host has it',
     checksum: `sha256:${sum}`,
     headers: { 'X-A': 'once' },
   }
-  for (const name of ['a', 'b', 'c']) await get({ ...file, dest: join(dir, 'to', name) })
-  await get({ ...file, dest: join(dir, 'to/a') })
+  const host = { ...localHost(['dash']), store: new RunStore() }
+  onTestFinished(() => host.store.close())
+  for (const name of ['a', 'b', 'c']) await get({ ...file, dest: join(dir, 'to', name) }, true, host)
+  host.store.close()
+  await get({ ...file, dest: join(dir, 'to/a') }, true, host)
   expect(seen).toEqual(['/file - once'])
 })
 
