@@ -116,7 +116,8 @@ export function bench(one: Case, shell: { argv: string[]; env: NodeJS.ProcessEnv
     const { stdout } = await promisify(execFile)('/bin/sh', ['-eu', '-c', script], { cwd: dir, env })
     return stdout
   }
-  const hostEnv = { ...shell.env, HOME: join(dir) }
+  // The locale of a session on a host.
+  const hostEnv = { ...shell.env, HOME: join(dir), LC_ALL: 'C' }
   const close = () => rmSync(root, { recursive: true, force: true })
   return {
     dir,

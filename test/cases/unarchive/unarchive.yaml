@@ -9,6 +9,7 @@
   expect: { change: [unpack x.tar into $DIR/d], after: "other content\n", uploads: 1 }
   verify: test "$(cat d/f)" = one
 - name: of the host
+  needs: root
   setup: mkdir d s; printf one > s/f; ln -s f s/l; mkdir s/e; tar -czf x.tar.gz -C s f l e
   args: { src: $DIR/x.tar.gz, dest: $DIR/d, remote_src: true, owner: root }
   expect: { change: [unpack $DIR/x.tar.gz into $DIR/d], runs: [2, 3], after: "f\nl\ne\n" }

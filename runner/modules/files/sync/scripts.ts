@@ -92,7 +92,8 @@ stage=$(mktemp -d ./.tsplay.XXXXXX) || exit 1
 if [ -n "$temp" ]; then
   got=$(sha256sum <"$temp") || exit 1
   [ "\${got%% *}" = "$sha" ] || fail "not all of the files arrived: nothing was changed in $root"
-  tar -x -p -o -f "$temp" -C "$stage" >&2 || {
+  # For users other than root, the tar of busybox applies the umask despite -p. The stage is private.
+  (umask 0 && exec tar -x -p -o -f "$temp" -C "$stage") >&2 || {
     why=$(fs_why "$stage/.why")
     fail "nothing was changed in $root\${why:+: $why}"
   }
