@@ -1,7 +1,8 @@
 import { availableParallelism } from 'node:os'
+import { resolve } from 'node:path'
 import { configDefaults, defineConfig } from 'vitest/config'
-import { LongestFirst } from './test/lab/sequence.js'
 import { processTests } from './test/processes.js'
+import { LongestFirst } from './test/sequence.js'
 
 /** What tests run leaves no journal and no connection behind, and prints the same wherever it runs. */
 const env = { TSPLAY_JOURNAL: 'none', TSPLAY_KEEP_CONNECTIONS: '', GITHUB_ACTIONS: '' }
@@ -9,7 +10,15 @@ const env = { TSPLAY_JOURNAL: 'none', TSPLAY_KEEP_CONNECTIONS: '', GITHUB_ACTION
 /** What `expect.poll` may wait for: its own bound of a second is too short for a busy machine. */
 const patient = { poll: { timeout: 20_000 } }
 
+/** What the code of roles imports: the `paths` of tsconfig.json. */
+const alias = {
+  'tsplay/kit': resolve(import.meta.dirname, 'runner/library/kit.ts'),
+  'tsplay/roles': resolve(import.meta.dirname, 'roles'),
+  tsplay: resolve(import.meta.dirname, 'runner/library/api.ts'),
+}
+
 const unit = {
+  alias,
   environment: 'node',
   env,
   expect: patient,
@@ -20,6 +29,20 @@ const unit = {
   testTimeout: 30_000,
   hookTimeout: 30_000,
 }
+
+const lab = {
+  alias,
+  environment: 'node',
+  env,
+  expect: patient,
+  globalSetup: ['test/lab/setup.ts'],
+  // These only end hanging tests. A run of a playbook has its own limit of 280 s.
+  testTimeout: 300_000,
+  hookTimeout: 300_000,
+}
+
+/** The one lab test of `npm test`. */
+const lifeCycle = 'test/lab/life/life.test.ts'
 
 export default defineConfig({
   test: {
@@ -47,20 +70,16 @@ export default defineConfig({
           hookTimeout: 120_000,
         },
       },
+      { test: { ...lab, name: 'life', include: [lifeCycle], maxWorkers: 1, sequence: { groupOrder: 2 } } },
       {
         test: {
+          ...lab,
           name: 'lab',
           include: ['test/lab/**/*.test.ts', 'test/e2e/**/*.test.ts'],
-          environment: 'node',
-          env,
-          expect: patient,
-          globalSetup: ['test/lab/setup.ts'],
-          // Each has a lab of its own (test/lab/ours.ts). With more of them, programs on two processors may not run for seconds.
+          exclude: [...configDefaults.exclude, lifeCycle],
+          // Each worker has its own lab (test/lab/ours.ts). With more, programs on two cores may stall for seconds.
           maxWorkers: Number(process.env.TSPLAY_LABS) || 3,
-          sequence: { groupOrder: 2 },
-          // Bounds against hanging, not measures: a run of a playbook has one of its own, 280 s, and a busy machine may take long.
-          testTimeout: 300_000,
-          hookTimeout: 300_000,
+          sequence: { groupOrder: 3 },
         },
       },
     ],

@@ -5,7 +5,7 @@
 - import_playbook: pools.yaml
 
 - name: Query the servers
-  hosts: <%= vars.server_group ?? 'server' %>
+  hosts: <%= server_group %>
   become: true
   gather_facts: true
   roles: [k3s_health]
@@ -17,7 +17,7 @@
       run_once: true
 
 - name: Apply the addons
-  hosts: <%= k3sHosts(vars) %>
+  hosts: <%= k3s_hosts %>
   become: true
   gather_facts: true
   roles: [k3s_cluster]

@@ -1,12 +1,13 @@
 # The first part of playbooks that change all servers together: it refuses a --limit that excludes one.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - name: Check the limit
-  hosts: "<%= vars.ansible_limit ? k3sHosts(vars) : [] %>"
+  hosts: "<%= vars.ansible_limit ? k3s_hosts : [] %>"
   gather_facts: false
   any_errors_fatal: true
   vars:
-    k3s_covered: <%= [...ansible_play_hosts_all, ...String(vars.lost ?? '').split(',').map(host => host.trim())] %>
-    k3s_excluded: <%= groups[vars.server_group ?? 'server'].filter(host => !k3s_covered.includes(host)) %>
+    k3s_covered: <%= [...ansible_play_hosts_all, ...k3s_lost_servers] %>
+    k3s_excluded: <%= groups[server_group].filter(host => !k3s_covered.includes(host)) %>
+  roles: [k3s_cluster]
   tasks:
     - name: Check that the limit includes all servers
       assert:

@@ -2,7 +2,7 @@
 # you can read: <directory of the inventory>/backups/<cluster_context>/<time>. restore.yaml -e backup=DIRECTORY restores it.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - name: Back up the cluster
-  hosts: <%= vars.server_group ?? 'server' %>
+  hosts: <%= server_group %>
   become: true
   gather_facts: true
   roles: [k3s_backup]

@@ -10,7 +10,7 @@
 - import_playbook: pools.yaml
 
 - name: Certificates
-  hosts: <%= k3sHosts(vars) %>
+  hosts: <%= k3s_hosts %>
   become: true
   gather_facts: true
   roles: [k3s_certificates]
@@ -19,7 +19,7 @@
       when: "!toBool(vars.rotate ?? false) && ca_dir === null && !service_account_key"
 
 - name: Save new CAs and keys in the datastore
-  hosts: <%= vars.server_group ?? 'server' %>
+  hosts: <%= server_group %>
   become: true
   any_errors_fatal: true
   pre_tasks: &only_new_ca
@@ -30,7 +30,7 @@
     - include_role: { name: k3s_certificates, tasks_from: new-ca.yaml }
 
 - name: Install them on the first server
-  hosts: <%= vars.server_group ?? 'server' %>
+  hosts: <%= server_group %>
   become: true
   any_errors_fatal: true
   pre_tasks: *only_new_ca
@@ -39,7 +39,7 @@
     - include_role: { name: k3s_certificates, tasks_from: first.yaml }
 
 - name: Install them on the other servers, one at a time
-  hosts: <%= vars.server_group ?? 'server' %>
+  hosts: <%= server_group %>
   become: true
   serial: 1
   any_errors_fatal: true
@@ -59,7 +59,7 @@
     - include_role: { name: k3s_certificates, tasks_from: install-ca.yaml }
 
 - name: Finish the installation of CAs and keys
-  hosts: <%= vars.server_group ?? 'server' %>
+  hosts: <%= server_group %>
   become: true
   any_errors_fatal: true
   pre_tasks: *only_new_ca
@@ -68,7 +68,7 @@
     - include_role: { name: k3s_certificates, tasks_from: finish-ca.yaml }
 
 - name: Rotate the certificates of servers, one at a time
-  hosts: <%= vars.server_group ?? 'server' %>
+  hosts: <%= server_group %>
   become: true
   serial: 1
   any_errors_fatal: true
@@ -89,7 +89,7 @@
   tasks: *rotate
 
 - name: Finish the rotation
-  hosts: <%= k3sHosts(vars) %>
+  hosts: <%= k3s_hosts %>
   become: true
   any_errors_fatal: true
   pre_tasks: *only_rotation

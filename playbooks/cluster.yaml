@@ -2,7 +2,7 @@
 # A second run changes nothing. After an interruption, the same command continues.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - name: Check the inventory
-  hosts: <%= k3sHosts(vars) %>
+  hosts: <%= k3s_hosts %>
   gather_facts: false
   any_errors_fatal: true
   tasks:
@@ -15,7 +15,7 @@
 - import_playbook: pools.yaml
 
 - name: Prepare the nodes
-  hosts: <%= k3sHosts(vars) %>
+  hosts: <%= k3s_hosts %>
   become: true
   gather_facts: true
   any_errors_fatal: true
@@ -29,7 +29,7 @@
 
     - name: Select the nodes of a new cluster
       group_by: { key: k3s_new_cluster }
-      when: k3sStartsEarly(vars)
+      when: k3s_starts_early
 
 # The nodes of a new cluster need only the first server, and etcd admits one member at a time. rollout.yaml waits for each node.
 - name: Start the servers of a new cluster

@@ -1,7 +1,7 @@
 # Adds the cluster to a kubeconfig on this machine: -e kubeconfig=FILE (default ~/.kube/config). Other clusters in it are kept.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - name: Add the cluster to the kubeconfig
-  hosts: <%= vars.server_group ?? 'server' %>
+  hosts: <%= server_group %>
   become: true
   gather_facts: true
   roles: [k3s_health]

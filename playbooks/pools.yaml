@@ -2,7 +2,7 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - name: Find the spare hosts
   # A missing group of servers is an error here. For later plays, this one might still create it.
-  hosts: "<%= k3sPoolSizes(vars).length > 0 || !groups[vars.server_group ?? 'server'] ? k3sHosts(vars) : [] %>"
+  hosts: "<%= k3s_declared_sizes.length > 0 || !groups[server_group] ? k3s_hosts : [] %>"
   become: true
   gather_facts: false
   any_errors_fatal: true

@@ -5,20 +5,20 @@
 - import_playbook: pools.yaml
 
 - name: Check the inventory
-  hosts: <%= k3sHosts(vars) %>
+  hosts: <%= k3s_hosts %>
   gather_facts: false
   any_errors_fatal: true
   tasks:
     - import_role: { name: k3s_cluster, tasks_from: check-drain }
 
 - name: Check that the cluster works
-  hosts: <%= vars.server_group ?? 'server' %>
+  hosts: <%= server_group %>
   become: true
   gather_facts: true
   roles: [k3s_health]
 
 - name: Reboot the servers, one at a time
-  hosts: <%= vars.server_group ?? 'server' %>
+  hosts: <%= server_group %>
   become: true
   serial: 1
   any_errors_fatal: true
@@ -33,7 +33,7 @@
   roles: [{ role: k3s_power, power: rebooted }]
 
 - name: Finish
-  hosts: <%= k3sHosts(vars) %>
+  hosts: <%= k3s_hosts %>
   become: true
   any_errors_fatal: true
   roles: [k3s_health]

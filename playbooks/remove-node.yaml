@@ -5,7 +5,7 @@
 # if etcd would lose its majority), and if the host of a working node is unreachable.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - name: Plan the removal
-  hosts: &cluster <%= k3sHosts(vars) %>
+  hosts: &cluster <%= k3s_hosts %>
   become: true
   gather_facts: false
   any_errors_fatal: true

@@ -10,13 +10,13 @@
 - import_playbook: pools.yaml
 
 - name: Query the servers
-  hosts: &servers >-
-    <%= [vars.server_group ?? 'server', ...String(vars.lost ?? '').split(',').filter(host => host.trim()).map(host => '!' + host.trim())].join(':') %>
+  hosts: <%= k3s_remaining_servers %>
   become: true
   gather_facts: true
+  roles: [k3s_cluster]
 
 - name: Check that the restore is possible
-  hosts: *servers
+  hosts: <%= k3s_remaining_servers %>
   become: true
   any_errors_fatal: true
   roles: [k3s_restore]
@@ -34,7 +34,7 @@
       when: facts.k3s.role !== null
 
 - name: Stop the servers
-  hosts: *servers
+  hosts: <%= k3s_remaining_servers %>
   become: true
   any_errors_fatal: true
   vars: &api_is_down { k3s_health_skipped: true }
@@ -43,7 +43,7 @@
     - include_role: { name: k3s_restore, tasks_from: stop.yaml }
 
 - name: Restore the data on one server
-  hosts: *servers
+  hosts: <%= k3s_remaining_servers %>
   become: true
   any_errors_fatal: true
   vars: *api_is_down
@@ -52,7 +52,7 @@
     - include_role: { name: k3s_restore, tasks_from: data.yaml }
 
 - name: Join the other servers, one at a time
-  hosts: <%= k3s_servers.filter(host => !String(vars.lost ?? '').split(',').some(name => name.trim() === host)) %>
+  hosts: <%= k3s_servers.filter(host => !k3s_lost_servers.includes(host)) %>
   become: true
   serial: 1
   any_errors_fatal: true
@@ -70,7 +70,7 @@
       when: facts.k3s.role !== null
 
 - name: Finish the restore
-  hosts: *servers
+  hosts: <%= k3s_remaining_servers %>
   become: true
   any_errors_fatal: true
   roles: [k3s_health]

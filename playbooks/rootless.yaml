@@ -2,7 +2,7 @@
 #   tsplay -i inventory.yaml rootless.yaml -e k3s_rootless_user=debian
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - name: Run k3s without root
-  hosts: <%= vars.server_group ?? 'server' %>
+  hosts: <%= server_group %>
   become: true
   gather_facts: true
   roles: [k3s_rootless]

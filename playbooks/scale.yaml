@@ -5,7 +5,7 @@
 # -e force=true continues if draining takes too long.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - name: Plan the change
-  hosts: &cluster <%= k3sHosts(vars) %>
+  hosts: &cluster <%= k3s_hosts %>
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -101,7 +101,7 @@
     - import_role: { name: k3s_scale, tasks_from: uninstall }
 
 - name: Join servers, one at a time
-  hosts: <%= (groups.k3s_join ?? []).filter(host => groups[vars.server_group ?? 'server'].includes(host)) %>
+  hosts: <%= (groups.k3s_join ?? []).filter(host => groups[server_group].includes(host)) %>
   become: true
   gather_facts: false
   serial: 1
@@ -113,7 +113,7 @@
         k3s_join_address: <%= k3s_scale.join_address %>
 
 - name: Join agents
-  hosts: <%= (groups.k3s_join ?? []).filter(host => !groups[vars.server_group ?? 'server'].includes(host)) %>
+  hosts: <%= (groups.k3s_join ?? []).filter(host => !groups[server_group].includes(host)) %>
   become: true
   gather_facts: false
   serial: 50

@@ -8,7 +8,7 @@
   vars: { k3s_needs_all_servers: "<%= toBool(vars.enable ?? false) || toBool(vars.rotate ?? false) %>" }
 
 - name: Plan the steps
-  hosts: <%= vars.server_group ?? 'server' %>
+  hosts: <%= server_group %>
   become: true
   gather_facts: true
   any_errors_fatal: true
@@ -25,7 +25,7 @@
   vars: { k3s_encryption_pass: 3 }
 
 - name: Show the result
-  hosts: <%= vars.server_group ?? 'server' %>
+  hosts: <%= server_group %>
   become: true
   roles: [k3s_health]
   tasks:

@@ -2,7 +2,7 @@
 # restore.yaml -e snapshot=NAME restores one.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - name: Snapshots
-  hosts: <%= vars.server_group ?? 'server' %>
+  hosts: <%= server_group %>
   become: true
   gather_facts: true
   roles: [k3s_health]

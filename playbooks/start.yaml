@@ -3,13 +3,13 @@
 - import_playbook: pools.yaml
 
 - name: Start the servers
-  hosts: <%= vars.server_group ?? 'server' %>
+  hosts: <%= server_group %>
   become: true
   gather_facts: true
   roles: [{ role: k3s_power, power: started }]
 
 - name: Check which servers answer
-  hosts: <%= vars.server_group ?? 'server' %>
+  hosts: <%= server_group %>
   become: true
   roles: [k3s_health]
 

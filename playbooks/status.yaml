@@ -5,7 +5,7 @@
 - import_playbook: pools.yaml
 
 - name: Show the status
-  hosts: <%= k3sHosts(vars) %>
+  hosts: <%= k3s_hosts %>
   become: true
   gather_facts: true
   gather_subset: [min]

@@ -9,7 +9,7 @@
   roles: [{ role: k3s_power, power: stopped }]
 
 - name: Stop the servers
-  hosts: <%= vars.server_group ?? 'server' %>
+  hosts: <%= server_group %>
   become: true
   gather_facts: true
   roles: [{ role: k3s_power, power: stopped }]

@@ -7,14 +7,14 @@
 - import_playbook: pools.yaml
 
 - name: Change the token
-  hosts: <%= vars.server_group ?? 'server' %>
+  hosts: <%= server_group %>
   become: true
   gather_facts: true
   any_errors_fatal: true
   roles: [k3s_token]
 
 - name: Restart the servers with the new token, one at a time
-  hosts: <%= vars.server_group ?? 'server' %>
+  hosts: <%= server_group %>
   become: true
   serial: 1
   any_errors_fatal: true
@@ -33,7 +33,7 @@
     - include_role: { name: k3s_token, tasks_from: node.yaml }
 
 - name: Finish the token change
-  hosts: <%= vars.server_group ?? 'server' %>
+  hosts: <%= server_group %>
   become: true
   any_errors_fatal: true
   roles: [k3s_health]

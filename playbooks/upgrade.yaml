@@ -5,7 +5,7 @@
 # server/tsplay of the data directory.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - name: Check the inventory
-  hosts: <%= k3sHosts(vars) %>
+  hosts: <%= k3s_hosts %>
   gather_facts: false
   any_errors_fatal: true
   tasks:
@@ -18,16 +18,17 @@
 - import_playbook: pools.yaml
 
 - name: Find the hosts that have k3s
-  hosts: <%= k3sHosts(vars) %>
+  hosts: <%= k3s_hosts %>
   become: true
   gather_facts: true
   any_errors_fatal: true
+  roles: [k3s_cluster]
   tasks:
     - include_role: { name: k3s_upgrade, tasks_from: not-installed }
       when: facts.k3s.role === null
 
 - name: Check the upgrade and bring the release to every node
-  hosts: <%= k3sHosts(vars) %>
+  hosts: <%= k3s_hosts %>
   become: true
   any_errors_fatal: true
   pre_tasks:

@@ -3,7 +3,7 @@
 # Fails with exit code 2 and names the nodes with a problem. The test pods are always deleted.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - name: Test the cluster
-  hosts: <%= vars.server_group ?? 'server' %>
+  hosts: <%= server_group %>
   become: true
   gather_facts: true
   gather_subset: [min]

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path'
-import { type ProcessContext, runApp } from './app.js'
-import { noSettings } from './cli/ansible/settings.js'
-import { type CliOptions, readOptions } from './cli/options.js'
+import { noSettings } from './app/options/ansible-settings.js'
+import { type AppOptions, readOptions } from './app/options/options.js'
+import { type ProcessContext, runApp } from './app/run.js'
 import type { HostStats, RunEvent } from './events.js'
 import type { ExitCode } from './exit-codes.js'
 import { diagnosticEvent } from './report/jsonl.js'
@@ -60,9 +60,9 @@ export interface RunResult {
  */
 export function run(options: RunOptions): Promise<RunResult>
 /** The same with the options of the command line, and its output. */
-export function run(options: CliOptions, context: ProcessContext): Promise<ExitCode>
+export function run(options: AppOptions, context: ProcessContext): Promise<ExitCode>
 export function run(
-  options: RunOptions | CliOptions,
+  options: RunOptions | AppOptions,
   context?: ProcessContext,
 ): Promise<RunResult | ExitCode> {
   if (context && 'playbooks' in options) return runApp({ ...laterOptions, ...options }, context)
@@ -82,7 +82,7 @@ async function runQuietly(options: RunOptions): Promise<RunResult> {
   const { files, playbooks, inventories } = sources(options, cwd)
   const exitCode = await runApp(
     {
-      ...commandLine(options),
+      ...appOptions(options),
       playbooks,
       inventories,
       // A program that uses the API leaves no process behind, whatever the environment says.
@@ -107,8 +107,8 @@ async function runQuietly(options: RunOptions): Promise<RunResult> {
   return { exitCode, stats }
 }
 
-/** Values pass the checks of the command line. */
-function commandLine(options: RunOptions): CliOptions {
+/** Values pass the same checks as on the command line. */
+function appOptions(options: RunOptions): AppOptions {
   const { become, forks, tags, skipTags, ...rest } = options
   const given = {
     limit: rest.limit,

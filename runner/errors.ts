@@ -1,6 +1,6 @@
 import type { DiagnosticCode } from './diagnostic-codes.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
-import { codeFrame, formatPosition, type Span, withoutValue } from './syntax/source.js'
+import { codeFrame, formatPosition, type Span, withoutValue } from './source.js'
 
 /** One error: what, where, and what to do about it. */
 export interface Diagnostic {
@@ -109,4 +109,9 @@ function editDistance(a: string, b: string): number {
     current = next
   }
   return current[b.length]!
+}
+
+/** A wrong option. */
+export function usage(message: string, hint?: string): InputError {
+  return new InputError([{ code: 'option', message, hint }])
 }

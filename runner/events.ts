@@ -1,5 +1,12 @@
 import type { ShownDiagnostic } from './errors.js'
-import type { Difference } from './modules/kit/module.js'
+
+/** The text of a file, or any before and after that a person can read. */
+export interface Difference {
+  /** What is different: a path, a unit, a rule. */
+  readonly subject: string
+  readonly before: string
+  readonly after: string
+}
 
 /**
  * What became of one task on one host. `locked`: another run is changing the host. `unknown` exists in check mode only: it

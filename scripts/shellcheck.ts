@@ -3,8 +3,10 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { loadLibrary } from '../runner/library/load.js'
 import { declaredScripts } from '../runner/modules/kit/script.js'
-import { findModule } from '../runner/modules/registry.js'
+import { allModules } from '../runner/modules/library.js'
+import { diskFiles } from '../runner/syntax/files.js'
 import { renderScript } from '../runner/transport/session/script.js'
 
 /** Lints every script that a module may send to a host, as it is sent, and every *.sh file of the repository. */
@@ -36,11 +38,11 @@ function check(folder: string, files: readonly string[], ...args: string[]): boo
 
 /** A folder with every script that a module declares, by its name. */
 function written(folder: string): string[] {
-  // The registry declares the scripts when it is imported.
-  if (findModule('command') === undefined) throw new Error('the registry is empty')
-  return declaredScripts().map(({ name, script }) => {
-    writeFileSync(join(folder, name), renderScript(script))
-    return name
+  // Modules declare their scripts when they are loaded.
+  allModules(loadLibrary({ cwd: root, files: diskFiles() }))
+  return declaredScripts().map(({ name, script }, index) => {
+    writeFileSync(join(folder, `${name}.${index}`), renderScript(script))
+    return `${name}.${index}`
   })
 }
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# npm test: everything from a fresh clone. The last line is `N passed, N failed, N skipped`.
+# Sets up a fresh clone, and runs the given projects of vitest.config.ts. The last line is `N passed, N failed, N skipped`.
 set -eu
 cd "$(dirname "$0")/.."
 sh scripts/setup.sh

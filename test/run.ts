@@ -7,10 +7,11 @@ import { missingRequirements } from './lab/requirements.js'
 import { describeFailure, type Results, readResults } from './results.js'
 
 /**
- * `npm test`: unit tests, then lab tests where real hosts can be had, then the tests that start processes. One after the other: labs
- * keep a machine so busy that programs beside them may not run for seconds. What cannot run here is listed with the reason, and the
- * last line counts everything: `N passed, N failed, N skipped`.
+ * `tsx test/run.ts PROJECT…` runs projects of vitest.config.ts in turn, because a lab can stall other programs for seconds. Lab
+ * projects that cannot run here are skipped with the reason. The last line is `N passed, N failed, N skipped`.
  */
+
+const needsLab = (project: string): boolean => project === 'life' || project === 'lab'
 
 async function runProject(project: string): Promise<Results> {
   const folder = mkdtempSync(join(tmpdir(), 'tsplay-test-'))
@@ -40,9 +41,9 @@ async function main(): Promise<void> {
   const missing = missingRequirements()
   // The first lab of a machine waits for downloads: they go on beside the unit tests. Where they fail, the lab says so.
   if (missing.length === 0) spawn('npx', ['tsx', 'test/lab/prepare.ts'], { stdio: 'ignore' }).unref()
-  const results = [await runProject('unit')]
-  if (missing.length === 0) results.push(await runProject('lab'))
-  results.push(await runProject('processes'))
+  const results: Results[] = []
+  for (const project of process.argv.slice(2))
+    if (missing.length === 0 || !needsLab(project)) results.push(await runProject(project))
   if (missing.length > 0) {
     console.log('\nskipped: the lab tests, which run on real hosts. Missing here:')
     for (const line of missing) console.log(`  - ${line}`)

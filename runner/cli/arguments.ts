@@ -1,5 +1,6 @@
 import { type ParseArgsConfig, parseArgs } from 'node:util'
-import { didYouMean, InputError } from '../errors.js'
+import { didYouMean, usage } from '../errors.js'
+import { runName } from '../report/journal-files.js'
 
 /** What `parseArgs` takes of an option, and another long name for it. */
 type OptionConfigs = Record<
@@ -35,9 +36,6 @@ export function parseArguments<const T extends OptionConfigs>(
   }
 }
 
-/** What is the value of an option that needs none, and not a playbook behind it: a run of the journal. */
-export const runName = /^\d{4}-\d{2}-\d{2}(?:T[\w-]*)?$|\.jsonl$/
-
 /**
  * Aliases as the names they stand for, and a value that looks like options kept as one: `--ssh-common-args '-o A=b'` is
  * read as Ansible reads it, while `--user --check` stays a mistake.
@@ -67,9 +65,4 @@ function longNames(argv: readonly string[], options: OptionConfigs): string[] {
     if (joins) index++
   }
   return words
-}
-
-/** A mistake on the command line. */
-export function usage(message: string, hint?: string): InputError {
-  return new InputError([{ code: 'option', message, hint }])
 }

@@ -1,6 +1,6 @@
+import { type OptionRow, optionGroups } from '../app/options/options.js'
 import { exitMeanings } from '../exit-codes.js'
 import { type CommandName, commandTable } from './command-table.js'
-import { type OptionRow, optionGroups } from './options.js'
 
 type Table = Readonly<Record<string, OptionRow>>
 

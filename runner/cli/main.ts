@@ -1,11 +1,11 @@
+import { journalFolder } from '../app/options/journal-folder.js'
+import type { AppOptions } from '../app/options/options.js'
 import { InputError } from '../errors.js'
 import { exitCodes } from '../exit-codes.js'
 import type { Files } from '../syntax/files.js'
 import { readVersion } from '../version.js'
 import { wantsColour } from './colour.js'
 import { runCommand } from './commands/index.js'
-import { journalFolder } from './journal-folder.js'
-import type { CliOptions } from './options.js'
 
 /** argv in, exit code out. Errors go to stderr; only bugs get a stack trace. */
 export async function main(argv: readonly string[]): Promise<number> {
@@ -43,7 +43,7 @@ async function command(argv: readonly string[]): Promise<number> {
 }
 
 async function startRun({ options, files }: RunRequest, argv: readonly string[]): Promise<number> {
-  const { runApp } = await import('../app.js')
+  const { runApp } = await import('../app/run.js')
   const { listenForInterrupts } = await import('./interrupts.js')
   return runApp(options, {
     stdout: process.stdout,
@@ -59,7 +59,7 @@ async function startRun({ options, files }: RunRequest, argv: readonly string[])
 
 /** What a command line runs, and files that only it has. */
 interface RunRequest {
-  readonly options: CliOptions
+  readonly options: AppOptions
   readonly files?: Files | undefined
   /** The page of `--help`, where it has its own. */
   readonly help?: (() => string) | undefined
@@ -74,7 +74,7 @@ async function readRun(argv: readonly string[]): Promise<RunRequest> {
     const { adhocRun, isAdhoc } = await import('./commands/adhoc.js')
     if (isAdhoc(argv)) return adhocRun(argv, process.cwd())
   }
-  const { readAnsibleSettings } = await import('./ansible/settings.js')
-  const { parseOptions } = await import('./options.js')
+  const { readAnsibleSettings } = await import('../app/options/ansible-settings.js')
+  const { parseOptions } = await import('./parse-options.js')
   return { options: parseOptions(argv, readAnsibleSettings(process.env, process.cwd())) }
 }

@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../errors.js'
-import type { Span } from '../syntax/source.js'
+import type { Span } from '../source.js'
 import { withoutFloats } from './float.js'
+import type { RoleFunctions } from './functions.js'
 
 /** A value that is known. */
 export interface Known {
@@ -30,6 +31,7 @@ export interface Scope {
   names(): Iterable<string>
   /** Without it, all calls are allowed. */
   readonly effects?: Effects | undefined
+  readonly functions?: RoleFunctions | undefined
   /** This scope with more variables, which the templates of its other variables see too. */
   withValues?(values: Readonly<Record<string, unknown>>): Scope
 }
@@ -40,7 +42,7 @@ export interface Scope {
  * `constant` and never looked into.
  */
 export interface Compiled {
-  /** Names that it reads from the scope. Helpers and JavaScript's own globals are not among them. */
+  /** The variables and role functions that it names. Helpers and JavaScript's own globals are not among them. */
   readonly names: ReadonlySet<string>
   readonly span?: Span | undefined
   /** Where one of its names stands first; nothing where that is not known. */

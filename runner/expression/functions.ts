@@ -1,15 +1,19 @@
-import { decisions } from '../k3s/variables/index.js'
-import { type Helper, helperFunctions, helperNames } from './helpers.js'
+/** A function that a role gives to expressions. */
+export interface RoleFunction {
+  (...args: never[]): unknown
+  readonly isPure?: true
+}
 
-/** What expressions can call by its name: the helpers, and the decisions of the shipped roles. */
-export const callable: ReadonlyMap<string, Helper['call']> = new Map([
-  ...helperFunctions,
-  ...Object.entries(decisions),
-])
+/** The functions of a run's roles, by name. */
+export interface RoleFunctions {
+  get(name: string): RoleFunction | undefined
+  keys(): Iterable<string>
+}
 
-/** The names that these take, so that no variable can have them. */
-export const callableNames: ReadonlySet<string> = new Set([...helperNames, ...Object.keys(decisions)])
-
-/** The variables that a decision reads of those it is given; none for other names. */
-export const readsOf = (name: string): readonly string[] =>
-  Object.hasOwn(decisions, name) ? decisions[name]!.reads : []
+/**
+ * Declares that a function has no effects, and that its result depends only on its arguments. Only then may it run before its
+ * task's turn, and its result be cached.
+ */
+export function pure<F extends RoleFunction>(call: F): F {
+  return Object.assign(call, { isPure: true } as const)
+}

@@ -1,7 +1,3 @@
-import { serverUrl } from '../k3s/address.js'
-import { agentsAtOnce, batchSizes } from '../k3s/batches.js'
-import { oneLine, readFlags } from '../k3s/flags.js'
-import { withNoProxy } from '../k3s/no-proxy.js'
 import {
   cidrContains,
   cidrCount,
@@ -11,7 +7,6 @@ import {
   ipVersion,
   isCidr,
 } from './helpers/addresses.js'
-import { text } from './helpers/argument.js'
 import { certificates } from './helpers/certificates.js'
 import { basename, dirname, env, readFile } from './helpers/controller.js'
 import { combine, fromJson, fromYaml, range, toBool, toJson, toYaml, unique } from './helpers/data.js'
@@ -143,36 +138,6 @@ export const helpers: readonly Helper[] = [
     signature: 'cidrCount(network, prefix)',
     doc: 'The number of subnets that a network has with this prefix length.',
     call: cidrCount,
-  },
-  {
-    name: 'k3sArgs',
-    signature: 'k3sArgs(text)',
-    doc: 'Join k3s arguments that are written on several lines with a backslash at the end of each.',
-    call: (args) => oneLine(text('k3sArgs', args)),
-  },
-  {
-    name: 'k3sFlags',
-    signature: 'k3sFlags(text)',
-    doc: 'Convert k3s arguments to the settings that config.yaml would have.',
-    call: (args) => readFlags(text('k3sFlags', args)),
-  },
-  {
-    name: 'k3sEnvironment',
-    signature: 'k3sEnvironment(lines, direct)',
-    doc: 'The environment file of k3s, from lines NAME=value. If they set a proxy, NO_PROXY is added for addresses that need none.',
-    call: (lines, direct) => withNoProxy(lines, direct),
-  },
-  {
-    name: 'k3sBatches',
-    signature: 'k3sBatches(agents, limit, total)',
-    doc: 'Sizes of the batches in which agents ({ zone, runs }) restart. A batch has at most limit agents (a number, or a percentage of total), all of one zone.',
-    call: (agents, limit, total) => batchSizes(agents, agentsAtOnce(limit, total)),
-  },
-  {
-    name: 'k3sUrl',
-    signature: 'k3sUrl(address, port)',
-    doc: 'The URL of a k3s server. IPv6 addresses get brackets.',
-    call: (address, port) => serverUrl(String(address), String(port)),
   },
 ]
 

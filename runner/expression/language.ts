@@ -1,4 +1,4 @@
-import type { SourceFile } from '../syntax/source.js'
+import type { SourceFile } from '../source.js'
 
 /** Files whose expressions and templates are in Jinja; all others are in JavaScript and EJS. Kept as long as the file is. */
 const jinjaFiles = new WeakSet<SourceFile>()

@@ -1,4 +1,4 @@
-import type { Span } from '../syntax/source.js'
+import type { Span } from '../source.js'
 
 /** Turns offsets in a text into a span of the file that the text was read from. */
 export type Locate = (start: number, end: number) => Span

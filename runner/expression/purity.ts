@@ -30,7 +30,7 @@ const pure: Readonly<Record<CallKind, ReadonlySet<string>>> = {
   global: names('dict namespace range undef'),
   helper: names(`
     b64decode b64encode basename certificates cidrContains cidrCount cidrHost cidrSubnet cidrsOverlap combine dirname env
-    fromJson fromYaml ipVersion isCidr k3sArgs k3sBatches k3sEnvironment k3sFlags k3sUrl quote range regexEscape sha256
+    fromJson fromYaml ipVersion isCidr quote range regexEscape sha256
     toBool toJson toYaml unique versionCompare`),
 }
 

@@ -4,7 +4,7 @@ import { hostVarsName } from './javascript/names.js'
 import { OtherHosts } from './variable-changes.js'
 
 /** A variable that a value was computed from, the host's own or another's, as it was. */
-interface Look {
+interface Dependency {
   readonly name: string
   readonly host: string | undefined
   readonly was: unknown
@@ -17,9 +17,9 @@ export interface Finding {
   /** Nothing where the name is not defined. */
   readonly known: Known | undefined
   /** What the value was computed from. */
-  readonly looks: readonly Look[]
+  readonly dependencies: readonly Dependency[]
   /** It stays as long as the definitions that the hosts see: nothing of the state of the run is in it. */
-  readonly isSteady: boolean
+  readonly isStable: boolean
   /** What of other hosts is in it. */
   readonly others?: readonly OtherHosts[] | undefined
 }
@@ -35,17 +35,17 @@ interface Watch {
   /** The scope that it is computed in: what other scopes look at for their own values is theirs to watch. */
   readonly scope: Scope
   /** Nothing where a value is only compared with what it was. */
-  readonly looks: Look[] | undefined
-  /** Whether the looks tell all that it was computed from. */
+  readonly dependencies: Dependency[] | undefined
+  /** Whether the dependencies are complete. */
   isWhole: boolean
-  isSteady: boolean
+  isStable: boolean
   /** What of other hosts was looked at. */
   elsewhere: Origins | undefined
 }
 
 interface Remembered {
   readonly known: Known
-  readonly looks: readonly Look[]
+  readonly dependencies: readonly Dependency[]
 }
 
 /** Values by what they were computed by, such as a variable. One for each host. */
@@ -77,7 +77,7 @@ export class HostMemory implements Memory {
 
 /** What a name is that nothing defines. */
 const nothing = Symbol('nothing')
-export const noLooks: readonly Look[] = []
+export const noDependencies: readonly Dependency[] = []
 
 let watch: Watch | undefined
 
@@ -90,30 +90,41 @@ export function remembered(memory: Memory, key: object, scope: Scope, compute: (
   try {
     const last = memory.get(key)
     if (last) {
-      const again: Watch = { scope, looks: undefined, isWhole: true, isSteady: true, elsewhere: undefined }
+      const again: Watch = {
+        scope,
+        dependencies: undefined,
+        isWhole: true,
+        isStable: true,
+        elsewhere: undefined,
+      }
       watch = again
-      if (isStillSo(last, scope)) {
+      if (isValid(last, scope)) {
         memory.set(key, last)
-        return { known: last.known, looks: last.looks, isSteady: again.isSteady, others: othersOf(again) }
+        return {
+          known: last.known,
+          dependencies: last.dependencies,
+          isStable: again.isStable,
+          others: othersOf(again),
+        }
       }
       memory.delete(key)
     }
-    const looks: Look[] = []
-    const own: Watch = { scope, looks, isWhole: true, isSteady: true, elsewhere: undefined }
+    const dependencies: Dependency[] = []
+    const own: Watch = { scope, dependencies, isWhole: true, isStable: true, elsewhere: undefined }
     watch = own
     const value = compute()
     const known = knownAs(value)
     // What a lazy view will look at is not told yet.
     const isWhole = own.isWhole && !isLazy(value)
-    if (isWhole) memory.set(key, { known, looks })
-    return { known, looks, isSteady: isWhole && own.isSteady, others: othersOf(own) }
+    if (isWhole) memory.set(key, { known, dependencies })
+    return { known, dependencies, isStable: isWhole && own.isStable, others: othersOf(own) }
   } finally {
     watch = outer
   }
 }
 
-function othersOf({ elsewhere, isSteady }: Watch): Finding['others'] {
-  if (!elsewhere || !isSteady) return undefined
+function othersOf({ elsewhere, isStable }: Watch): Finding['others'] {
+  if (!elsewhere || !isStable) return undefined
   const { names, others } = elsewhere
   return names.size > 0 ? [...others, new OtherHosts(names)] : [...others]
 }
@@ -124,11 +135,11 @@ function elsewhereOf(own: Watch): Origins {
 }
 
 /** A scope was asked for a name. */
-export function looked(scope: Scope, name: string, { known, isSteady, others }: Finding): void {
+export function looked(scope: Scope, name: string, { known, isStable, others }: Finding): void {
   if (watch?.scope !== scope) return
-  if (!isSteady) watch.isSteady = false
+  if (!isStable) watch.isStable = false
   else if (others) for (const each of others) elsewhereOf(watch).others.add(each)
-  watch.looks?.push({ name, host: undefined, was: valueIn(known) })
+  watch.dependencies?.push({ name, host: undefined, was: valueIn(known) })
 }
 
 /**
@@ -142,15 +153,15 @@ export function lookedElsewhere(
   trace: (origins: Origins) => boolean,
 ): void {
   if (!watch) return
-  if (watch.isSteady && !trace(elsewhereOf(watch))) watch.isSteady = false
-  watch.looks?.push({ name, host, was })
+  if (watch.isStable && !trace(elsewhereOf(watch))) watch.isStable = false
+  watch.dependencies?.push({ name, host, was })
 }
 
 /** It was asked whether another host has a variable. */
 export function lookedForElsewhere(host: string, name: string, was: boolean): void {
   if (!watch) return
   elsewhereOf(watch).names.add(name)
-  watch.looks?.push({ name, host, was, isPresence: true })
+  watch.dependencies?.push({ name, host, was, isPresence: true })
 }
 
 /** What may be different each time was asked for: the time, a file, which names there are; or there was no telling. */
@@ -162,16 +173,17 @@ export function markVolatile(): void {
  * In the order that they were looked at, so that nothing is looked at now that computing the value would not look at. What
  * cannot be computed any more is not the same.
  */
-function isStillSo({ looks }: Remembered, scope: Scope): boolean {
+function isValid({ dependencies }: Remembered, scope: Scope): boolean {
   try {
-    for (const look of looks) if (!isSame(lookAgain(look, scope), look.was)) return false
+    for (const dependency of dependencies)
+      if (!isSame(readAgain(dependency, scope), dependency.was)) return false
     return true
   } catch {
     return false
   }
 }
 
-function lookAgain({ name, host, isPresence }: Look, scope: Scope): unknown {
+function readAgain({ name, host, isPresence }: Dependency, scope: Scope): unknown {
   if (host === undefined) return valueIn(scope.lookup(name))
   const hosts = scope.lookup(hostVarsName)?.value as Readonly<
     Record<string, Readonly<Record<string, unknown>>>

@@ -1,5 +1,5 @@
 import type { Report } from '../errors.js'
-import type { Span } from '../syntax/source.js'
+import type { Span } from '../source.js'
 import type { Variable } from '../vars/layers.js'
 import type { Group, InventoryHost } from './inventory.js'
 

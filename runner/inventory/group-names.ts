@@ -1,5 +1,5 @@
 import type { Report } from '../errors.js'
-import type { Span } from '../syntax/source.js'
+import type { Span } from '../source.js'
 import { nameProblem } from './host-key.js'
 
 /** Why a group cannot have this name; `undefined` if it can. */

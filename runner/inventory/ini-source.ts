@@ -1,7 +1,7 @@
 import { didYouMean, type Report } from '../errors.js'
 import { constant } from '../expression/index.js'
+import type { SourceFile, Span } from '../source.js'
 import type { MappingEntry, MappingNode, Node } from '../syntax/node.js'
-import type { SourceFile, Span } from '../syntax/source.js'
 import { readShellWords, type ShellWord, WordsError } from '../transport/shell-words.js'
 import { variablesFromNode } from '../vars/variables.js'
 import { addChild, addHost, type Draft, groupOf } from './builder.js'

@@ -1,7 +1,11 @@
 /**
- * What a module in `library/` imports from `tsplay`. It is the program's own: schemas are compared by class, and a failure
- * is known by its class, so that a second copy of them would not do.
+ * What the code of playbooks and roles imports from `tsplay`. It gets the program's own copy, because schemas and failures are
+ * recognized by their class.
  */
 export { z } from 'zod'
+export { pure } from '../expression/functions.js'
+export { type Control, defineControl } from '../modules/control/control.js'
+export { defineFacts } from '../modules/facts/role-facts.js'
+export type { ApplyHost, Change, Controller, Module, ProbeHost } from '../modules/kit/module.js'
 export { defineModule, ModuleFailure } from '../modules/kit/module.js'
 export * as schema from '../modules/kit/schema.js'

@@ -1,33 +1,62 @@
 import { dirname, resolve } from 'node:path'
 import type { Files } from '../syntax/files.js'
 
-/** A module's name, and its file. */
-export interface LibraryFile {
+/** The directories of a role that hold modules, functions and fact groups. */
+export const kinds = ['library', 'functions', 'facts'] as const
+
+export interface CodeFile {
+  readonly kind: (typeof kinds)[number]
+  /** The file name without its extension. */
   readonly name: string
   readonly path: string
+  readonly role?: string | undefined
 }
 
-/**
- * The files in `library/` beside the playbooks, in the folders around them that commands are given from, and in their
- * roles. Names that begin with a dot or `_` are for what modules share.
- */
-export function findLibrary(playbooks: readonly string[], cwd: string, files: Files): LibraryFile[] {
+export interface Project {
+  readonly playbooks?: readonly string[]
+  readonly cwd: string
+  readonly rolePaths?: readonly string[]
+  readonly files: Files
+}
+
+/** The modules in `library/` next to the playbooks and in the current directory, and the code of all roles but the shipped ones. */
+export function findProjectCode(
+  { playbooks = [], cwd, rolePaths = [], files }: Project,
+  shipped: string,
+): CodeFile[] {
   const named = playbooks.flatMap((name) => [resolve(cwd, name), resolve(cwd, 'playbooks', name)])
-  const homes = [...named.filter((path) => files.isFile(path)).map((path) => dirname(path)), resolve(cwd)]
-  const folders = homes.flatMap((home) => [resolve(home, 'library'), ...roleFolders(home, files)])
-  return [...new Set(folders)].flatMap((folder) => modulesIn(folder, files))
+  const playbookDirs = named.filter((path) => files.isFile(path)).map((path) => dirname(path))
+  // In the order of the role search: of two roles with one name, the first is used.
+  const folders = new Set([
+    ...playbookDirs.map((dir) => resolve(dir, 'roles')),
+    ...rolePaths,
+    resolve(cwd, 'roles'),
+  ])
+  folders.delete(shipped)
+  const roles = new Map<string, string>()
+  for (const folder of folders)
+    for (const role of rolesIn(folder, files)) if (!roles.has(role)) roles.set(role, folder)
+  return [
+    ...[...new Set([...playbookDirs, resolve(cwd)])].flatMap((dir) => codeIn(dir, 'library', files)),
+    ...[...roles].flatMap(([role, folder]) => findRoleCode(folder, role, files)),
+  ]
 }
 
-function roleFolders(home: string, files: Files): string[] {
-  const roles = resolve(home, 'roles')
-  return (files.list(roles) ?? [])
-    .filter((entry) => entry.isDirectory)
-    .map(({ name }) => resolve(roles, name, 'library'))
-}
+export const rolesIn = (folder: string, files: Files): string[] =>
+  (files.list(folder) ?? []).filter(({ isDirectory }) => isDirectory).map(({ name }) => name)
 
-function modulesIn(folder: string, files: Files): LibraryFile[] {
+export const findRoleCode = (folder: string, role: string, files: Files): CodeFile[] =>
+  kinds.flatMap((kind) => codeIn(`${folder}/${role}`, kind, files, role))
+
+/** Files whose names begin with a dot or `_` hold shared code. */
+function codeIn(dir: string, kind: CodeFile['kind'], files: Files, role?: string): CodeFile[] {
+  const pattern = kind === 'library' ? /^([^._][^.]*)\.(?:ts|js|mjs)$/ : /^([^._][^.]*)\.ts$/
+  const folder = resolve(dir, kind)
+  if (!files.isDirectory(folder)) return []
   return (files.list(folder) ?? []).flatMap((entry) => {
-    const name = /^([^._][^.]*)\.(?:ts|js|mjs)$/.exec(entry.name)?.[1]
-    return name === undefined || entry.isDirectory ? [] : [{ name, path: resolve(folder, entry.name) }]
+    const name = pattern.exec(entry.name)?.[1]
+    return name === undefined || entry.isDirectory
+      ? []
+      : [{ kind, name, path: `${folder}/${entry.name}`, role }]
   })
 }

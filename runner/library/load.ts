@@ -1,131 +1,81 @@
-import { createRequire } from 'node:module'
-import { dirname } from 'node:path'
-import { compileFunction } from 'node:vm'
-import type { BuildFailure, Message } from 'esbuild'
 import { type Diagnostic, InputError } from '../errors.js'
-import { findControl } from '../modules/control/index.js'
+import type { RoleFunction } from '../expression/functions.js'
+import type { ControlModule } from '../modules/control/control.js'
+import type { RoleFacts } from '../modules/facts/role-facts.js'
+import { createSetup } from '../modules/facts/setup.js'
 import type { AnyModule } from '../modules/kit/module.js'
-import { type CustomModules, findModule } from '../modules/registry.js'
-import type { Files } from '../syntax/files.js'
-import type { SourceFile, Span } from '../syntax/source.js'
-import * as api from './api.js'
-import { findLibrary, type LibraryFile } from './find.js'
-import { problemsOf } from './verify.js'
+import type { Library } from '../modules/library.js'
+import { diskFiles, type Files } from '../syntax/files.js'
+import { compile, type Loader } from './compile.js'
+import { type Code, definitionsIn } from './definitions.js'
+import { type CodeFile, findProjectCode, type Project } from './find.js'
+import { precompiled } from './precompiled.js'
+import { findShippedCode, withoutUnchanged } from './shipped-code.js'
+import { shippedFolder } from './shipped-folder.js'
+import { verifyCode } from './verify.js'
 
 /**
- * Reads the modules in the `library/` folders. Without such a folder it
- * costs a look at the disk.
+ * The modules, functions and fact groups of the shipped roles and of a project. Those of a copied role replace the shipped ones.
  * @throws InputError with every mistake in them
  */
-export async function loadLibrary(
-  playbooks: readonly string[],
-  cwd: string,
-  files: Files,
-): Promise<CustomModules> {
-  const found = findLibrary(playbooks, cwd, files)
-  if (found.length === 0) return new Map()
-  const problems = clashes(found)
-  const codes = await compile(found, files)
-  const modules = found.flatMap((file) => {
-    const source = files.read(file.path)!
-    const report = (message: string, hint?: string) =>
-      problems.push({ code: 'library', message, span: startOf(source), ...(hint && { hint }) })
+export function loadLibrary(project: Project): Library {
+  const folder = shippedFolder('roles', diskFiles())
+  const shipped = loadShipped(folder)
+  const own = loadProject(withoutUnchanged(findProjectCode(project, folder), folder), folder, project.files)
+  verifyCode(own, shipped, project.files)
+  return createLibrary([...shipped, ...own])
+}
+
+/** The last compilation of the shipped roles, by the hash of their source. */
+let compiled = precompiled
+
+function loadShipped(folder: string): readonly Code[] {
+  const { found, digest } = findShippedCode(folder)
+  const withLoaders = (loaders: readonly Loader[]) =>
+    found.map((file, index) => ({ ...file, load: loaders[index]! }))
+  if (compiled.digest !== digest) {
+    const loaders = compile(found, folder, diskFiles())
+    verifyCode(withLoaders(loaders), [], diskFiles())
+    compiled = { digest, loaders }
+  }
+  return withLoaders(compiled.loaders)
+}
+
+/** Each file is a bundle of its own, with its own `__dirname`. */
+function loadProject(found: readonly CodeFile[], shipped: string, files: Files): readonly Code[] {
+  const problems: Diagnostic[] = []
+  const code = found.flatMap((file) => {
     try {
-      const exported = evaluate(codes.get(file.path)!, file.path)
-      const module = moduleIn(exported, file, report)
-      return module ? [module] : []
+      return [{ ...file, load: compile([file], shipped, files)[0]! }]
     } catch (error) {
-      report(`the module cannot be loaded: ${(error as Error).message}`)
+      if (!(error instanceof InputError)) throw error
+      problems.push(...error.diagnostics)
       return []
     }
   })
   if (problems.length > 0) throw new InputError(problems)
-  return new Map(modules.map((module) => [module.name, module]))
+  return code
 }
 
-/** A name means one thing: neither tsplay's own modules nor those of other folders are hidden by one. */
-function clashes(found: readonly LibraryFile[]): Diagnostic[] {
-  return found.flatMap(({ name, path }, at) => {
-    const other = found.slice(0, at).find((one) => one.name === name)?.path
-    const taken = other ?? (isOwn(name) ? "tsplay's own" : undefined)
-    if (taken === undefined) return []
-    return [{ code: 'library', message: `${path}: a module named '${name}' is there already: ${taken}` }]
-  })
+function once<T>(create: () => T): () => T {
+  let value: T | undefined
+  return () => (value ??= create())
 }
 
-const isOwn = (name: string) => findModule(name) !== undefined || findControl(name) !== undefined
-
-/** TypeScript becomes JavaScript, and what a module imports by path comes with it. Types are not checked. */
-async function compile(found: readonly LibraryFile[], files: Files): Promise<ReadonlyMap<string, string>> {
-  const { build } = await import('esbuild')
-  const one = async ({ path }: LibraryFile): Promise<[string, string]> => {
-    const { outputFiles } = await build({
-      entryPoints: [path],
-      absWorkingDir: process.cwd(),
-      bundle: true,
-      write: false,
-      format: 'cjs',
-      platform: 'node',
-      target: 'node20',
-      external: ['tsplay'],
-      logLevel: 'silent',
-    })
-    return [path, outputFiles[0]!.text]
-  }
-  const built = await Promise.allSettled(found.map(one))
-  const problems = built.flatMap((result) =>
-    result.status === 'rejected' ? diagnosticsOf(result.reason as BuildFailure, files) : [],
+/** Files run when something of them is first used. Of two definitions with one name, the later one counts. */
+function createLibrary(code: readonly Code[]): Library {
+  const ofKind = (kind: Code['kind']) => code.filter((file) => file.kind === kind)
+  const byName = <T>(kind: Code['kind']) => new Map(ofKind(kind).flatMap(definitionsIn) as [string, T][])
+  const functions = once(() => byName<RoleFunction>('functions'))
+  const modules = ofKind('library').map(
+    (file) => [file.name, once(() => definitionsIn(file)[0]![1] as AnyModule | ControlModule)] as const,
   )
-  if (problems.length > 0) throw new InputError(problems)
-  return new Map(built.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : [])))
-}
-
-function diagnosticsOf(failure: BuildFailure, files: Files): Diagnostic[] {
-  if (!Array.isArray(failure.errors)) throw failure
-  return failure.errors.map((error) => ({ code: 'library', message: error.text, span: spanOf(error, files) }))
-}
-
-function spanOf({ location }: Message, files: Files): Span | undefined {
-  const source =
-    location &&
-    files.read(location.file.startsWith('/') ? location.file : `${process.cwd()}/${location.file}`)
-  if (!location || !source) return undefined
-  const before = source.text
-    .split('\n')
-    .slice(0, location.line - 1)
-    .join('\n').length
-  const start = before + (location.line > 1 ? 1 : 0) + location.column
-  return { file: source, start, end: start + Math.max(1, location.length) }
-}
-
-const startOf = (file: SourceFile): Span => ({ file, start: 0, end: 1 })
-
-function evaluate(code: string, path: string): Readonly<Record<string, unknown>> {
-  const own = createRequire(path)
-  const required = (name: string): unknown => (name === 'tsplay' ? api : own(name))
-  const module = { exports: {} as Record<string, unknown> }
-  const run = compileFunction(code, ['require', 'module', 'exports', '__filename', '__dirname'], {
-    filename: path,
-  })
-  run(required, module, module.exports, path, dirname(path))
-  return module.exports
-}
-
-function moduleIn(
-  exported: Readonly<Record<string, unknown>>,
-  { name, path }: LibraryFile,
-  report: (message: string, hint?: string) => void,
-): AnyModule | undefined {
-  const candidates = [...new Set(Object.values(exported))].filter(
-    (value) => typeof value === 'object' && value !== null && 'probe' in value,
-  )
-  const [module] = candidates
-  if (candidates.length !== 1) {
-    const counted = candidates.length === 0 ? 'exports no module' : `exports ${candidates.length} modules`
-    report(`${path} ${counted}`, `export const ${name} = defineModule({ name: '${name}', … })`)
-    return undefined
+  return {
+    modules: new Map([
+      ...modules,
+      ['setup', once(() => createSetup(byName<RoleFacts>('facts')) as AnyModule)],
+    ]),
+    functions: { get: (name) => functions().get(name), keys: () => functions().keys() },
+    factGroups: ofKind('facts').map(({ name }) => name),
   }
-  const problems = problemsOf(module as Record<string, unknown>, name)
-  for (const problem of problems) report(problem)
-  return problems.length === 0 ? (module as AnyModule) : undefined
 }

@@ -1,7 +1,82 @@
 import { z } from 'zod'
+import { type Diagnostic, InputError } from '../errors.js'
+import { helperNames, variableNameProblem } from '../expression/index.js'
+import { findControl } from '../modules/control/index.js'
+import { factGroups } from '../modules/facts/groups.js'
+import { findModule } from '../modules/registry.js'
+import type { Files } from '../syntax/files.js'
+import { type Code, definitionsIn } from './definitions.js'
 
-/** What keeps a value from being the module `name`: the contract of `Module`, as far as it can be seen. */
-export function problemsOf(module: Readonly<Record<string, unknown>>, name: string): string[] {
+const nouns = { library: 'module', functions: 'function', facts: 'fact group' }
+
+type Report = (message: string, hint?: string) => void
+
+/**
+ * Runs the files and checks what they export. A name has one meaning: only the copy of a shipped role may define its names again.
+ * @throws InputError with every mistake
+ */
+export function verifyCode(code: readonly Code[], shipped: readonly Code[], files: Files): void {
+  const problems: Diagnostic[] = []
+  const defined = new Map<string, string>()
+  for (const file of code) {
+    const source = files.read(file.path)
+    const report: Report = (message, hint) =>
+      problems.push({ code: 'library', message, span: source && { file: source, start: 0, end: 1 }, hint })
+    for (const name of verifyFile(file, report)) {
+      const key = `${file.kind} ${name}`
+      const taken = defined.get(key) ?? (isReserved(name, file, shipped) ? "tsplay's own" : undefined)
+      if (taken) report(`${file.path}: a ${nouns[file.kind]} named '${name}' is there already: ${taken}`)
+      else defined.set(key, file.path)
+    }
+  }
+  if (problems.length > 0) throw new InputError(problems)
+}
+
+function isReserved(name: string, { kind, role }: Code, shipped: readonly Code[]): boolean {
+  const others = shipped.filter((file) => file.kind === kind && file.role !== role)
+  if (kind === 'functions')
+    return (
+      variableNameProblem(name, helperNames) !== undefined ||
+      others.flatMap(definitionsIn).some(([other]) => other === name)
+    )
+  if (others.some((file) => file.name === name)) return true
+  return kind === 'facts'
+    ? factGroups.some((group) => group === name)
+    : findModule(name) !== undefined || findControl(name) !== undefined
+}
+
+/** Returns the names that the file defines. */
+function verifyFile(file: Code, report: Report): readonly string[] {
+  const { kind, name, path } = file
+  let definitions: ReturnType<typeof definitionsIn>
+  try {
+    definitions = definitionsIn(file)
+  } catch (error) {
+    report(`the ${nouns[kind]} cannot be loaded: ${(error as Error).message}`)
+    return []
+  }
+  if (kind === 'functions') return definitions.map(([each]) => each)
+  const definition = definitions[0]?.[1] as Readonly<Record<string, unknown>> | undefined
+  if (!definition || definitions.length > 1) {
+    const counted = definition ? `${definitions.length} ${nouns[kind]}s` : `no ${nouns[kind]}`
+    const example =
+      kind === 'facts' ? 'defineFacts({ script, parse })' : `defineModule({ name: '${name}', … })`
+    report(`${path} exports ${counted}`, `export const ${name} = ${example}`)
+  } else
+    for (const problem of (kind === 'facts' ? factsProblems : moduleProblems)(definition, name))
+      report(problem)
+  return [name]
+}
+
+function factsProblems({ script, parse }: Readonly<Record<string, unknown>>, name: string): string[] {
+  if (!/^[a-z][a-z0-9_]*$/.test(name))
+    return [`fact group '${name}': use small letters, digits and _ in the file name`]
+  return typeof script === 'string' && typeof parse === 'function'
+    ? []
+    : [`fact group '${name}': script must be text, and parse a function`]
+}
+
+function moduleProblems(module: Readonly<Record<string, unknown>>, name: string): string[] {
   const problems: string[] = []
   const need = (holds: boolean, problem: string) => {
     if (!holds) problems.push(`module '${name}': ${problem}`)
@@ -12,7 +87,7 @@ export function problemsOf(module: Readonly<Record<string, unknown>>, name: stri
   )
   need(isDoc(module.doc), 'doc must be { summary, examples: [YAML of a task, …] }')
   need(module.args instanceof z.ZodType, 'args must be a schema, made with the z of tsplay')
-  for (const key of ['probe', 'diff', 'apply'])
+  for (const key of 'probe' in module ? ['probe', 'diff', 'apply'] : ['run'])
     need(typeof module[key] === 'function', `${key} must be a function`)
   for (const key of ['prepare', 'result'])
     need(module[key] === undefined || typeof module[key] === 'function', `${key} must be a function`)

@@ -39,10 +39,6 @@ import { firewalld } from './firewall/firewalld.js'
 import { iptables } from './firewall/iptables.js'
 import { nftables } from './firewall/nftables.js'
 import { ufw } from './firewall/ufw.js'
-import { k3sClusterInfo } from './k3s/k3s-cluster-info.js'
-import { k3sCommand } from './k3s/k3s-command.js'
-import { k3sLog } from './k3s/k3s-log.js'
-import { k3sStart } from './k3s/k3s-start.js'
 import type { AnyModule } from './kit/module.js'
 import { helm } from './kubernetes/helm.js'
 import { helmRepository } from './kubernetes/helm-repository.js'
@@ -115,10 +111,6 @@ export const modules: Readonly<Record<string, AnyModule>> = {
   ping,
   script: runScript,
   inspect,
-  k3s_cluster_info: k3sClusterInfo,
-  k3s_command: k3sCommand,
-  k3s_log: k3sLog,
-  k3s_start: k3sStart,
   k8s_manifest: k8sManifest,
   k8s_node: k8sNode,
   k8s_wait: k8sWait,
@@ -206,9 +198,6 @@ export const moduleAliases: Readonly<Record<string, string>> = {
   yum: 'dnf',
   dnf5: 'dnf',
 }
-
-/** The modules of a run's `library/` folders, by name. */
-export type CustomModules = ReadonlyMap<string, AnyModule>
 
 const collections =
   /^(ansible\.(builtin|legacy|posix)|community\.(general|crypto|mysql|postgresql)|ansible\.mysql|kubernetes\.core)\./

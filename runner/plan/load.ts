@@ -1,23 +1,24 @@
 import { dirname, resolve } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { type Diagnostic, InputError } from '../errors.js'
 import { exitCodes } from '../exit-codes.js'
 import { isJinja } from '../expression/index.js'
 import { loadInventory } from '../inventory/index.js'
-import type { CustomModules } from '../modules/registry.js'
+import { loadLibrary } from '../library/load.js'
+import { shippedFolder } from '../library/shipped-folder.js'
+import type { Library } from '../modules/library.js'
+import type { SourceFile } from '../source.js'
 import type { Files } from '../syntax/files.js'
-import type { SourceFile } from '../syntax/source.js'
 import { extraLayer } from '../vars/extra.js'
 import type { Layer } from '../vars/layers.js'
 import { checkPlan } from './check/index.js'
 import { inventoryLayers } from './check/inventory.js'
 import type { Plan } from './plays.js'
 import type { Deferral, Reader } from './read/context.js'
+import { shippedDigest } from './read/deferred/shipped-digest.js'
+import { summarized } from './read/deferred/shipped-includes.js'
 import { readDirective } from './read/include.js'
 import { readPlaybook } from './read/playbook.js'
 import { playbookFiles } from './read/role/find.js'
-import { shippedDigest } from './read/shipped-digest.js'
-import { summarized } from './read/shipped-includes.js'
 
 export interface PlanOptions {
   /** Paths of inventories, or `host,` lists. */
@@ -27,22 +28,11 @@ export interface PlanOptions {
   readonly files: Files
   /** The folder that relative names start from. */
   readonly cwd: string
-  readonly customModules?: CustomModules | undefined
   /** Folders of roles and of collections, from Ansible's settings. */
   readonly rolePaths?: readonly string[]
   readonly collectionPaths?: readonly string[]
   /** Includes of playbooks that ship may be read when a host comes to them. */
   readonly defers?: boolean
-}
-
-/** Where the roles and playbooks that ship with tsplay are: beside `runner/`, in the source tree and in the package. */
-export function shippedFolder(name: 'roles' | 'playbooks', files: Files): string {
-  let dir = dirname(fileURLToPath(import.meta.url))
-  while (!files.isDirectory(resolve(dir, name)) || !files.isFile(resolve(dir, 'package.json'))) {
-    if (dirname(dir) === dir) return resolve(name)
-    dir = dirname(dir)
-  }
-  return resolve(dir, name)
 }
 
 /**
@@ -101,18 +91,19 @@ export interface LoadedPlan {
  * @throws InputError with every mistake that was found
  */
 export function loadPlan(options: PlanOptions): LoadedPlan {
-  if (!options.defers || !areShipped(options)) return loadWhole(options)
+  const library = loadLibrary(options)
+  if (!options.defers || !areShipped(options)) return loadWhole(options, library)
   const root = `${dirname(shippedFolder('playbooks', options.files))}/`
   // The summaries of the build do not describe roles that were edited since.
-  if (shippedDigest(root) !== summarized.digest) return loadWhole(options)
+  if (shippedDigest(root) !== summarized.digest) return loadWhole(options, library)
   try {
-    const loaded = loadWhole(options, root)
+    const loaded = loadWhole(options, library, root)
     if (!loaded.warnings.some(({ code }) => code === 'unused-variable')) return loaded
   } catch (error) {
     if (!(error instanceof InputError)) throw error
   }
   // What was not read may be what is missing: only the whole tells.
-  return loadWhole(options)
+  return loadWhole(options, library)
 }
 
 /** Whether all playbooks are those that ship. */
@@ -124,7 +115,7 @@ function areShipped(options: PlanOptions): boolean {
 }
 
 /** @param root the folder of the package, where its includes may be read later */
-function loadWhole(options: PlanOptions, root?: string): LoadedPlan {
+function loadWhole(options: PlanOptions, library: Library, root?: string): LoadedPlan {
   const found: Diagnostic[] = []
   const known = new Set<string>()
   const report = (diagnostic: Diagnostic): void => {
@@ -145,7 +136,7 @@ function loadWhole(options: PlanOptions, root?: string): LoadedPlan {
       shippedFolder('roles', options.files),
     ],
     collectionPaths: [...(options.collectionPaths ?? []), resolve(options.cwd, 'collections')],
-    customModules: options.customModules ?? new Map(),
+    library,
     roles: new Map(),
     readDirective,
     nextId: () => ++id,
@@ -168,7 +159,7 @@ function loadWhole(options: PlanOptions, root?: string): LoadedPlan {
   const plays = playbooks.flatMap(({ name, path }) =>
     readPlaybook(path, { ...reader, deferral }).map((play) => ({ ...play, playbook: name })),
   )
-  const plan: Plan = { plays, inventory, playbooks: options.playbooks }
+  const plan: Plan = { plays, inventory, playbooks: options.playbooks, library }
   const hasInventory = options.inventories.length > 0
   // What could not be read may define what all the others need: telling that it is missing would only hide the cause.
   if (found.some(isUnreadable)) throw new InputError(found)

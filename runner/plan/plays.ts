@@ -2,9 +2,10 @@ import type { Compiled } from '../expression/compiled.js'
 import type { LoadedInventory } from '../inventory/inventory.js'
 import type { ControlModule } from '../modules/control/control.js'
 import type { AnyModule } from '../modules/kit/module.js'
+import type { Library } from '../modules/library.js'
+import type { Span } from '../source.js'
 import type { Files } from '../syntax/files.js'
 import type { MappingEntry } from '../syntax/node.js'
-import type { Span } from '../syntax/source.js'
 import type { Layer } from '../vars/layers.js'
 
 /** Arguments that tasks take where they give none themselves, by module. */
@@ -279,4 +280,5 @@ export interface Plan {
   readonly plays: readonly Play[]
   readonly inventory: LoadedInventory
   readonly playbooks: readonly string[]
+  readonly library: Library
 }

@@ -1,7 +1,6 @@
 import { stripVTControlCharacters, styleText } from 'node:util'
 import { createTwoFilesPatch } from 'diff'
-import type { HostTaskResult, ItemResult, TaskInfo, TaskStatus } from '../events.js'
-import type { Difference } from '../modules/kit/module.js'
+import type { Difference, HostTaskResult, ItemResult, TaskInfo, TaskStatus } from '../events.js'
 
 /** Colours text, or leaves it as it is where the output takes none. */
 export type Paint = (style: Parameters<typeof styleText>[0], text: string) => string

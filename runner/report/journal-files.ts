@@ -140,3 +140,6 @@ function parseLine(line: string): unknown[] {
 function pathOf(folder: string, run: string): string {
   return join(folder, `${run}.jsonl`)
 }
+
+/** Matches the name of a run in the journal. */
+export const runName = /^\d{4}-\d{2}-\d{2}(?:T[\w-]*)?$|\.jsonl$/

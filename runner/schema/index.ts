@@ -1,5 +1,6 @@
 import { argumentTypes } from '../modules/control/validate-argument-spec.js'
-import { type CustomModules, moduleAliases } from '../modules/registry.js'
+import type { Library } from '../modules/library.js'
+import { moduleAliases } from '../modules/registry.js'
 import { type Place, supported } from '../plan/read/keywords.js'
 import { optionFields } from '../plan/read/role/options.js'
 import { metaFields } from '../plan/read/role/role.js'
@@ -11,8 +12,8 @@ export const schemaNames = ['playbook', 'tasks', 'inventory', 'meta'] as const
 export type SchemaName = (typeof schemaNames)[number]
 
 /** The JSON Schema (draft 7) of a kind of file, made from what the planner checks. */
-export function jsonSchema(name: SchemaName, custom: CustomModules = new Map()): Schema {
-  const { title, definitions, ...schema } = makers[name](custom)
+export function jsonSchema(name: SchemaName, library: Library): Schema {
+  const { title, definitions, ...schema } = makers[name](library)
   return {
     $schema: 'http://json-schema.org/draft-07/schema#',
     title: `tsplay: ${title}`,
@@ -21,8 +22,8 @@ export function jsonSchema(name: SchemaName, custom: CustomModules = new Map()):
   }
 }
 
-const makers: Readonly<Record<SchemaName, (custom: CustomModules) => Schema>> = {
-  playbook: (custom) => ({
+const makers: Readonly<Record<SchemaName, (library: Library) => Schema>> = {
+  playbook: (library) => ({
     title: 'playbook',
     type: 'array',
     items: {
@@ -37,12 +38,12 @@ const makers: Readonly<Record<SchemaName, (custom: CustomModules) => Schema>> = 
         },
       ],
     },
-    definitions: taskDefinitions(custom),
+    definitions: taskDefinitions(library),
   }),
-  tasks: (custom) => ({
+  tasks: (library) => ({
     title: 'file of tasks or handlers',
     anyOf: [{ $ref: '#/definitions/handlers' }],
-    definitions: taskDefinitions(custom),
+    definitions: taskDefinitions(library),
   }),
   inventory: () => ({
     title: 'inventory',
@@ -88,8 +89,8 @@ function object(place: Place, more: Readonly<Record<string, Schema>> = {}): Sche
 }
 
 /** The names that a module has in Ansible's collections, and its aliases. */
-function taskDefinitions(custom: CustomModules): Schema {
-  const own = moduleSchemas(custom)
+function taskDefinitions(library: Library): Schema {
+  const own = moduleSchemas(library)
   const definitions = Object.fromEntries(
     Object.entries(own).map(([name, schema]) => [`module_${name}`, schema]),
   )

@@ -1,19 +1,20 @@
 import { z } from 'zod'
-import { controlModules } from '../modules/control/index.js'
 import { argumentsOf } from '../modules/kit/doc.js'
 import type { AnyModule } from '../modules/kit/module.js'
-import { type CustomModules, modules } from '../modules/registry.js'
+import { allModules, type Library } from '../modules/library.js'
 import { type Directive, directiveDocs } from '../plan/read/directives.js'
 import { orTemplate, type Schema } from './keywords.js'
 
 type Described = Pick<AnyModule, 'name' | 'doc' | 'args' | 'freeForm' | 'aliases'>
 
 /** What may stand as a module's key in a task, with the schema of its arguments. */
-export function moduleSchemas(custom: CustomModules): Readonly<Record<string, Schema>> {
-  const all = [...Object.values(modules), ...custom.values(), ...Object.values(controlModules)]
+export function moduleSchemas(library: Library): Readonly<Record<string, Schema>> {
   const directives = directiveDocs.filter(({ name }) => name !== 'import_playbook')
   return Object.fromEntries(
-    [...all, ...directives].map((one) => [one.name, schemaOf(one as unknown as Described & Directive)]),
+    [...allModules(library), ...directives].map((one) => [
+      one.name,
+      schemaOf(one as unknown as Described & Directive),
+    ]),
   )
 }
 

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path'
-import { shippedFolder } from '../plan/load.js'
+import { shippedFolder } from '../library/shipped-folder.js'
 import { diskFiles } from '../syntax/files.js'
 import { toPlain } from '../syntax/read.js'
 import { parseYamlData } from '../syntax/yaml.js'
@@ -40,8 +40,9 @@ export function variableSchemas(): Readonly<Record<string, Schema>> {
   const found: Record<string, Schema> = {}
   for (const [name, description] of Object.entries(connection)) found[name] = { description }
   const names = (files.list(roles) ?? []).map(({ name }) => name)
-  // What roles share is described by k3s_cluster.
-  for (const role of ['k3s_cluster', ...names]) {
+  // Roles that others depend on describe the shared variables, so they come first.
+  const hasDependencies = (role: string) => Number(files.isFile(resolve(roles, role, 'meta/main.yaml')))
+  for (const role of names.toSorted((a, b) => hasDependencies(a) - hasDependencies(b))) {
     const file = files.read(resolve(roles, role, 'meta/argument_specs.yaml'))
     const node = file && parseYamlData(file, () => undefined)
     const specs = node && (toPlain(node) as { argument_specs?: Record<string, { options?: object }> })

@@ -13,7 +13,7 @@ import {
   statSync,
 } from 'node:fs'
 import { InputError } from '../errors.js'
-import type { SourceFile } from './source.js'
+import type { SourceFile } from '../source.js'
 
 /** The largest file that is read as text: 50 MB. Nothing that a person writes comes near. */
 const maxBytes = 50 * 1024 * 1024

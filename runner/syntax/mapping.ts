@@ -1,6 +1,6 @@
 import type { Report } from '../errors.js'
+import { formatPosition, holdsVariables } from '../source.js'
 import type { MappingEntry, Node } from './node.js'
-import { formatPosition, holdsVariables } from './source.js'
 
 /**
  * The entries of a mapping; a key that stands twice is reported at its second place, with the first. In an inventory or a file of

@@ -1,4 +1,4 @@
-import type { Span } from './source.js'
+import type { Span } from '../source.js'
 
 /** A scalar, read with YAML 1.1's rules in PyYAML's flavour (`yes` is true, `0644` is octal, `y` is a string). */
 export interface ScalarNode {

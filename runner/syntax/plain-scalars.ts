@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../errors.js'
+import type { SourceFile } from '../source.js'
 import type { ScalarNode } from './node.js'
 import { resolvePlain } from './scalars.js'
-import type { SourceFile } from './source.js'
 
 /** Where reading stands in a file. */
 export interface Cursor {

@@ -1,4 +1,5 @@
 import type { Report } from '../errors.js'
+import type { SourceFile } from '../source.js'
 import { onceEach } from './mapping.js'
 import type { MappingEntry, MappingNode, Node, SequenceNode } from './node.js'
 import { readBlockScalar } from './plain-block.js'
@@ -12,7 +13,6 @@ import {
   skipSpaces,
   surrender,
 } from './plain-scalars.js'
-import type { SourceFile } from './source.js'
 
 /*
  * Almost every file of people is written in a small part of YAML: block mappings and lists, values in one line, literal

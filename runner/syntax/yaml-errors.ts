@@ -1,6 +1,6 @@
 import type { YAMLParseError } from 'yaml'
 import type { Diagnostic } from '../errors.js'
-import type { SourceFile } from './source.js'
+import type { SourceFile } from '../source.js'
 
 /** What a message of the parser means to somebody who writes playbooks, and what to do. */
 export function explainYamlError(error: YAMLParseError, file: SourceFile): Diagnostic {

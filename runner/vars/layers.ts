@@ -1,5 +1,5 @@
 import type { Compiled } from '../expression/compiled.js'
-import type { Span } from '../syntax/source.js'
+import type { Span } from '../source.js'
 import type { ValueType } from './typed.js'
 
 /** Ansible's 22 levels of precedence, lowest first, by what each one is; and the loop's own variables on top. */

@@ -6,13 +6,14 @@ import {
   knownAs,
   type Scope,
 } from '../expression/compiled.js'
+import type { RoleFunctions } from '../expression/functions.js'
 import { hostVarsName, ownFactsName } from '../expression/javascript/names.js'
 import {
   type Finding,
   looked,
   type Memory,
   markVolatile,
-  noLooks,
+  noDependencies,
   type Origins,
   remembered,
 } from '../expression/variable-cache.js'
@@ -45,7 +46,7 @@ export interface HostScope extends Scope {
 export type Magic = Pick<ReadonlyMap<string, () => unknown>, 'get' | 'has'> & {
   keys(): Iterable<string>
   /** Whether its value is the same in all scopes that share their values. */
-  isSteady?(name: string): boolean
+  isStable?(name: string): boolean
 }
 
 /** Told each variable that is asked for; `allNames` where it was asked which there are. It may refuse by an EvaluationError. */
@@ -57,25 +58,22 @@ export const allNames = '*'
  * The variables of `layers` by Ansible's precedence, and the magic ones above all. A variable is evaluated when it is
  * first looked up, and sees all others as they are in this scope; text becomes what an argument spec in sight says that
  * the variable is. The layers are taken as they are: after `set_fact`, make a new scope.
- * @param memory values that earlier scopes of the same host have computed
  */
-export function createScope(
-  layers: readonly Layer[],
-  magic: Magic,
-  memory?: Memory,
-  effects?: Effects,
-): HostScope {
-  return new VariableScope({ stack: stackOf(layers), magic, memory, effects }, undefined, undefined)
+export function createScope(layers: readonly Layer[], magic: Magic, calls: Calls = {}): HostScope {
+  return createSharingScope({ stack: stackOf(layers), magic, ...calls })
 }
 
+/** What the expressions of a scope may call. */
+export type Calls = Pick<Scope, 'effects' | 'functions'>
+
 /** What a scope is made of that shares values with others of its host. */
-export interface ScopeSource {
+export interface ScopeSource extends Calls {
   /** All layers but that of `set`. */
   readonly stack: Stack
   readonly magic: Magic
+  /** Values that earlier scopes of the same host have computed. */
   readonly memory?: Memory | undefined
   readonly onVariable?: OnVariable | undefined
-  readonly effects?: Effects | undefined
   /** Receives the value of each variable that is a template. */
   readonly onComputed?: ((name: string, value: unknown) => void) | undefined
   /** What tasks have set: a layer of its own, since it is another after most tasks. */
@@ -88,7 +86,7 @@ export function createSharingScope(source: ScopeSource): HostScope {
 }
 
 const setRank = rankOf('set-fact')
-const absent: Finding = { known: undefined, looks: noLooks, isSteady: true }
+const absent: Finding = { known: undefined, dependencies: noDependencies, isStable: true }
 
 /** A scope, or one that extends another: then it has the layers that were added, and the source of the first one. */
 class VariableScope implements HostScope {
@@ -108,6 +106,10 @@ class VariableScope implements HostScope {
 
   get effects(): Effects | undefined {
     return this.source.effects
+  }
+
+  get functions(): RoleFunctions | undefined {
+    return this.source.functions
   }
 
   lookup(name: string): Known | undefined {
@@ -160,13 +162,17 @@ class VariableScope implements HostScope {
   }
 
   trace(name: string, origins: Origins, seen: Set<string> = new Set()): boolean {
-    const { looks, isSteady, others } = this.find(name)
-    if (!isSteady || this.source.magic.isSteady?.(name) !== true) return false
+    const { dependencies, isStable, others } = this.find(name)
+    if (!isStable || this.source.magic.isStable?.(name) !== true) return false
     origins.names.add(name)
     seen.add(name)
     for (const each of others ?? []) origins.others.add(each)
-    for (const look of looks)
-      if (look.host === undefined && !seen.has(look.name) && !this.trace(look.name, origins, seen))
+    for (const dependency of dependencies)
+      if (
+        dependency.host === undefined &&
+        !seen.has(dependency.name) &&
+        !this.trace(dependency.name, origins, seen)
+      )
         return false
     return true
   }
@@ -177,7 +183,7 @@ class VariableScope implements HostScope {
     const found = shared?.get(name)
     if (!found || !shared!.holdFor(set)) return undefined
     if (this.parent && this.isOther(name, shared!)) return undefined
-    if (onVariable && found.looks.length > 0) this.tell(found, shared!, onVariable)
+    if (onVariable && found.dependencies.length > 0) this.tell(found, shared!, onVariable)
     return found
   }
 
@@ -194,7 +200,7 @@ class VariableScope implements HostScope {
   }
 
   /** What a value was computed from counts as asked for. */
-  private tell({ looks, others = [] }: Finding, shared: SharedValues, onVariable: OnVariable): void {
+  private tell({ dependencies, others = [] }: Finding, shared: SharedValues, onVariable: OnVariable): void {
     this.told ??= new Set()
     for (const { names } of others)
       for (const name of names) {
@@ -202,7 +208,7 @@ class VariableScope implements HostScope {
         onVariable(name)
         this.told.add(name)
       }
-    for (const { name } of looks) {
+    for (const { name } of dependencies) {
       if (this.told.has(name)) continue
       onVariable(name)
       this.told.add(name)
@@ -214,7 +220,7 @@ class VariableScope implements HostScope {
   private compute(name: string): Finding {
     const finding = this.magicOf(name) ?? this.valueOf(name)
     const { shared, set } = this.source
-    if (finding.isSteady && shared?.holdFor(set)) shared.add(name, finding)
+    if (finding.isStable && shared?.holdFor(set)) shared.add(name, finding)
     else this.values.set(name, finding)
     return finding
   }
@@ -225,7 +231,11 @@ class VariableScope implements HostScope {
     if (this.parent) return magic.has(name) ? this.parent.find(name) : undefined
     const compute = magic.get(name)
     if (!compute) return undefined
-    return { known: { value: compute() }, looks: noLooks, isSteady: magic.isSteady?.(name) ?? false }
+    return {
+      known: { value: compute() },
+      dependencies: noDependencies,
+      isStable: magic.isStable?.(name) ?? false,
+    }
   }
 
   private find(name: string): Finding {
@@ -236,18 +246,18 @@ class VariableScope implements HostScope {
     // It is defined under another name, by which shared values would be kept.
     const isOwnFacts = name === ownFactsName
     const definition = this.definitionOf(isOwnFacts ? factsName : name)
-    if (!definition) return isOwnFacts ? { ...absent, isSteady: false } : absent
+    if (!definition) return isOwnFacts ? { ...absent, isStable: false } : absent
     const { variable } = definition
     const { constant } = variable.value
     const found = constant
-      ? { known: constant, looks: noLooks, isSteady: true }
+      ? { known: constant, dependencies: noDependencies, isStable: true }
       : this.guarded(name, variable)
     if (!constant) this.source.onComputed?.(name, found.known!.value)
     const type = typeof found.known!.value === 'string' ? this.typeOf(name) : undefined
-    const isSteady = found.isSteady && !isOwnFacts && !this.adds(name)
-    if (!type && isSteady === found.isSteady) return found
+    const isStable = found.isStable && !isOwnFacts && !this.adds(name)
+    if (!type && isStable === found.isStable) return found
     const known = type ? { value: typedValue(found.known!.value, type) } : found.known
-    return { ...found, known, isSteady }
+    return { ...found, known, isStable }
   }
 
   /** Evaluates a variable; if it needs itself, tells by which way. */
@@ -263,7 +273,7 @@ class VariableScope implements HostScope {
     try {
       const { memory } = this.source
       if (memory) return remembered(memory, variable, this, () => variable.value.evaluate(this))
-      return { known: knownAs(variable.value.evaluate(this)), looks: noLooks, isSteady: false }
+      return { known: knownAs(variable.value.evaluate(this)), dependencies: noDependencies, isStable: false }
     } finally {
       active.pop()
     }

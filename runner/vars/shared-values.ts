@@ -47,7 +47,7 @@ export class SharedValues {
   add(name: string, finding: Finding): void {
     this.additions++
     this.values.set(name, finding)
-    for (const look of finding.looks) {
+    for (const look of finding.dependencies) {
       const readers = this.readers.get(look.name)
       if (readers) readers.add(name)
       else this.readers.set(look.name, new Set([name]))

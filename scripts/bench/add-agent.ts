@@ -2,10 +2,10 @@ import { renderInventory } from '../../test/lab/inventory.js'
 import { labDir } from '../../test/lab/paths.js'
 import { readState } from '../../test/lab/state.js'
 import type { Bench } from './bench.js'
+import { checkRecap } from './lib/recap.js'
+import { type Ran, timeline } from './lib/timeline.js'
 import { table } from './page.js'
 import { runTsplay } from './process.js'
-import { checkRecap } from './recap.js'
-import { type Ran, timeline } from './timeline.js'
 
 const agents = 20
 const newcomer = `agent-${agents + 1}`

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs'
 import { connect } from 'node:net'
 import ssh2 from 'ssh2'
 import { type BareTask, bareTask } from './bare-scripts.js'
-import type { Access, BenchHost } from './inventory.js'
-import type { MixTask } from './mix-tasks.js'
+import type { Access, BenchHost } from './lib/inventory.js'
+import type { MixTask } from './lib/mix-tasks.js'
 
 /**
  * The least that a program over ssh2 can do for the mix: all hosts at once, one connection and one kept `sh` a host,

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { MixTask } from './mix-tasks.js'
+import type { MixTask } from './lib/mix-tasks.js'
 
 /**
  * What a person would write by hand for a task of the mix. `probe` reads what tsplay's probe of the same module reads:

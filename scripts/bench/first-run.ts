@@ -1,8 +1,8 @@
 import type { Bench } from './bench.js'
+import { timeline } from './lib/timeline.js'
 import { table } from './page.js'
 import { runTsplay } from './process.js'
 import { fiveHosts } from './second-run.js'
-import { timeline } from './timeline.js'
 
 /** What the services take for themselves: a start that returns when k3s is ready, and what the cluster needs after that. */
 const ownStart = /^(Start k3s|Wait until the node is Ready)$/

@@ -8,11 +8,11 @@ import {
   compileTemplate,
   type Scope,
 } from '../../runner/expression/index.js'
+import type { SourceFile } from '../../runner/source.js'
 import type { ScalarNode } from '../../runner/syntax/node.js'
-import type { SourceFile } from '../../runner/syntax/source.js'
 import { conditions, file, type Pair, texts, variables } from './language-texts.js'
+import { median } from './lib/statistics.js'
 import { table } from './page.js'
-import { median } from './statistics.js'
 
 type Language = keyof Pair
 

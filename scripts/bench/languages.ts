@@ -1,10 +1,10 @@
 import type { Bench } from './bench.js'
-import { renderInventory } from './inventory.js'
+import { renderInventory } from './lib/inventory.js'
+import { mixTasks, renderTemplated } from './lib/mix-tasks.js'
+import { median, withTarget } from './lib/statistics.js'
 import { type Contender, compete, type Times } from './mix.js'
-import { mixTasks, renderTemplated } from './mix-tasks.js'
 import { table } from './page.js'
 import { runTsplay } from './process.js'
-import { median, withTarget } from './statistics.js'
 
 const rounds = 7
 

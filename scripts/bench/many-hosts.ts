@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Access, type BenchHost, renderInventory } from './inventory.js'
+import { type Access, type BenchHost, renderInventory } from './lib/inventory.js'
 import { runProcess } from './process.js'
 import type { TestBed } from './test-bed.js'
 

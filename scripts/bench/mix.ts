@@ -1,14 +1,14 @@
 import { runAnsible } from './ansible.js'
 import type { Bench } from './bench.js'
 import { bundled } from './bundle.js'
-import { renderInventory } from './inventory.js'
-import { mixChanges, mixFolder, mixTasks, renderPlaybook } from './mix-tasks.js'
+import { renderInventory } from './lib/inventory.js'
+import { mixChanges, mixFolder, mixTasks, renderPlaybook } from './lib/mix-tasks.js'
+import { checkRecap } from './lib/recap.js'
+import { median } from './lib/statistics.js'
 import { table, writeFigure } from './page.js'
 import { installPeers, peerTitle } from './peers.js'
 import { type Finished, keepsConnections, runBefore, runProcess, runTsplay } from './process.js'
 import { checkResults, renderDeploy, renderPyinfraInventory, runPyinfra } from './pyinfra.js'
-import { checkRecap } from './recap.js'
-import { median } from './statistics.js'
 import type { TestBed } from './test-bed.js'
 
 export interface Contender {

@@ -1,5 +1,5 @@
-import type { Access, BenchHost } from './inventory.js'
-import type { MixTask } from './mix-tasks.js'
+import type { Access, BenchHost } from './lib/inventory.js'
+import type { MixTask } from './lib/mix-tasks.js'
 import { peerProgram } from './peers.js'
 import { type Finished, runProcess } from './process.js'
 

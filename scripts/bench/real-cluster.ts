@@ -8,8 +8,8 @@ import { labDir } from '../../test/lab/paths.js'
 import { waitFor } from '../../test/lab/run.js'
 import { removeNameServers } from '../../test/real/services.js'
 import { runAnsible } from './ansible.js'
+import { median } from './lib/statistics.js'
 import { runProcess } from './process.js'
-import { median } from './statistics.js'
 
 const usage = `Usage: npm run bench:cluster -- --k3s FOLDER [--rounds N] CHECKOUT...
 

@@ -1,11 +1,11 @@
 import { createTransport } from '../../runner/transport/index.js'
 import type { Bench } from './bench.js'
 import { type DelayProxy, measureRoundTrip, startDelayProxy } from './delay-proxy.js'
-import { type Access, type BenchHost, renderInventory } from './inventory.js'
+import { type Access, type BenchHost, renderInventory } from './lib/inventory.js'
+import { checkRecap } from './lib/recap.js'
+import { median, type Point, slope, withTarget } from './lib/statistics.js'
 import { table } from './page.js'
 import { runTsplay } from './process.js'
-import { checkRecap } from './recap.js'
-import { median, type Point, slope, withTarget } from './statistics.js'
 import type { TestBed } from './test-bed.js'
 
 /**

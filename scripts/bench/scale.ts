@@ -1,10 +1,10 @@
 import type { Bench } from './bench.js'
+import { type MixTask, mixFolder, renderPlaybook } from './lib/mix-tasks.js'
+import { checkRecap } from './lib/recap.js'
+import { type Point, slope, withTarget } from './lib/statistics.js'
 import { withManyHosts } from './many-hosts.js'
-import { type MixTask, mixFolder, renderPlaybook } from './mix-tasks.js'
 import { table } from './page.js'
 import { measureTsplay, runTsplay } from './process.js'
-import { checkRecap } from './recap.js'
-import { type Point, slope, withTarget } from './statistics.js'
 
 const counts = [100, 250, 1000, 5000]
 

@@ -3,10 +3,10 @@ import { labDir } from '../../test/lab/paths.js'
 import { readState } from '../../test/lab/state.js'
 import type { Bench } from './bench.js'
 import { startDelayProxy } from './delay-proxy.js'
+import { checkRecap } from './lib/recap.js'
+import { median, withTarget } from './lib/statistics.js'
 import { table, writeFigure } from './page.js'
 import { keepsConnections, type ProcessOptions, runBefore, runTsplay } from './process.js'
-import { checkRecap } from './recap.js'
-import { median, withTarget } from './statistics.js'
 import type { TestBed } from './test-bed.js'
 
 const rounds = { near: 9, far: 3 }

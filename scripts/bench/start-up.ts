@@ -1,8 +1,8 @@
 import type { Bench } from './bench.js'
 import { withLargePlaybook } from './large-playbook.js'
+import { median, withTarget } from './lib/statistics.js'
 import { table } from './page.js'
 import { runProcess, tsplay } from './process.js'
-import { median, withTarget } from './statistics.js'
 
 const rounds = 5
 const manyTasks = 10_000

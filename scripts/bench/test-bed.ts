@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import type { Lab } from '../../test/lab/lab.js'
-import type { Access, BenchHost } from './inventory.js'
+import type { Access, BenchHost } from './lib/inventory.js'
 
 /** Ten hosts of a lab of their own, with Python for Ansible, and a folder for what a benchmark writes. */
 export interface TestBed {

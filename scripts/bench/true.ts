@@ -3,9 +3,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { endMasters, runAnsible } from './ansible.js'
 import type { Bench } from './bench.js'
-import { type Access, type BenchHost, renderInventory } from './inventory.js'
+import { type Access, type BenchHost, renderInventory } from './lib/inventory.js'
+import { type MixTask, renderPlaybook } from './lib/mix-tasks.js'
+import { checkRecap } from './lib/recap.js'
+import { median } from './lib/statistics.js'
 import { manyHosts, withManyHosts } from './many-hosts.js'
-import { type MixTask, renderPlaybook } from './mix-tasks.js'
 import { table } from './page.js'
 import { installPeers, peerTitle } from './peers.js'
 import { type Finished, keepsConnections, runBefore, runProcess, runTsplay } from './process.js'
@@ -16,8 +18,6 @@ import {
   runPyinfra,
   withoutWildcards,
 } from './pyinfra.js'
-import { checkRecap } from './recap.js'
-import { median } from './statistics.js'
 import type { TestBed } from './test-bed.js'
 
 const tasks: readonly MixTask[] = [{ kind: 'command', cmd: 'true' }]

@@ -4,14 +4,14 @@ import { parse } from 'yaml'
 import { changesInventory } from '../../runner/engine/run.js'
 import { namesSetBy, namesUsedBy, tasksOf } from '../../runner/plan/check/index.js'
 import type { Include, PlanNode, Play, Task } from '../../runner/plan/plays.js'
-import { splitNames } from '../../runner/plan/read/deferred.js'
-import { shippedDigest } from '../../runner/plan/read/shipped-digest.js'
-import type { ShippedInclude, ShippedRole } from '../../runner/plan/read/shipped-includes.js'
+import { shippedDigest } from '../../runner/plan/read/deferred/shipped-digest.js'
+import type { ShippedInclude, ShippedRole } from '../../runner/plan/read/deferred/shipped-includes.js'
+import { splitNames } from '../../runner/plan/read/deferred/summary.js'
 import { diskFiles } from '../../runner/syntax/files.js'
 import type { Layer } from '../../runner/vars/layers.js'
 import { shippedPlans } from './shipped-plans.js'
 
-/** What stands in the place of runner/plan/read/shipped-includes.ts in the bundle. */
+/** What stands in the place of runner/plan/read/deferred/shipped-includes.ts in the bundle. */
 export function builtIncludes(root: string): string {
   const { includes, roles, digest } = summarizeIncludes(root)
   return `export const shippedIncludes = new Map(${JSON.stringify([...includes])})

@@ -3,8 +3,8 @@ import { createRequire } from 'node:module'
 import { dirname } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { Script } from 'node:vm'
+import { codeKeeper, codeName, ownCodePath } from './code-cache.js'
 import type * as entry from './entry.js'
-import { codeKeeper, codeName, ownCodePath } from './own-code.js'
 
 /**
  * The flag that sets how soon V8 optimizes a function, and its default, for each version of Node.js. V8 prints an error for an unknown

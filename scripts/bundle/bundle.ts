@@ -3,6 +3,8 @@ import { createHash } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { type BuildOptions, build, type Plugin } from 'esbuild'
+import { loadersSource } from '../../runner/library/compile.js'
+import { findShippedCode } from '../../runner/library/shipped-code.js'
 import { builtIncludes } from './built-includes.js'
 import { lazyRegistry } from './lazy-modules.js'
 
@@ -45,9 +47,22 @@ const withoutHttp: Plugin = {
 const withIncludes: Plugin = {
   name: 'with-includes',
   setup({ onLoad }) {
-    onLoad({ filter: /\/runner\/plan\/read\/shipped-includes\.ts$/ }, () => ({
+    onLoad({ filter: /\/runner\/plan\/read\/deferred\/shipped-includes\.ts$/ }, () => ({
       contents: builtIncludes(root),
     }))
+  },
+}
+
+/** The code of the shipped roles. It is used while the hash of their source is unchanged. */
+const withRoleCode: Plugin = {
+  name: 'with-role-code',
+  setup({ onLoad }) {
+    onLoad({ filter: /\/runner\/library\/precompiled\.ts$/ }, () => {
+      const { found, digest } = findShippedCode(join(root, 'roles'))
+      return {
+        contents: `export const precompiled = { digest: '${digest}', loaders: ${loadersSource(found)} }`,
+      }
+    })
   },
 }
 
@@ -100,7 +115,7 @@ await build({
   minifyWhitespace: true,
   lineLimit: 160,
   external: ['esbuild', 'cpu-features'],
-  plugins: [englishOnly, builtBySsh2, withoutHttp, withIncludes, withLazyModules],
+  plugins: [englishOnly, builtBySsh2, withoutHttp, withIncludes, withRoleCode, withLazyModules],
   // A script with a code cache can require, but not import.
   supported: { 'dynamic-import': false },
 })

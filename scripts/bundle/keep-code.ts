@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { readProgram } from './built-program.js'
-import { codeName } from './own-code.js'
+import { codeName } from './code-cache.js'
 import { openWarmUpHost } from './warm-up-host.js'
 
 /**

@@ -1,20 +1,22 @@
-import { controlModules } from '../../runner/modules/control/index.js'
+import { loadLibrary } from '../../runner/library/load.js'
 import { docMarkdown } from '../../runner/modules/kit/doc.js'
 import type { AnyModule } from '../../runner/modules/kit/module.js'
-import { moduleAliases, modules } from '../../runner/modules/registry.js'
+import { allModules } from '../../runner/modules/library.js'
+import { moduleAliases } from '../../runner/modules/registry.js'
 import { directiveDocs } from '../../runner/plan/read/directives.js'
+import { diskFiles } from '../../runner/syntax/files.js'
 
 /** docs/modules.md: every module, from its schema (`npm run docs`). */
 export function modulesPage(): string {
-  const others = [...Object.values(controlModules), ...directiveDocs] as readonly unknown[] as AnyModule[]
-  const all = [...Object.values(modules), ...others]
+  const library = loadLibrary({ cwd: import.meta.dirname, files: diskFiles() })
+  const all = [...allModules(library), ...directiveDocs] as unknown[] as AnyModule[]
   const sorted = all.sort((a, b) => (a.name < b.name ? -1 : 1))
   const aliases = (name: string) =>
     Object.keys(moduleAliases).filter((alias) => moduleAliases[alias] === name)
   return `# Modules
 
-Modules have the names and arguments of their Ansible counterparts. Unknown and unsupported arguments are reported before the
-run connects to any host. \`tsplay doc MODULE\` prints the same reference in the terminal.
+Modules have the names and arguments of their Ansible counterparts. Unknown and unsupported arguments are reported before any
+task runs. \`tsplay doc MODULE\` prints the same reference in the terminal.
 
 All file paths are on the host unless stated otherwise. Text in files is UTF-8; other bytes are kept.
 

@@ -5,14 +5,16 @@ import { parseYaml } from '../../runner/syntax/yaml.js'
 
 const start = '<!-- variables -->'
 const end = '<!-- /variables -->'
-export const here = new URL('../../', import.meta.url)
+const here = new URL('../../', import.meta.url)
 const read = (path: string): string => readFileSync(new URL(path, here), 'utf8')
+
+/** The roles that playbooks use. */
+export const shippedRoles = (): string[] =>
+  readdirSync(new URL('roles/', here)).filter((role) => role !== 'tsplay_aliases')
 
 /** READMEs of roles that have a place for the table of their variables, each with that table from its argument spec. */
 export function rolePages(): Record<string, () => string> {
-  const readmes = readdirSync(new URL('roles/', here)).map(
-    (role) => [role, `roles/${role}/README.md`] as const,
-  )
+  const readmes = shippedRoles().map((role) => [role, `roles/${role}/README.md`] as const)
   const marked = readmes.filter(([, path]) => existsSync(new URL(path, here)) && read(path).includes(start))
   return Object.fromEntries(marked.map(([role, path]) => [path, () => withTable(role, read(path))]))
 }

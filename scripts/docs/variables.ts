@@ -1,7 +1,6 @@
-import { readdirSync } from 'node:fs'
 import { layerDocs } from '../../runner/vars/layers.js'
 import { magicVariables } from '../../runner/vars/magic.js'
-import { here, optionsOf } from './roles.js'
+import { optionsOf, shippedRoles } from './roles.js'
 
 /** docs/variables.md: precedence, the variables that tsplay sets, and an index of the variables of all roles. */
 export function variablesPage(): string {
@@ -10,7 +9,7 @@ export function variablesPage(): string {
   // k3s_cluster has the variables that roles share: its description is the one, whoever else lists them.
   const shared = optionsOf('k3s_cluster')
   const rolesOf = new Map<string, string[]>()
-  for (const role of readdirSync(new URL('roles/', here)))
+  for (const role of shippedRoles())
     for (const [name, option] of Object.entries(optionsOf(role))) {
       const row = `| \`${name}\` | ${firstSentence((shared[name] ?? option).description)} |`
       rolesOf.set(row, [...(rolesOf.get(row) ?? []), `[${role}](../roles/${role}/README.md)`])

@@ -1,7 +1,7 @@
 import { type ArgumentDoc, argumentsOf } from '../../runner/modules/kit/doc.js'
 import type { AnyModule } from '../../runner/modules/kit/module.js'
-import { modules } from '../../runner/modules/registry.js'
 import { withPlaces } from './cases.js'
+import { modules } from './library.js'
 
 const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyZ'
 

@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
-import { findModule } from '../../runner/modules/registry.js'
 import { type Bench, type Case, runModule, withPlaces } from './cases.js'
+import { findModule } from './library.js'
 
 /** check → apply → verify → check → apply: would change, changed, nothing, ok. */
 export async function playCase(name: string, one: Case, on: Bench): Promise<void> {

@@ -11,17 +11,17 @@ interface SourceModule {
   readonly imports: readonly string[]
 }
 
-function readModules(): SourceModule[] {
-  return readdirSync(runner, { recursive: true, encoding: 'utf8' })
+function readModules(folder: string): SourceModule[] {
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.ts'))
     .map((name) => {
-      const text = readFileSync(join(runner, name), 'utf8')
-      const found = text.matchAll(/(?:from|import)\s*\(?\s*'([^']+)'/g)
+      const text = readFileSync(join(folder, name), 'utf8')
+      const found = text.matchAll(/(?<!')\b(?:from|import)\s*\(?\s*'([^']+)'/g)
       return { path: name, imports: [...found].map((match) => match[1]!) }
     })
 }
 
-const modules = readModules()
+const modules = readModules(runner)
 
 function local(module: SourceModule): string[] {
   return module.imports
@@ -31,58 +31,56 @@ function local(module: SourceModule): string[] {
 
 const folderOf = (path: string): string => (path.includes('/') ? path.split('/')[0]! : path)
 
-/** Types, constants and helpers that everything may import. */
-const vocabulary = ['diagnostic-codes.ts', 'errors.ts', 'events.ts', 'exit-codes.ts', 'glob.ts']
+/** The parts of runner/, lowest first. Each imports only earlier ones, so no two folders import each other. */
+const layers = [
+  ...['source.ts', 'diagnostic-codes.ts', 'exit-codes.ts', 'errors.ts', 'events.ts', 'glob.ts', 'version.ts'],
+  ...['syntax', 'secrets', 'transport', 'report', 'expression', 'vars', 'inventory', 'modules', 'library'],
+  ...['plan', 'schema', 'engine', 'app', 'api.ts', 'index.ts', 'cli', 'cli.ts'],
+]
 
-/** What each folder may import, besides itself and the vocabulary at the top. */
-const allowed: Readonly<Record<string, readonly string[]>> = {
-  syntax: [],
-  secrets: [],
-  transport: ['secrets'],
-  expression: ['k3s', 'syntax', 'secrets', 'transport'],
-  vars: ['expression', 'syntax', 'secrets'],
-  inventory: ['vars', 'expression', 'syntax', 'secrets', 'transport'],
-  k3s: ['expression'],
-  modules: ['k3s', 'transport', 'secrets', 'expression', 'vars'],
-  plan: ['syntax', 'inventory', 'vars', 'expression', 'modules'],
-  engine: ['plan', 'modules', 'transport', 'inventory', 'vars', 'expression', 'secrets', 'syntax'],
-  library: ['modules', 'syntax'],
-  schema: ['plan', 'modules', 'syntax'],
-  cli: [
-    'schema',
-    'app.ts',
-    'version.ts',
-    'engine',
-    'transport',
-    'plan',
-    'modules',
-    'library',
-    'inventory',
-    'vars',
-    'expression',
-    'secrets',
-    'syntax',
-    'report',
-  ],
-  report: ['secrets'],
-  'diagnostic-codes.ts': [],
-  'errors.ts': ['syntax'],
-  'events.ts': ['modules'],
-  'exit-codes.ts': [],
+/** Lower parts that a folder must not know either. */
+const forbidden: Readonly<Record<string, readonly string[]>> = {
+  secrets: ['syntax'],
+  transport: ['syntax'],
+  report: ['syntax', 'transport'],
+  expression: ['report'],
+  vars: ['transport', 'report'],
+  inventory: ['report'],
+  modules: ['syntax', 'inventory', 'report'],
+  library: ['inventory', 'report'],
+  plan: ['transport', 'secrets', 'report'],
+  schema: ['transport', 'report'],
+  engine: ['report', 'library', 'schema'],
 }
 
 describe('architecture', () => {
-  it.each(Object.keys(allowed))('%s imports only what is below it', (folder) => {
+  it('lists every part of runner/', () => {
+    expect(layers.toSorted()).toEqual(readdirSync(runner).sort())
+  })
+
+  it.each(layers)('%s imports only lower parts, and no code of a role', (folder) => {
+    const allowed = layers
+      .slice(0, layers.indexOf(folder) + 1)
+      .filter((part) => !forbidden[folder]?.includes(part))
     const wrong = modules
       .filter((module) => folderOf(module.path) === folder)
       .flatMap((module) =>
-        local(module)
-          .filter((path) => ![folder, ...vocabulary, ...allowed[folder]!].includes(folderOf(path)))
-          // A reporter shows differences: the type of one is the modules'.
-          .filter((path) => !(folder === 'report' && path === 'modules/kit/module.ts'))
+        [...local(module), ...module.imports.filter((name) => /^tsplay/.test(name))]
+          .filter((path) => !allowed.includes(folderOf(path)))
           .map((path) => `${module.path} → ${path}`),
       )
     expect(wrong).toEqual([])
+  })
+
+  it('has no folder with more than 30 files', () => {
+    const folders = ['runner', 'roles', 'playbooks', 'scripts', 'test']
+      .flatMap((top) => readdirSync(join(root, top), { recursive: true, withFileTypes: true }))
+      .filter((entry) => entry.isFile())
+      .map((entry) => relative(root, entry.parentPath ?? entry.path))
+    const large = [...new Set(folders)].filter(
+      (folder) => folders.filter((each) => each === folder).length > 30,
+    )
+    expect(large).toEqual([])
   })
 
   it('has no import cycle, type imports included', () => {
@@ -105,7 +103,7 @@ describe('architecture', () => {
     ['acorn', /^expression\//],
     ['listr2', /^report\/tty\.ts$/],
     ['p-limit', /^engine\/limits\.ts$/],
-    ['esbuild', /^library\/load\.ts$/],
+    ['esbuild', /^library\/compile\.ts$/],
     ['ipaddr.js', /^expression\/helpers\/addresses\.ts$/],
     ['diff', /^report\/format\.ts$/],
   ])('%s has its own importer', (name, place) => {
@@ -120,8 +118,8 @@ describe('architecture', () => {
     const starters = modules.filter((module) => module.imports.includes('node:child_process'))
     const paths = starters.map((module) => module.path).sort()
     expect(paths).toEqual([
+      'app/options/vault-keys.ts',
       'cli/commands/vault-files.ts',
-      'cli/vault-keys.ts',
       'expression/jinja/programs.ts',
       'inventory/program.ts',
       'secrets/sops.ts',
@@ -157,10 +155,28 @@ function expressionsIn(text: string): { readonly source: string; readonly line: 
 }
 
 describe('roles and playbooks', () => {
-  /** Files that may have a longer one, and why. */
-  const exceptions: Readonly<Record<string, string>> = {}
+  /** A call that only passes variables, however many. */
+  const isPlainCall = (source: string) => /^\w+\(\{(\s*\w+(: (vars\.)?\w+)?,?)+\s*\}\)$/.test(source)
 
-  it('have expressions of one line: longer ones are functions in runner/k3s/', () => {
+  it('import only tsplay, Node.js and shipped roles, and no two roles import each other', () => {
+    const edges = readModules(join(root, 'roles')).flatMap(({ path, imports }) =>
+      imports.map((name) => {
+        if (/^(node:|tsplay(\/kit)?$)/.test(name)) return [folderOf(path), folderOf(path)]
+        if (!name.startsWith('.')) return [folderOf(path), /^tsplay\/roles\/(\w+)\//.exec(name)?.[1]]
+        // A relative path into another role would not exist in a copy.
+        return [
+          folderOf(path),
+          folderOf(join(dirname(path), name)) === folderOf(path) ? folderOf(path) : undefined,
+        ]
+      }),
+    )
+    expect(edges.filter(([, to]) => to === undefined)).toEqual([])
+    expect(
+      edges.filter(([from, to]) => from !== to && edges.some(([a, b]) => a === to && b === from)),
+    ).toEqual([])
+  })
+
+  it('have expressions of one line: longer ones are functions of the role', () => {
     const files = ['roles', 'playbooks'].flatMap((folder) =>
       readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
         .filter((name) => name.endsWith('.yaml'))
@@ -168,10 +184,9 @@ describe('roles and playbooks', () => {
     )
     const long = files.flatMap((path) =>
       expressionsIn(readFileSync(join(root, path), 'utf8'))
-        .filter(({ source }) => source.includes('\n') || source.length > 150)
-        .map(({ line }) => ({ path, place: `${path}:${line}` })),
+        .filter(({ source }) => (source.includes('\n') || source.length > 150) && !isPlainCall(source))
+        .map(({ line }) => `${path}:${line}`),
     )
-    expect(long.filter(({ path }) => !(path in exceptions)).map(({ place }) => place)).toEqual([])
-    expect(Object.keys(exceptions).filter((path) => !long.some((each) => each.path === path))).toEqual([])
+    expect(long).toEqual([])
   })
 })

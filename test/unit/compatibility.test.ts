@@ -2,12 +2,13 @@ import { cpSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { withExtraVars } from '../../runner/cli/extra-vars.js'
-import { parseOptions } from '../../runner/cli/options.js'
+import { withExtraVars } from '../../runner/app/options/extra-vars.js'
+import { parseOptions } from '../../runner/cli/parse-options.js'
 import { type CliOptions, exitCodes, run } from '../../runner/index.js'
 import { type ArgumentOption, checkOption } from '../../runner/modules/control/validate-argument-spec.js'
+import { loadPlan } from '../../runner/plan/load.js'
 import { diskFiles } from '../../runner/syntax/files.js'
-import { optionsOf } from '../../scripts/docs/roles.js'
+import { optionsOf, shippedRoles } from '../../scripts/docs/roles.js'
 import { play, temporaryFolder } from '../support/playbook.js'
 
 /** Files that were made for commit 68c8ba1, and what it printed for them (expected.json). */
@@ -80,7 +81,7 @@ describe('what was made for the first release works', () => {
   })
 
   it('and each of its variables is one that a role still accepts', () => {
-    const roles = readdirSync(resolve(import.meta.dirname, '../../roles'))
+    const roles = shippedRoles()
     const options = new Map<string, ArgumentOption>(roles.flatMap((role) => Object.entries(optionsOf(role))))
     const { k3s_cluster } = parse(read('inventory.yaml'))
     const variables = Object.entries(k3s_cluster.vars).filter(([name]) => !name.startsWith('ansible_'))
@@ -125,4 +126,12 @@ describe('what was made for the first release works', () => {
     const ran = await play(playbook, { dir, files, args: ['-c', 'local'] })
     expect(ran.messages).toEqual(['server-1: snapshot v1.34.2+k3s1'])
   })
+})
+
+it.each(['68c8ba1', '21e45395'])('loads copies of the playbooks of %s', (commit) => {
+  const cwd = resolve(recorded, '../playbooks', commit)
+  const inventories = [resolve(import.meta.dirname, '../../inventories/ha.yaml')]
+  const options = { cwd, inventories, extraVars: new Map(), files: diskFiles() }
+  for (const playbook of readdirSync(cwd))
+    expect(loadPlan({ ...options, playbooks: [playbook] }).warnings, playbook).toEqual([])
 })

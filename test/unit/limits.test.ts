@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { describe, expect, it } from 'vitest'
-import { readConfig } from '../../runner/cli/ansible/config.js'
+import { readConfig } from '../../runner/app/options/ansible-config.js'
 import { EvaluationError } from '../../runner/expression/index.js'
 import { compileJinjaFile } from '../../runner/expression/jinja/compile.js'
 import { resolvePattern } from '../../runner/inventory/pattern.js'

@@ -5,7 +5,7 @@
     fail_msg: 'cgroup_driver is systemd, but the init of this host is <%= facts.init %>: use auto or cgroupfs'
 
 - name: Read the runtime of the running k3s
-  inspect: { src: look.sh, argv: [<%= k3s_config_dir %>, <%= k3s_data_dir %>, <%= cgroup_service_file %>] }
+  inspect: { src: probe.sh, argv: [<%= k3s_config_dir %>, <%= k3s_data_dir %>, <%= cgroup_service_file %>] }
   when: facts.k3s.service === 'active'
   register: cgroup_look
 

@@ -6,11 +6,12 @@ container_runtime_registry_keys: >-
   <%= Object.keys(fromYaml(container_runtime_registries) ?? {}).filter(key => !['mirrors', 'configs', 'auths'].includes(key)) %>
 
 # containerd 2 and its templates came with these releases; an older k3s reads the other name, in the older form.
-container_runtime_v2: <%= k3sHasContainerd2(vars) %>
-container_runtime_template: <%= k3sContainerdTemplate(vars) %>
+container_runtime_v2: <%= k3sHasContainerd2({ k3s_release }) %>
+container_runtime_template: <%= k3sContainerdTemplate({ containerd_config_template, containerd_config_extra }) %>
 
 # What k3s is told in a file of its own: words of the user for the same win.
-container_runtime_settings: <%= k3sRuntimeSettings(vars) %>
+container_runtime_settings: >-
+  <%= k3sRuntimeSettings({ container_runtime, k3s_snapshotter, k3s_default_runtime, k3s_pause_image, k3s_user_config }) %>
 container_runtime_drop_in: <%= k3s_config_dir %>/config.yaml.d/05-tsplay-runtime.yaml
 
 container_runtime_templates: >-
@@ -23,12 +24,27 @@ container_runtime_registries_file: <%= k3s_config_dir %>/registries.yaml
 container_runtime_class_file: <%= k3s_data_dir %>/server/manifests/tsplay-runtime-class.yaml
 container_runtime_places: >-
   <%= [container_runtime_registries_file, container_runtime_drop_in, ...container_runtime_templates, container_runtime_class_file] %>
-container_runtime_files: <%= k3sRuntimeFiles(vars) %>
-container_runtime_unwanted: <%= k3sRuntimeUnwanted(vars) %>
-container_runtime_folders: <%= k3sRuntimeFolders(vars) %>
+# A file without content is not written.
+container_runtime_all_files:
+  - dest: <%= container_runtime_registries_file %>
+    content: <%= container_runtime_registries %>
+  - dest: <%= container_runtime_template_file %>
+    content: "<%= container_runtime === 'k3s' ? container_runtime_template ?? '' : '' %>"
+  - dest: <%= container_runtime_drop_in %>
+    content: >-
+      <%= Object.keys(container_runtime_settings).length > 0 ? toYaml(container_runtime_settings) + '\n' : '' %>
+  - dest: <%= container_runtime_class_file %>
+    content: <%= container_runtime_class %>
+container_runtime_used_files: <%= container_runtime_all_files.filter(file => file.content.trim() !== '') %>
+container_runtime_files: >-
+  <%= container_runtime_used_files.map(file => ({ content: container_runtime_header + '\n' + file.content, dest: file.dest })) %>
+container_runtime_unwanted: >-
+  <%= k3sRuntimeUnwanted({ container_runtime_places, container_runtime_files, container_runtime_found: vars.container_runtime_found }) %>
+container_runtime_folders: <%= k3sRuntimeFolders({ container_runtime_files, registry_files, k3s_config_dir }) %>
 
 # From v1.29 on k3s brings the RuntimeClass of every runtime that it may find: https://github.com/k3s-io/k3s/issues/8700
-container_runtime_class: <%= k3sNvidiaClass(vars) %>
+container_runtime_class: <%= k3sNvidiaClass({ k3s_is_first_server, k3s_nodes, hostvars, k3s_release }) %>
 
 container_runtime_unit: <%= container_runtime %>
-container_runtime_packages: <%= k3sRuntimePackages(vars) %>
+container_runtime_packages: >-
+  <%= k3sRuntimePackages({ container_runtime, docker_packages, containerd_packages, crio_packages, k3s_snapshotter }) %>

@@ -3,7 +3,7 @@
     that: firewall_unknown.length === 0
     fail_msg: "the address of <%= firewall_unknown.join(', ') %> is unknown: set k3s_node_ip for each of these hosts"
   vars:
-    firewall_unknown: <%= k3sUnknownPeers(vars) %>
+    firewall_unknown: <%= k3sUnknownPeers({ firewall_peers }) %>
 
 - import_tasks: flannel-conf.yaml
 

@@ -17,7 +17,7 @@
     comment: <%= item.comment %>
     rule: <%= item.rule %>
   # The first rule also checks that the kernel has loaded the file.
-  loop: <%= k3sMissingRules(vars) %>
+  loop: <%= k3sMissingRules({ firewall_plan, firewall_nft_now }) %>
   loop_control: { label: <%= item.comment %> }
   register: firewall_nft
 
@@ -27,7 +27,7 @@
     dest: <%= firewall_nft_file %>
     comment: <%= item %>
     state: absent
-  loop: <%= k3sOutdatedRules(vars) %>
+  loop: <%= k3sOutdatedRules({ firewall_plan, firewall_nft }) %>
 
 # The service loads the other tables, so it starts before they are read.
 - name: Enable nftables

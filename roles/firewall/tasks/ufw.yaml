@@ -20,7 +20,7 @@
     proto: tcp
     comment: <%= firewall_comment %>
     insert: 1
-  when: "!k3sAllowsSsh(vars)"
+  when: "!k3sAllowsSsh({ firewall_now, firewall_ssh_port })"
 
 - name: Update the rules of ufw
   script: ufw.sh <%= [firewall_comment, ...firewall_plan.ufw].map(word => quote(word)).join(' ') %>

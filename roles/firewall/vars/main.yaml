@@ -21,12 +21,15 @@ firewall_external_ips: <%= [k3s_settings['node-external-ip'] ?? []].flat().flatM
 firewall_nodes: <%= k3s_members %>
 firewall_seen: <%= ansible_play_hosts %>
 firewall_gone: []
-firewall_peers: <%= k3sFirewallPeers(vars) %>
+firewall_peers: <%= k3sFirewallPeers({ firewall_nodes, inventory_hostname, k3s_servers, hostvars, k3s_addresses, firewall_seen }) %>
 
 # An api_endpoint that is no server: a load balancer, whose packets come from an address of its own.
 firewall_balancer: "<%= k3s_is_server && k3s_endpoint_server === null ? api_endpoint : '' %>"
 firewall_balancer_name: "<%= ipVersion(firewall_balancer) === null ? firewall_balancer : '' %>"
-firewall_balancers: <%= k3sLoadBalancers(vars) %>
+firewall_balancers: >-
+  <%= k3sLoadBalancers({
+    firewall_balancer, firewall_balancer_name, firewall_gone, groups, server_group, hostvars, firewall_resolved: vars.firewall_resolved
+  }) %>
 
 firewall_cluster:
   network: <%= k3s_network %>

@@ -23,7 +23,7 @@
 
     - name: Check the archive
       assert:
-        that: k3sEtcdctlIsGood(vars)
+        that: k3sEtcdctlIsGood({ k3s_etcdctl_offered, k3s_etcdctl_folder, k3s_etcdctl_name })
         fail_msg: <%= k3s_etcdctl_folder %> has no <%= k3s_etcdctl_name %>.tar.gz that matches the checksum in SHA256SUMS
         quiet: true
       when: k3s_etcdctl_dir !== null

@@ -4,7 +4,7 @@
       - k3s_addons_unclear.length === 0
       - k3s_traefik_values === null || !k3s_disabled.includes('traefik')
       - k3s_charts === null || k3s_charts.length === 0 || k3s_helm_controller
-    fail_msg: <%= k3sAddonsProblem(vars) %>
+    fail_msg: <%= k3s_addons_problem %>
     quiet: true
   run_once: true
 

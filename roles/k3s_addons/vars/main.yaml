@@ -4,16 +4,18 @@ k3s_addons_asked: <%= [k3s_manifests, k3s_charts, k3s_traefik_values, k3s_namesp
 k3s_addons_speaker: <%= k3s_api_servers.find(host => hostvars[host].k3s_health_nodes?.rc === 0) ?? k3s_api_servers[0] %>
 
 # Every manifest as a mapping of file, url, or objects.
-k3s_addons_sources: <%= k3sManifestSources(vars) %>
-k3s_addons_unclear: <%= k3sUnclearManifests(vars) %>
+k3s_addons_sources: <%= k3sManifestSources({ k3s_manifests }) %>
+k3s_addons_unclear: <%= k3sUnclearManifests({ k3s_addons_sources }) %>
 k3s_addons_remote: <%= k3s_addons_sources.filter(item => item.url !== undefined) %>
-k3s_addons_altered: <%= k3sAlteredManifests(vars) %>
-k3s_addons_texts: <%= k3sManifestTexts(vars) %>
+k3s_addons_altered: >-
+  <%= k3sAlteredManifests({ k3s_addons_fetched: vars.k3s_addons_fetched }) %>
+k3s_addons_texts: >-
+  <%= k3sManifestTexts({ k3s_addons_sources, playbook_dir, k3s_addons_fetched: vars.k3s_addons_fetched }) %>
 # A file may have many documents, and lists of objects.
-k3s_addons_manifests: <%= k3sManifests(vars) %>
+k3s_addons_manifests: <%= k3sManifests({ k3s_addons_sources, k3s_addons_texts }) %>
 
-k3s_addons_charts: <%= k3sCharts(vars) %>
-k3s_addons_traefik: <%= k3sTraefikValues(vars) %>
+k3s_addons_charts: <%= k3sCharts({ k3s_charts }) %>
+k3s_addons_traefik: <%= k3sTraefikValues({ k3s_traefik_values }) %>
 
 # The record of applied objects, which the next run reads. `k3s_addons_lines` is set by the tasks.
 k3s_addons_note:
@@ -28,3 +30,4 @@ k3s_etcdctl_path: <%= k3s_bin_dir %>/etcdctl
 k3s_etcdctl_folder: >-
   <%= (k3s_etcdctl_dir ?? '').startsWith('/') ? k3s_etcdctl_dir : playbook_dir + '/' + k3s_etcdctl_dir %>
 k3s_etcdctl_tls: <%= k3s_data_dir %>/server/tls/etcd
+k3s_addons_problem: <%= k3sAddonsProblem({ k3s_addons_unclear, k3s_traefik_values, k3s_disabled }) %>

@@ -1,6 +1,9 @@
 # What agents need is no more than an agent's token; where the servers have none of its own, it is the servers'.
 k3s_kept_token: <%= (fromYaml(vars.k3s_agent_config?.text ?? '') ?? {}).token ?? null %>
-k3s_agent_token: <%= k3sAgentToken(vars) %>
+k3s_agent_token: >-
+  <%= k3sAgentToken({
+    k3s_join_token_ttl, k3s_kept_token, k3s_first_server, k3s_tokens: vars.k3s_tokens, k3s_join_token: vars.k3s_join_token
+  }) %>
 k3s_config: >-
   <%= combine({ 'token': k3s_agent_token, 'server': k3s_join_url }, k3s_node_config) %>
 

@@ -1,7 +1,7 @@
 # The server whose datastore is copied: one that answers, and has the data.
 k3s_backup_kinds: >-
   <%= Object.fromEntries(k3s_servers.map(host => [host, hostvars[host].k3s_datastore?.stdout?.trim() ?? 'none'])) %>
-k3s_backup_server: <%= k3sBackupServer(vars) %>
+k3s_backup_server: <%= k3sBackupServer({ k3s_answering, k3s_backup_kinds, k3s_servers }) %>
 k3s_backup_kind: <%= k3s_backup_kinds[k3s_backup_server] ?? 'none' %>
 k3s_is_backup_server: <%= inventory_hostname === k3s_backup_server %>
 
@@ -12,8 +12,9 @@ k3s_backup_part: <%= k3s_backup_folder %>/.<%= k3s_backup_name %>.part
 k3s_backup_hosts: <%= k3s_servers.filter(host => ansible_play_hosts.includes(host)) %>
 
 # The files that each server has collected: lines of sha256sum.
-k3s_backup_sums: <%= k3sBackupSums(vars) %>
-k3s_backup_files: <%= k3sBackupFiles(vars) %>
+k3s_backup_sums: >-
+  <%= k3sBackupSums({ k3s_collected: vars.k3s_collected }) %>
+k3s_backup_files: <%= k3sBackupFiles({ k3s_backup_hosts, hostvars }) %>
 k3s_backup_manifest:
   format: 1
   cluster: <%= cluster_context %>

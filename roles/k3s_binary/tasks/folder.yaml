@@ -13,7 +13,7 @@
     owner: root
     group: root
     validate: <%= item.validate ?? omit %>
-  loop: <%= k3sReleaseCopies(vars) %>
+  loop: <%= k3s_release_copies %>
   loop_control: { label: <%= item.dest %> }
   when: k3s_copies.stdout !== 'same'
   register: k3s_copied

@@ -1,4 +1,4 @@
-k3s_certificate_nodes: <%= k3sCertificateNodes(vars) %>
+k3s_certificate_nodes: <%= k3sCertificateNodes({ k3s_nodes, hostvars }) %>
 k3s_rotation_file: <%= k3s_config_dir %>/.tsplay-rotated
 
 # New CAs and keys, by their paths below server/tls.

@@ -2,9 +2,9 @@
 - name: Wait until the network plugin makes the node Ready
   k8s_wait: { node: <%= k3s_node_name %>, ready: true, kubectl: <%= k3s_kubectl %>, timeout: <%= vars.k3s_ready_timeout ?? 300 %> }
   delegate_to: <%= k3s_kubectl_host %>
-  when: k3s_is_node && !k3sReadyNodes(vars).includes(k3s_node_name) && k3sMayInstallNetwork(vars)
+  when: k3s_is_node && !k3sReadyNodes({ k3s_seen_nodes }).includes(k3s_node_name) && k3s_may_install_network
 
 - name: Show that the cluster needs a network plugin
   debug: { msg: "flannel-backend is none, so the nodes are NotReady until you install a network plugin, for example with k3s_charts" }
   run_once: true
-  when: "!k3sMayInstallNetwork(vars) && k3sAwaitsNetwork(vars)"
+  when: "!k3s_may_install_network && k3s_awaits_network"

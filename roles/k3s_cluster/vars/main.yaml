@@ -1,20 +1,26 @@
 # Derived: nothing here is meant to be set by people.
-# Servers in the order of an upgrade: those that keep the data come first, those that only use it last.
-k3s_servers: <%= k3sServers(vars) %>
+# Servers in upgrade order: etcd-only servers first, control-plane-only servers last.
+k3s_servers: <%= k3sServers({ groups, server_group, hostvars }) %>
 # A server is no agent, whatever other groups it is in: kubespray's inventories list control planes among the nodes.
 k3s_agent_hosts: <%= (groups[agent_group] ?? []).filter(host => !(groups[server_group] ?? []).includes(host)) %>
 # All hosts, including spare ones: the configuration of nodes must not change with the size of a pool.
 k3s_nodes: <%= unique([...k3s_servers, ...k3s_agent_hosts]) %>
 # Without the spare hosts, which playbooks/pools.yaml puts into the group k3s_spare.
 k3s_agents: <%= k3s_agent_hosts.filter(host => !groups.k3s_spare?.includes(host)) %>
+# The pattern of plays for the whole cluster. A missing group of servers is an error.
+k3s_hosts: <%= [server_group, ...k3s_agents] %>
+# The servers of -e lost=a,b, and the pattern for all others.
+k3s_lost_servers: <%= String(vars.lost ?? '').split(',').map(host => host.trim()).filter(host => host !== '') %>
+k3s_remaining_servers: <%= [server_group, ...k3s_lost_servers.map(host => '!' + host)].join(':') %>
 k3s_members: <%= [...k3s_servers, ...k3s_agents] %>
-k3s_hooks: <%= k3sHooks(vars) %>
+k3s_hooks: >-
+  <%= k3sHooks({ k3s_before_node, k3s_after_node, inventory_dir: vars.inventory_dir }) %>
 k3s_first_server: <%= k3s_servers[0] %>
 k3s_is_server: <%= k3s_servers.includes(inventory_hostname) %>
 k3s_is_first_server: <%= inventory_hostname === k3s_first_server %>
 # Other servers that this run has seen running.
-k3s_running_servers: <%= k3sRunningServers(vars) %>
-k3s_majority_stopped: <%= k3sMajorityStopped(vars) %>
+k3s_running_servers: <%= k3sRunningServers({ k3s_servers, inventory_hostname, ansible_play_hosts, hostvars }) %>
+k3s_majority_stopped: <%= k3sMajorityStopped({ k3s_has_etcd, k3s_servers, ansible_play_hosts, hostvars }) %>
 # Servers with an API of their own, and the one that is asked about this node.
 k3s_api_servers: <%= k3s_servers.filter(host => (hostvars[host].k3s_server_role ?? 'all') !== 'etcd') %>
 # The server that is given the manifests of the user: k3s applies them where the API is.
@@ -28,9 +34,9 @@ k3s_addresses: >-
   <%= Object.fromEntries(k3s_nodes.map(host => [host, hostvars[host].k3s_node_ip ?? hostvars[host].ansible_host ?? host])) %>
 
 # The release that shall run here: the one that is asked for, that of the channel, or what is there already.
-k3s_release: <%= k3sRelease(vars) %>
+k3s_release: <%= k3s_version ?? vars.k3s_inherited_release ?? k3s_channel_release ?? vars.facts.k3s.installed ?? null %>
 k3s_release_undecided: <%= vars.k3s_inherited_release === undefined && (k3s_version === null || k3s_version !== facts.k3s.installed) %>
-k3s_channel_unresolved: <%= k3s_version === null && k3s_channel !== null && k3sChannelRelease(vars) === null %>
+k3s_channel_unresolved: <%= k3s_version === null && k3s_channel !== null && k3s_channel_release === null %>
 
 # Each release has a file of its own; k3s is a hard link to the one that runs, so that a switch is one rename.
 k3s_release_path: >-
@@ -56,7 +62,8 @@ k3s_listen_port: <%= Number(k3s_server_settings['https-listen-port'] ?? 6443) %>
 k3s_own_facts: >-
   <%= 'facts' in hostvars[inventory_hostname] ? hostvars[inventory_hostname].facts : null %>
 # k3s's own default networks are of the family of the first server's address.
-k3s_default_address: <%= k3sDefaultAddress(vars) %>
+k3s_default_address: >-
+  <%= k3sDefaultAddress({ k3s_node_ip, k3s_settings, k3s_own_facts, ansible_host: vars.ansible_host }) %>
 k3s_ipv6_only: <%= ipVersion(hostvars[k3s_servers[0]]?.k3s_default_address) === 6 %>
 k3s_default_cidrs: "<%= k3s_ipv6_only ? ['fd00:42::/56', 'fd00:43::/112'] : ['10.42.0.0/16', '10.43.0.0/16'] %>"
 k3s_cluster_cidrs: <%= [k3s_server_settings['cluster-cidr'] ?? k3s_default_cidrs[0]].flat().flatMap(cidr => cidr.split(',')) %>
@@ -76,8 +83,8 @@ k3s_network:
 # A file of k3s_files, or any other path.
 k3s_flannel_file: <%= (k3s_settings['flannel-conf'] ?? '').replace(k3s_files_dir + '/', '') %>
 # All nodes, for the choice of `node-ip` and `flannel-iface` (tasks/node-network.yaml).
-k3s_network_nodes: <%= k3sNetworkNodes(vars) %>
-k3s_registry_port: <%= k3sRegistryPort(vars) %>
+k3s_network_nodes: <%= k3sNetworkNodes({ k3s_nodes, hostvars }) %>
+k3s_registry_port: <%= k3sRegistryPort({ extra_install_envs, extra_service_envs }) %>
 
 k3s_unit: >-
   <%= k3s_is_server ? 'k3s' : 'k3s-agent' %>
@@ -101,11 +108,12 @@ k3s_node_name: >-
   <%= String(k3s_settings['node-name'] ?? facts.hostname).toLowerCase() %>
 
 # The driver that kubelet and runtime must agree on. k3s keeps its own containerd and its kubelet in step by itself.
-k3s_cgroup_driver: <%= k3sCgroupDriver(vars) %>
+k3s_cgroup_driver: >-
+  <%= k3sCgroupDriver({ cgroup_driver, container_runtime, k3s_kubelet_driver, facts: k3s_own_facts }) %>
 # The one that kubelet is told by the user.
-k3s_kubelet_driver: <%= k3sKubeletDriver(vars) %>
+k3s_kubelet_driver: <%= k3sKubeletDriver({ k3s_settings }) %>
 k3s_package_manager: <%= facts.package_manager ?? null %>
-k3s_runtime_config: <%= k3sRuntimeConfig(vars) %>
+k3s_runtime_config: <%= k3sRuntimeConfig({ container_runtime }) %>
 k3s_runtime_kubelet_args: >-
   <%= container_runtime === 'k3s' && cgroup_driver === 'auto' ? [] : ['cgroup-driver=' + k3s_cgroup_driver] %>
 
@@ -118,7 +126,7 @@ k3s_server_names: >-
 k3s_endpoint_server: <%= k3s_servers.find(host => k3s_server_names[host].includes(api_endpoint)) ?? null %>
 # Where some servers only keep the data, servers join one that does: the API behind api_endpoint comes after them.
 k3s_joins_etcd: <%= k3s_is_server && k3s_api_servers.length < k3s_servers.length %>
-k3s_etcd_host: <%= k3sEtcdHost(vars) %>
+k3s_etcd_host: <%= k3sEtcdHost({ k3s_running_servers, k3s_servers, inventory_hostname, hostvars, k3s_first_server }) %>
 # The address that a new node joins through. A node that has joined through a server keeps that one as long as it is in the
 # inventory: another one would cost a restart. Where api_endpoint is no server, all agents have that.
 k3s_join_address: <%= api_endpoint %>
@@ -131,9 +139,10 @@ k3s_join_url: >-
 k3s_external_database: >-
   <%= use_external_database || k3s_datastore_endpoint !== null || k3s_server_settings['datastore-endpoint'] !== undefined %>
 k3s_user_kubelet_args: <%= [k3s_user_config['kubelet-arg'] ?? []].flat() %>
-k3s_kubelet_args: <%= k3sKubeletArgs(vars) %>
+k3s_kubelet_args: <%= k3sKubeletArgs({ k3s_user_kubelet_args, k3s_runtime_kubelet_args }) %>
 # What tasks/node-network.yaml has chosen, unless the user has set it.
-k3s_network_config: <%= k3sNetworkConfig(vars) %>
+k3s_network_config: >-
+  <%= k3sNetworkConfig({ k3s_node_ip, k3s_settings, k3s_node_network: vars.k3s_node_network }) %>
 k3s_node_config: >-
   <%= combine(k3s_network_config, k3s_runtime_config, k3s_user_config, k3s_kubelet_args.length === 0 ? {} : { 'kubelet-arg': k3s_kubelet_args }) %>
 
@@ -146,15 +155,20 @@ k3s_servicelb_pools: <%= [k3s_servicelb_pool ?? []].flat().flatMap(pools => pool
 k3s_servicelb_shared: >-
   <%= unique(k3s_nodes.map(host => hostvars[host].k3s_servicelb_pools ?? []).filter(pools => pools.length > 1).flat()) %>
 k3s_servicelb_used: <%= k3s_servicelb_chosen && k3s_servicelb !== false && (k3s_servicelb === true || k3s_servicelb_pools.length > 0) %>
-k3s_servicelb_labels: <%= k3sServicelbLabels(vars) %>
-k3s_wanted_labels: <%= k3sWantedLabels(vars) %>
+k3s_servicelb_labels: >-
+  <%= k3sServicelbLabels({ k3s_servicelb_chosen, k3s_servicelb, k3s_servicelb_used, k3s_servicelb_pools, k3s_servicelb_shared }) %>
+k3s_wanted_labels: <%= k3sWantedLabels({ k3s_zone, k3s_zone_label, k3s_region, k3s_servicelb_labels, k3s_node_labels }) %>
 
 # What the API asks of pods, in the form that kube-apiserver reads; the user's own words for it come last and win.
 k3s_admission_file: <%= k3s_config_dir %>/psa.yaml
-k3s_apiserver_args: <%= k3sApiserverArgs(vars) %>
+k3s_apiserver_args: <%= k3sApiserverArgs({ k3s_pod_security, k3s_admission_file, k3s_user_server_config }) %>
 
 # What a server does and leaves to others. Lists of the user add to it.
-k3s_server_switches: <%= k3sServerSwitches(vars) %>
+k3s_server_switches: >-
+  <%= k3sServerSwitches({
+    agent_token, k3s_datastore_endpoint, k3s_network_policy, k3s_cloud_controller, k3s_helm_controller, k3s_kube_proxy, k3s_agentless,
+    k3s_servers, k3s_server_role, hostvars
+  }) %>
 k3s_disabled: <%= unique([...k3s_disable, ...[k3s_user_server_config['disable'] ?? []].flat()]) %>
 # A server without an agent is no node of the cluster.
 k3s_is_node: <%= !(k3s_is_server && (k3s_agentless || k3s_settings['disable-agent'] === true)) %>
@@ -163,5 +177,21 @@ k3s_is_voter: <%= k3s_is_server && k3s_has_etcd && k3s_server_role !== 'control-
 k3s_has_agentless_members: <%= k3s_servers.some(host => hostvars[host].k3s_is_voter && !hostvars[host].k3s_is_node) %>
 
 # Nodes by name, as the API told `k3s_upgrade`, and the release that runs here.
-k3s_seen_nodes: <%= k3sSeenNodes(vars) %>
+k3s_seen_nodes: >-
+  <%= k3sSeenNodes({ k3s_upgrade_nodes: vars.k3s_upgrade_nodes }) %>
 k3s_running: <%= k3s_seen_nodes[k3s_node_name]?.status.nodeInfo.kubeletVersion ?? facts.k3s.installed %>
+
+# The sizes of all pools, from k3s_pool_sizes of any host.
+k3s_declared_sizes: <%= k3sPoolSizes({ groups, hostvars, server_group, agent_group }) %>
+# The newest release of k3s_channel, after tasks/channel.yaml.
+k3s_channel_release: >-
+  <%= k3sChannelRelease({ k3s_channel, k3s_channels: vars.k3s_channels }) %>
+# Without flannel: whether a network plugin is missing, and whether the inventory may install one.
+k3s_awaits_network: <%= k3sAwaitsNetwork({ k3s_server_settings, k3s_seen_nodes }) %>
+k3s_may_install_network: <%= k3sMayInstallNetwork({ k3s_servers, hostvars }) %>
+# Whether this node of a new cluster starts before the others are Ready.
+k3s_starts_early: >-
+  <%= k3sStartsEarly({ inventory_hostname, ansible_check_mode, facts, hostvars, k3s_nodes, k3s_servers, k3s_api_servers }) %>
+# The release that a joining node takes from the cluster.
+k3s_cluster_release: >-
+  <%= k3sInheritedRelease({ facts, groups, k3s_channel, k3s_servers, hostvars, k3s_server_versions: vars.k3s_server_versions }) %>

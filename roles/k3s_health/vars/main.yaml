@@ -1,5 +1,6 @@
 # The servers that answered, for later plays too.
-k3s_health_answers: <%= k3sHealthAnswers(vars) %>
+k3s_health_answers: >-
+  <%= k3sHealthAnswers({ k3s_servers, hostvars, k3s_health_outside: vars.k3s_health_outside }) %>
 k3s_answering: <%= k3s_servers.filter(host => k3s_health_answers[host] !== undefined) %>
 # A server whose API answers: this host, if it is one.
 k3s_api_host: "<%= k3s_answering.includes(inventory_hostname) ? inventory_hostname : k3s_answering[0] ?? null %>"

@@ -40,7 +40,7 @@
     - name: Drain the node
       k8s_node:
         name: <%= k3s_node_name %>
-        drain: <%= k3sDrainOptions(vars) %>
+        drain: <%= k3sDrainOptions({ k3s_drain, k3s_drain_timeout }) %>
         kubectl: <%= k3s_kubectl %>
       delegate_to: <%= k3s_api_host %>
       when: k3s_is_node && k3s_reboots && drain

@@ -7,19 +7,19 @@ k3s_reset_options:
   - <%= k3s_reset_keep.join(',') %>
   - <%= k3s_reset_also.join(',') %>
   - <%= k3s_umount_timeout %>
-k3s_reset_unknown: <%= k3sResetUnknown(vars) %>
+k3s_reset_unknown: <%= k3sResetUnknown({ k3s_reset_keep, k3s_reset_also }) %>
 
 # What k3s has left on the host, and what looks like it but belongs to others.
 k3s_reset_ours: <%= k3s_found.stdout_lines.filter(line => !line.startsWith('left ')) %>
 k3s_reset_others: <%= k3s_found.stdout_lines.filter(line => line.startsWith('left ')).map(line => line.slice(5)) %>
 # Services by their units: installers have different names for them.
-k3s_reset_services: <%= k3sResetServices(vars) %>
+k3s_reset_services: <%= k3sResetServices({ k3s_reset_ours }) %>
 k3s_reset_left: <%= k3s_reset_result.stdout_lines %>
 # "files: /a, /b; mounts: /c"
-k3s_reset_left_by_kind: <%= k3sResetRest(vars) %>
+k3s_reset_left_by_kind: <%= k3sResetRest({ k3s_reset_left }) %>
 
 # With --limit: the remaining servers, and which of the hosts to wipe they know as nodes.
 k3s_reset_outside: <%= k3s_servers.filter(host => !ansible_play_hosts_all.includes(host)) %>
 k3s_reset_answers: <%= (vars.k3s_outside?.results ?? []).filter(result => result.rc === 0) %>
 k3s_reset_nodes: <%= k3s_reset_answers.slice(0, 1).flatMap(result => result.stdout.split('\n')).map(line => line.trim().split(' ')) %>
-k3s_reset_members: <%= k3sResetMembers(vars) %>
+k3s_reset_members: <%= k3sResetMembers({ ansible_play_hosts_all, k3s_reset_nodes, k3s_addresses, hostvars }) %>

@@ -48,6 +48,6 @@
 
 - name: Show what is left to do
   debug:
-    msg: <%= k3sRestoreReport(vars) %>
+    msg: <%= k3s_restore_report %>
   run_once: true
   when: "!ansible_check_mode"

@@ -2,7 +2,7 @@
   when: k3s_restore_stage !== 'reset'
   block:
     - name: Record the present token
-      copy: { content: "<%= k3sReplacedTokens(vars).join('\\n') + '\\n' %>", dest: <%= k3s_kept_token %>, mode: '0600' }
+      copy: { content: "<%= k3s_replaced_tokens.join('\\n') + '\\n' %>", dest: <%= k3s_kept_token %>, mode: '0600' }
       no_log: true
       when: k3s_restore_stage === 'none' && k3s_present_token !== null
 

@@ -7,7 +7,7 @@
       - k3s_lost.every(host => k3s_servers.includes(host))
       - k3s_restore_servers.length > 0
       - "!k3s_external_database"
-    fail_msg: <%= k3sRestoreProblem(vars) %>
+    fail_msg: <%= k3s_restore_problem %>
     quiet: true
   run_once: true
 
@@ -39,8 +39,8 @@
 
 - name: Check that the remaining servers can run the cluster
   assert:
-    that: k3sRestoreRolesProblem(vars) === null
-    fail_msg: <%= k3sRestoreRolesProblem(vars) ?? '' %>
+    that: k3s_restore_roles_problem === null
+    fail_msg: <%= k3s_restore_roles_problem ?? '' %>
     quiet: true
   run_once: true
 

@@ -20,12 +20,12 @@ k3s_restore_data: >-
 
 # From a snapshot of k3s.
 k3s_snapshot_dir: <%= k3s_settings['etcd-snapshot-dir'] ?? k3s_data_dir + '/server/db/snapshots' %>
-k3s_snapshot_servers: <%= k3sSnapshotServers(vars) %>
+k3s_snapshot_servers: <%= k3sSnapshotServers({ k3s_restore_servers, hostvars, k3s_snapshot_dir }) %>
 k3s_snapshot: >-
   <%= snapshot === null ? null : hostvars[k3s_restore_servers[0]].k3s_snapshot_choice?.chosen ?? null %>
 k3s_snapshot_token_path: <%= hostvars[k3s_restore_servers[0]].k3s_snapshot_choice?.token_file ?? null %>
 # Settings of S3 without etcd-s3-: those of the configuration, and the given ones.
-k3s_s3_settings: <%= k3sS3Settings(vars) %>
+k3s_s3_settings: <%= k3sS3Settings({ k3s_server_settings, snapshot_s3 }) %>
 k3s_uses_s3: <%= k3s_server_settings['etcd-s3'] === true || Object.keys(snapshot_s3).length > 0 %>
 k3s_restore_s3_settings: >-
   <%= Object.fromEntries(Object.entries(snapshot_s3).map(([key, value]) => ['etcd-s3-' + key, value])) %>
@@ -33,7 +33,7 @@ k3s_restore_s3_settings: >-
 k3s_restore_kind: <%= k3s_restore_manifest?.datastore ?? k3s_snapshot?.datastore ?? 'etcd' %>
 k3s_restore_source: "<%= from !== null ? 'own' : k3s_snapshot?.host === null ? 's3' : 'file' %>"
 k3s_restore_release: <%= k3s_restore_manifest?.version ?? k3s_snapshot?.release ?? null %>
-k3s_restore_switches: <%= k3sRestoreSwitches(vars) %>
+k3s_restore_switches: <%= k3sRestoreSwitches({ k3s_restore_release, k3s_is_server, facts }) %>
 k3s_restore_upload: <%= k3s_data_dir %>/server/tsplay-restore
 k3s_restore_time: >-
   <%= k3s_restore_manifest?.time ?? (k3s_snapshot === null ? null : new Date(k3s_snapshot.time * 1000).toISOString().slice(0, 19) + 'Z') %>
@@ -63,18 +63,18 @@ k3s_restore_resumes: <%= Object.values(k3s_restore_stages).some(stage => stage !
 k3s_restore_stops: <%= !['reset', 'aside'].includes(k3s_restore_stage) || facts.k3s.service !== 'active' %>
 
 # Tokens in the form K10<hash of the CA>::server:<password>: the one that the data is encrypted with, and the one of the nodes.
-k3s_restore_token: <%= k3sRestoreToken(vars) %>
+k3s_restore_token: <%= k3sRestoreToken({ k3s_given_token, hostvars, k3s_restore_server }) %>
 k3s_restore_password: <%= (k3s_restore_token ?? '').replace(/^K10[0-9a-f]*::[^:]*:/, '') %>
 # It may lack the hash of the CA, which is corrected later.
-k3s_given_token: <%= k3sGivenToken(vars) %>
+k3s_given_token: <%= k3sGivenToken({ hostvars, k3s_restore_server, k3s_present_token }) %>
 # K10<hash of the CA>, as soon as the server with the data runs.
 k3s_restored_hash: <%= /^K10[0-9a-f]+/.exec(hostvars[k3s_restore_server].k3s_restored_token?.text ?? '')?.[0] ?? null %>
-k3s_present_token: <%= k3sPresentToken(vars) %>
+k3s_present_token: <%= k3sPresentToken({ k3s_restore_resumes, hostvars, k3s_restore_server, k3s_servers }) %>
 # The token that the nodes had when the restore began. After an interruption, some have the new one.
 k3s_kept_token: <%= k3s_config_dir %>/.tsplay-restore-token
 k3s_other_ca: >-
   <%= k3s_restore_token !== null && k3s_present_token !== null && k3s_restore_token.split('::')[0] !== k3s_present_token.split('::')[0] %>
-k3s_token_changes: <%= k3sTokenChanges(vars) %>
+k3s_token_changes: <%= k3sTokenChanges({ k3s_restore_token, k3s_present_token, k3s_servers, hostvars }) %>
 # The server's own address: the address of the cluster may lead to a server that is down.
 k3s_rejoin_url: <%= k3sUrl(k3s_addresses[k3s_restore_server], k3s_listen_port) %>
 k3s_rejoin_file: <%= k3s_config_dir %>/config.yaml.d/99-tsplay-rejoin.yaml
@@ -83,3 +83,15 @@ k3s_rejoin_file: <%= k3s_config_dir %>/config.yaml.d/99-tsplay-rejoin.yaml
 k3s_inventory_names: <%= k3s_nodes.filter(host => !k3s_lost.includes(host)).map(host => hostvars[host].k3s_called ?? host.toLowerCase()) %>
 k3s_restored_nodes: <%= fromJson(vars.k3s_nodes_after?.stdout || '{"items":[]}').items.map(node => node.metadata) %>
 k3s_stale_nodes: <%= k3s_restored_nodes.map(node => node.name).filter(name => !k3s_inventory_names.includes(name)) %>
+# Messages.
+k3s_restore_problem: <%= k3sRestoreProblem({ k3s_external_database, backup, from, snapshot, k3s_servers }) %>
+k3s_restore_roles_problem: >-
+  <%= k3sRestoreRolesProblem({ k3s_restore_server, k3s_restore_api_host, k3s_restore_kind, k3s_servers, hostvars }) %>
+k3s_backup_problem: <%= k3sBackupProblem({ k3s_restore_manifest, cluster_context, k3s_backup_damaged }) %>
+k3s_restore_report: >-
+  <%= k3sRestoreReport({
+    from, k3s_restore_time, k3s_stale_nodes, delete_stale, k3s_restore_token, k3s_token_given, token, k3s_server_data_dir,
+    k3s_restore_server, k3s_restore_release, k3s_version
+  }) %>
+# The tokens that the servers had before the restore.
+k3s_replaced_tokens: <%= k3sReplacedTokens({ k3s_present_token, k3s_servers, hostvars }) %>

@@ -8,7 +8,7 @@
   register: k3s_login
 
 - name: Read what rootless k3s needs
-  script: look.sh <%= quote(k3s_rootless_user) %>
+  script: probe.sh <%= quote(k3s_rootless_user) %>
   changed_when: false
   check_mode: false
   register: k3s_rootless_look

@@ -38,7 +38,7 @@
   systemd: { name: user@<%= k3s_rootless_uid %>.service, state: started }
 
 - name: Read the delegation again
-  script: look.sh <%= quote(k3s_rootless_user) %> 5
+  script: probe.sh <%= quote(k3s_rootless_user) %> 5
   changed_when: false
   register: k3s_rootless_look
   when: "!ansible_check_mode && k3s_rootless_undelegated.length > 0"

@@ -9,13 +9,16 @@ k3s_rootless_lingers: <%= k3s_rootless_seen.some(([kind]) => kind === 'linger') 
 # What kubelet limits pods by.
 k3s_rootless_undelegated: <%= ['cpu', 'cpuset', 'memory', 'pids'].filter(name => !(k3s_rootless_controllers ?? []).includes(name)) %>
 
-k3s_rootless_problems: <%= k3sRootlessProblems(vars) %>
+k3s_rootless_problems: >-
+  <%= k3sRootlessProblems({
+    k3s_rootless_uid, k3s_rootless_user, inventory_hostname, k3s_nodes, facts, k3s_rootless_seen, k3s_rootless_args
+  }) %>
 
 # newuidmap, and what gives a user a systemd and a bus of its own.
-k3s_rootless_packages: <%= k3sRootlessPackages(vars) %>
+k3s_rootless_packages: <%= k3sRootlessPackages({ facts }) %>
 # Behind all ranges that others have.
-k3s_rootless_ranges: <%= k3sRootlessRanges(vars) %>
-k3s_rootless_sysctls: <%= k3sRootlessSysctls(vars) %>
+k3s_rootless_ranges: <%= k3sRootlessRanges({ k3s_rootless_seen }) %>
+k3s_rootless_sysctls: <%= k3sRootlessSysctls({ k3s_rootless_seen }) %>
 
 k3s_rootless_words: "<%= ['--rootless', '--snapshotter=fuse-overlayfs', ...k3s_rootless_args.trim().split(/\\s+/).filter(word => word !== '')] %>"
 # k3s itself would look into /etc/rancher/k3s, which is root's.

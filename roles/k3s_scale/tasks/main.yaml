@@ -6,7 +6,7 @@
     groups: <%= groups %>
     server_group: <%= server_group %>
     agent_group: <%= agent_group %>
-    sizes: <%= k3sPoolSizes(vars) %>
+    sizes: <%= k3s_declared_sizes %>
     limit: "<%= vars.ansible_limit ? ansible_play_hosts_all : omit %>"
     pool: <%= k3s_scale_pool %>
     replicas: <%= k3s_scale_replicas %>

@@ -11,4 +11,4 @@ k3s_scale_changes: >-
   <%= k3s_scale.join.length + k3s_scale_left.length > 0 || k3s_scale.idle.some(host => hostvars[host].k3s_idle_files?.stat?.exists === true) %>
 k3s_scale_uninstalls: >-
   <%= vars.k3s_leaving_facts?.unreachable !== true && (k3s_scale_left.includes(inventory_hostname) || vars.k3s_idle_files?.stat?.exists === true) %>
-k3s_scale_not_cleaned: <%= k3sNotCleaned(vars) %>
+k3s_scale_not_cleaned: <%= k3sNotCleaned({ k3s_scale, hostvars }) %>

@@ -14,8 +14,11 @@ k3s_encryption_file: <%= k3s_config_dir %>/.tsplay-encryption
 # The step that this play is for. After it, all servers load its result.
 k3s_encryption_step: <%= k3s_encryption_plan.steps[Number(k3s_encryption_pass) - 1] %>
 # `enable` is not repeated: k3s does not expect it where it has a configuration without a key.
-k3s_encryption_step_done: <%= k3sEncryptionStepDone(vars) %>
+k3s_encryption_step_done: <%= k3sEncryptionStepDone({ k3s_encryption_step, k3s_encryption_on, k3s_encryption }) %>
 
-k3s_encryption_hashes: <%= k3sEncryptionHashes(vars) %>
+k3s_encryption_hashes: <%= k3sEncryptionHashes({ k3s_encryption_nodes }) %>
 k3s_encryption_first_hash: <%= k3s_encryption_hashes[hostvars[k3s_encryption_first].k3s_encryption_name] %>
-k3s_encryption_restarts: <%= k3sEncryptionRestarts(vars) %>
+k3s_encryption_restarts: >-
+  <%= k3sEncryptionRestarts({
+    hostvars, k3s_encryption_first, k3s_encryption_hashes, k3s_node_name, k3s_encryption_first_hash, inventory_hostname
+  }) %>

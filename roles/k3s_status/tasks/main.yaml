@@ -1,5 +1,5 @@
 - name: Query the host
-  script: look.sh <%= quote(k3s_binary_path) %> <%= quote(k3s_data_dir) %>
+  script: probe.sh <%= quote(k3s_binary_path) %> <%= quote(k3s_data_dir) %>
   timeout: 30
   check_mode: false
   changed_when: false
@@ -44,7 +44,7 @@
   k3s_status:
     cluster: <%= cluster_context %>
     hosts: <%= k3s_status_hosts %>
-    others: <%= k3sInventoryHosts(vars).filter(host => !ansible_play_hosts_all.includes(host.name)) %>
+    others: <%= k3sInventoryHosts({ k3s_nodes, k3s_servers, hostvars, k3s_addresses }).filter(host => !ansible_play_hosts_all.includes(host.name)) %>
     problems: <%= vars.k3s_pools?.problems ?? [] %>
     said: <%= k3s_status_said %>
     asked: <%= k3s_servers.some(host => ansible_play_hosts_all.includes(host)) %>

@@ -3,14 +3,14 @@ k3s_status_running: >-
   <%= k3s_servers.filter(host => /^state active$/m.test(hostvars[host].k3s_look?.stdout ?? '')) %>
 k3s_status_first: <%= k3s_status_running[0] ?? null %>
 # The server that answered, and its answer.
-k3s_status_answers: <%= k3sStatusAnswers(vars) %>
+k3s_status_answers: <%= k3sStatusAnswers({ k3s_status_running, hostvars }) %>
 k3s_status_answered: <%= k3s_status_answers[0]?.host ?? null %>
 k3s_status_said: <%= k3s_status_answers[0]?.text ?? null %>
-# Whether this host runs a kubelet that the cluster knows.
-k3s_status_is_node: <%= k3sStatusIsNode(vars) %>
+# Whether this host runs a registered kubelet.
+k3s_status_is_node: <%= k3sStatusIsNode({ k3s_look, k3s_status_said, k3s_node_name }) %>
 
-# What the module k3s_status is told of each host of this run.
-k3s_status_hosts: <%= k3sStatusHosts(vars) %>
+# The argument `hosts` of the module k3s_status.
+k3s_status_hosts: <%= k3sStatusHosts({ k3s_nodes, ansible_play_hosts_all, hostvars, k3s_status_silent, k3s_servers }) %>
 k3s_status_host:
   host: <%= inventory_hostname %>
   server: <%= k3s_is_server %>

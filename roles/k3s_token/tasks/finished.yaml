@@ -5,9 +5,9 @@
 
     - name: Check that the old token is refused
       assert:
-        that: k3sRotationProblem(vars) === null
+        that: k3s_rotation_problem === null
         fail_msg: >-
-          <%= inventory_hostname %> <%= k3sRotationProblem(vars) ?? '' %>. Check that k3s runs there and where its service gets the token from,
+          <%= inventory_hostname %> <%= k3s_rotation_problem ?? '' %>. Check that k3s runs there and where its service gets the token from,
           then run the same command again
         quiet: true
 
@@ -26,5 +26,5 @@
 
 - name: Show what is left to do
   debug:
-    msg: <%= k3sTokenReport(vars) %>
+    msg: <%= k3s_token_report %>
   run_once: true

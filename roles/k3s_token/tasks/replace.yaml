@@ -21,7 +21,7 @@
 
 - name: Record that k3s must restart
   copy: { content: '', dest: <%= k3s_token_pending_file %>, mode: '0600' }
-  when: k3s_token_places.stdout !== '' || (k3s_is_server && k3sRotationProblem(vars) !== null)
+  when: k3s_token_places.stdout !== '' || (k3s_is_server && k3s_rotation_problem !== null)
 
 - name: Replace the token
   script:

@@ -10,7 +10,7 @@ k3s_token_before_now: >-
 k3s_token_pending_file: <%= k3s_config_dir %>/.tsplay-token-pending
 
 # The server that changes the token: the one of an interrupted run, else one that answers.
-k3s_token_server: <%= k3sTokenServer(vars) %>
+k3s_token_server: <%= k3sTokenServer({ k3s_servers, hostvars, k3s_token_keepers, k3s_token_told, k3s_answering }) %>
 k3s_token_keepers: <%= k3s_servers.filter(host => hostvars[host].k3s_token_before_stat?.stat?.exists === true) %>
 k3s_token_told: <%= k3s_servers.filter(host => hostvars[host].k3s_token_next_stat?.stat?.exists === true) %>
 k3s_token_under_way: <%= [...k3s_token_keepers, ...k3s_token_told].includes(k3s_token_server) %>
@@ -26,7 +26,7 @@ k3s_token_both:
 
 # The short form of K10<hash of the CA>::server:<password>: the password.
 k3s_token_old: <%= hostvars[k3s_token_server].k3s_token_before.text.trim().replace(/^K10[0-9a-f]*::[^:]*:/, '') %>
-k3s_token_new: <%= k3sTokenNew(vars) %>
+k3s_token_new: <%= k3sTokenNew({ ansible_check_mode, k3s_token_under_way, hostvars, k3s_token_server }) %>
 k3s_token_wanted: >-
   <%= (new_token_file === null ? new_token : hostvars[k3s_token_server].k3s_token_given_file.text?.trim().split('\n')[0]) ?? null %>
 k3s_token_current: <%= hostvars[k3s_token_server].k3s_token_first.text.trim().replace(/^K10[0-9a-f]*::[^:]*:/, '') %>
@@ -35,3 +35,7 @@ k3s_token_until: >-
   <%= new Date(hostvars[k3s_token_server].k3s_token_before_time.stat.mtime * 1000).toISOString().slice(0, 19).replaceAll(':', '') %>Z
 k3s_token_command: >-
   <%= ['token', 'rotate', ...(k3s_token_wanted === null ? [] : ['--new-token', String(k3s_token_wanted)])] %>
+# What is wrong with the answers of this server to the old and the new token.
+k3s_rotation_problem: >-
+  <%= k3sRotationProblem({ k3s_token_tried: vars.k3s_token_tried }) %>
+k3s_token_report: <%= k3sTokenReport({ k3s_token_given, token, k3s_token_new, k3s_server_data_dir, k3s_token_server, save_token }) %>

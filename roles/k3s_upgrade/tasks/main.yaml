@@ -15,7 +15,7 @@
     servers: "<%= [...k3s_server_releases, ...k3s_other_releases] %>"
     settings: "<%= k3s_is_server ? k3s_upgrade_settings : omit %>"
     encryption: <%= vars.k3s_encryption_state?.stdout?.trim() || 'none' %>
-    problems: "<%= [...k3s_token_problems, ...k3sUnknownReleases(vars)] %>"
+    problems: "<%= [...k3s_token_problems, ...k3s_unknown_releases] %>"
   register: k3s_upgrade_check
 
 - name: Show what to know about the new release

@@ -1,5 +1,5 @@
 # A server whose API answers, as far as it is known; null where there can be no cluster yet.
-k3s_api_host: <%= k3sUpgradeApiHost(vars) %>
+k3s_api_host: <%= k3sUpgradeApiHost({ k3s_api_servers, ansible_play_hosts, ansible_play_hosts_all, hostvars }) %>
 # Better another server than the one that is about to restart.
 k3s_other_api_host: <%= k3s_api_servers.find(host => host !== inventory_hostname && ansible_play_hosts_all.includes(host)) ?? k3s_kubectl_host %>
 k3s_kept_dir: <%= k3s_data_dir %>/server/tsplay
@@ -8,9 +8,10 @@ k3s_snapshot_name: before-<%= (k3s_release ?? '').replace(/[^A-Za-z0-9.]/g, '-')
 # The hosts that this run brings to what the inventory says; all others stay as they are.
 k3s_upgrade_hosts: <%= ansible_play_hosts %>
 # The servers of this run, each with the release that it runs and the one that it is to run.
-k3s_server_releases: <%= k3sServerReleases(vars) %>
+k3s_server_releases: <%= k3sServerReleases({ k3s_servers, k3s_upgrade_hosts, hostvars }) %>
 # Those that are not in this run stay what they are.
-k3s_other_releases: <%= k3sOtherReleases(vars) %>
+k3s_other_releases: >-
+  <%= k3sOtherReleases({ k3s_seen_nodes, k3s_server_releases, hostvars, k3s_server_versions: vars.k3s_server_versions }) %>
 
 # What the module k3s_upgrade_check is told of this node and of its servers.
 k3s_upgrade_node:
@@ -29,7 +30,10 @@ k3s_running_files:
   config: <%= vars.k3s_tokens?.results?.[2]?.text ?? null %>
   unit: <%= vars.k3s_tokens?.results?.[3]?.text ?? '' %>
   script: <%= vars.k3s_tokens?.results?.[4]?.text ?? '' %>
-k3s_upgrade_settings: <%= k3sUpgradeSettings(vars) %>
+k3s_upgrade_settings: >-
+  <%= k3sUpgradeSettings({
+    k3s_server_config, k3s_servers, inventory_hostname, ansible_play_hosts, hostvars, k3s_running_files, k3s_api_host, k3s_upgrade_hosts
+  }) %>
 
 k3s_upgrade_place:
   installed: <%= facts.k3s.role %>
@@ -41,11 +45,12 @@ k3s_upgrade_place:
   node_id: <%= k3s_settings['with-node-id'] === true %>
 
 k3s_server_token_text: <%= vars.k3s_tokens?.results?.[0]?.text?.trim() ?? null %>
-k3s_token_problems: <%= k3sTokenProblems(vars) %>
+k3s_token_problems: >-
+  <%= k3sTokenProblems({ k3s_external_database, k3s_token_given, k3s_servers, k3s_server_token_text, token, k3s_api_host }) %>
 
 # Before the first server of an upgrade: none of them runs the new release yet.
-k3s_upgrade_saves: <%= k3sUpgradeSaves(vars) %>
-k3s_saver: <%= k3sUpgradeSaver(vars) %>
+k3s_upgrade_saves: <%= k3sUpgradeSaves({ inventory_hostname, k3s_external_database, k3s_server_releases, k3s_other_releases, hostvars }) %>
+k3s_saver: <%= k3sUpgradeSaver({ k3s_has_etcd, inventory_hostname, k3s_server_releases, hostvars }) %>
 k3s_saver_dir: <%= hostvars[k3s_saver].k3s_data_dir %>/server
 k3s_saved_token: <%= k3s_saver_dir %>/tsplay/token-<%= hostvars[k3s_saver].facts.k3s.installed %>
 
@@ -58,3 +63,9 @@ k3s_nodes_known: <%= vars.k3s_upgrade_nodes?.rc === 0 && k3s_steady_hosts.length
 k3s_node_was: <%= vars.k3s_node_before?.node ?? null %>
 k3s_returns: >-
   <%= k3s_node_was !== null && (!k3s_node_was.unschedulable || k3s_node_was.labels['tsplay.dev/cordoned'] === 'upgrade') %>
+# Why the version skew cannot be checked.
+k3s_unknown_releases: >-
+  <%= k3sUnknownReleases({
+    inventory_hostname, facts, k3s_running, k3s_release, k3s_other_releases, hostvars, k3s_upgrade_nodes: vars.k3s_upgrade_nodes,
+    k3s_server_versions: vars.k3s_server_versions
+  }) %>

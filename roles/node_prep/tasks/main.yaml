@@ -3,7 +3,7 @@
   when: node_prep_all_packages.length > 0
 
 - name: Check kernel features and settings
-  inspect: { src: look.sh, argv: "<%= [node_prep_modules.join(' '), node_prep_paths, ...node_prep_pairs] %>" }
+  inspect: { src: probe.sh, argv: "<%= [node_prep_modules.join(' '), node_prep_paths, ...node_prep_pairs] %>" }
   register: node_prep_look
 
 - include_tasks: modules.yaml

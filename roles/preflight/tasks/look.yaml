@@ -5,7 +5,7 @@
   register: preflight_targets
 
 - name: Check ports, disk space, kernel modules and connections
-  script: look.sh <%= preflight_look_words.map(word => quote(word)).join(' ') %>
+  script: probe.sh <%= preflight_look_words.map(word => quote(word)).join(' ') %>
   changed_when: false
   check_mode: false
   register: preflight_look

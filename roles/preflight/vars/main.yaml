@@ -37,7 +37,8 @@ preflight_look_words:
 # A release that some host has to download.
 preflight_downloads: <%= k3s_release !== null && (vars.airgap_dir ?? null) === null && preflight_outdated.length > 0 %>
 preflight_outdated: <%= preflight_hosts.filter(host => hostvars[host].facts.k3s.installed !== hostvars[host].k3s_release) %>
-preflight_release_url: <%= k3sReleaseUrl(vars) %>/sha256sum-<%= facts.arch %>.txt
+preflight_release_url: >-
+  <%= k3sReleaseUrl({ k3s_release, k3s_mirror: vars.k3s_mirror }) %>/sha256sum-<%= facts.arch %>.txt
 
 preflight_host:
   server: <%= k3s_is_server %>

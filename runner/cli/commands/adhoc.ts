@@ -1,9 +1,11 @@
 import { resolve } from 'node:path'
+import { readAnsibleSettings } from '../../app/options/ansible-settings.js'
+import { type AppOptions, optionTable, readOptions } from '../../app/options/options.js'
+import { usage } from '../../errors.js'
 import { diskFiles, type Files, withFile } from '../../syntax/files.js'
-import { readAnsibleSettings } from '../ansible/settings.js'
-import { parseArguments, usage } from '../arguments.js'
+import { parseArguments } from '../arguments.js'
 import { optionLines } from '../help.js'
-import { type CliOptions, optionTable, readOptions, refusedOptions } from '../options.js'
+import { refusedOptions } from '../parse-options.js'
 
 const {
   tags: _tags,
@@ -61,7 +63,7 @@ ${optionLines({ Task: task, Options: common })}
 
 /** One task as a run of a playbook: its options, and the files with that playbook among them. */
 export interface AdhocRun {
-  readonly options: CliOptions
+  readonly options: AppOptions
   readonly files?: Files
   readonly help?: () => string
 }

@@ -1,17 +1,19 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { journalFolder } from '../../app/options/journal-folder.js'
+import { type OptionRow, optionTable } from '../../app/options/options.js'
+import { usage } from '../../errors.js'
 import { type ExitCode, exitCodes } from '../../exit-codes.js'
-import { loadPlan, shippedFolder } from '../../plan/load.js'
+import { loadLibrary } from '../../library/load.js'
+import { shippedFolder } from '../../library/shipped-folder.js'
+import { loadPlan } from '../../plan/load.js'
 import { actionNames } from '../../plan/read/action-names.js'
 import { tagsOf } from '../../plan/select/tags.js'
 import { journalRuns } from '../../report/journal-files.js'
 import { schemaNames } from '../../schema/index.js'
 import { diskFiles } from '../../syntax/files.js'
 import { becomeMethods } from '../../transport/transport.js'
-import { usage } from '../arguments.js'
 import { commandTable } from '../command-table.js'
-import { journalFolder } from '../journal-folder.js'
-import { type OptionRow, optionTable } from '../options.js'
 import { adhocTable } from './adhoc.js'
 import { type CommandWorld, readInventories } from './options.js'
 
@@ -119,10 +121,13 @@ const choices: Readonly<Record<string, readonly string[]>> = {
   report: ['html=', 'junit=', 'trace='],
 }
 
+const moduleNames = ({ cwd }: CommandWorld): readonly string[] =>
+  actionNames(loadLibrary({ cwd, files: diskFiles() })).names
+
 function valuesOf(option: string, words: readonly string[], world: CommandWorld): Candidate[] {
   if (option === 'limit') return [...hosts(words, world), ['@failed', 'hosts that failed last']]
   if (option === 'tags' || option === 'skip-tags') return tags(words, world)
-  if (option === 'module-name') return actionNames().names.map((name) => [name] as const)
+  if (option === 'module-name') return moduleNames(world).map((name) => [name] as const)
   return (choices[option] ?? []).map((word) => [word] as const)
 }
 
@@ -135,7 +140,7 @@ function operands(words: readonly string[], world: CommandWorld): Candidate[] {
     ]
   const list = (names: readonly string[]) => names.map((name) => [name] as const)
   if (command === 'adhoc' || command === 'unlock' || command === 'explain') return hosts(words, world)
-  if (command === 'doc') return list(actionNames().names)
+  if (command === 'doc') return list(moduleNames(world))
   if (command === 'schema') return list(schemaNames)
   if (command === 'completion') return list(Object.keys(scripts))
   if (command === 'vault') return words.length === 2 ? list(commandTable.vault[0].split(' | ')) : []

@@ -1,8 +1,9 @@
+import { readAnsibleSettings } from '../../app/options/ansible-settings.js'
+import { journalFolder } from '../../app/options/journal-folder.js'
+import { fieldOf, type OptionRow, optionTable, readOptions } from '../../app/options/options.js'
 import { type ExitCode, exitCodes } from '../../exit-codes.js'
-import { readAnsibleSettings } from '../ansible/settings.js'
 import { parseArguments } from '../arguments.js'
-import { journalFolder } from '../journal-folder.js'
-import { fieldOf, type OptionRow, optionTable, readOptions, refusedOptions } from '../options.js'
+import { refusedOptions } from '../parse-options.js'
 import type { CommandWorld } from './options.js'
 
 /** What asks for another output, not for another run. */

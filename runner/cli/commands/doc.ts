@@ -1,10 +1,10 @@
 import { didYouMean, InputError } from '../../errors.js'
 import { exitCodes } from '../../exit-codes.js'
 import { loadLibrary } from '../../library/load.js'
-import { controlModules } from '../../modules/control/index.js'
 import { docText } from '../../modules/kit/doc.js'
 import type { AnyModule } from '../../modules/kit/module.js'
-import { type CustomModules, findModule, modules } from '../../modules/registry.js'
+import { allModules, type Library } from '../../modules/library.js'
+import { findModule } from '../../modules/registry.js'
 import { directiveDocs } from '../../plan/read/directives.js'
 import { diskFiles } from '../../syntax/files.js'
 
@@ -18,7 +18,7 @@ export async function runDoc(
   write: (text: string) => void,
   cwd = process.cwd(),
 ): Promise<number> {
-  const all = allModules(await loadLibrary([], cwd, diskFiles()))
+  const all = documented(loadLibrary({ cwd, files: diskFiles() }))
   if (names.includes('--help') || names.includes('-h')) {
     write('usage: tsplay doc [MODULE...]\n')
     return exitCodes.ok
@@ -30,18 +30,15 @@ export async function runDoc(
 
 type Documented = Pick<AnyModule, 'name' | 'doc' | 'args' | 'freeForm'>
 
-function allModules(custom: CustomModules): ReadonlyMap<string, Documented> {
-  const pairs = [
-    ...Object.values(modules),
-    ...custom.values(),
-    ...Object.values(controlModules),
-    ...directiveDocs,
-  ].map((one) => [one.name, one as Documented] as const)
+function documented(library: Library): ReadonlyMap<string, Documented> {
+  const pairs = [...allModules(library), ...directiveDocs].map(
+    (one) => [one.name, one as Documented] as const,
+  )
   return new Map(pairs.sort(([a], [b]) => (a < b ? -1 : 1)))
 }
 
 function find(name: string, all: ReadonlyMap<string, Documented>): AnyModule {
-  const found = findModule(name) ?? all.get(name.replace(/^ansible\.builtin\./, ''))
+  const found = all.get(findModule(name)?.name ?? name.replace(/^ansible\.builtin\./, ''))
   if (found) return found as AnyModule
   const near = didYouMean(name, all.keys())
   throw new InputError([

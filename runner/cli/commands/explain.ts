@@ -1,23 +1,22 @@
+import { withExtraVars } from '../../app/options/extra-vars.js'
+import { vaultOptions } from '../../app/options/vault-keys.js'
 import { type CodeDoc, diagnosticCodes } from '../../diagnostic-codes.js'
-import { didYouMean } from '../../errors.js'
+import { didYouMean, usage } from '../../errors.js'
 import { type ExitCode, exitCodes } from '../../exit-codes.js'
 import { EvaluationError } from '../../expression/index.js'
 import { resolvePattern } from '../../inventory/index.js'
 import type { Inventory } from '../../inventory/inventory.js'
-import { loadLibrary } from '../../library/load.js'
 import { loadPlan } from '../../plan/load.js'
 import type { PlanNode, Play } from '../../plan/plays.js'
 import { staticScope } from '../../plan/read/static-scope.js'
 import { Secret } from '../../secrets/secret.js'
-import { diskFiles, type Files } from '../../syntax/files.js'
-import { formatPosition } from '../../syntax/source.js'
+import { formatPosition } from '../../source.js'
+import type { Files } from '../../syntax/files.js'
 import { extraLayer } from '../../vars/extra.js'
 import { type Layer, type LayerName, layerDocs, type Variable } from '../../vars/layers.js'
 import { magicVariables } from '../../vars/magic.js'
 import type { HostScope } from '../../vars/scope.js'
-import { parseArguments, usage } from '../arguments.js'
-import { withExtraVars } from '../extra-vars.js'
-import { vaultOptions } from '../vault-keys.js'
+import { parseArguments } from '../arguments.js'
 import { type CommandWorld, filesWith, readInventories, refuse } from './options.js'
 import { toPythonJson } from './python.js'
 
@@ -145,7 +144,6 @@ async function load(
   const { plan } = loadPlan({
     inventories: sources,
     playbooks: [playbook],
-    customModules: await loadLibrary([playbook], world.cwd, diskFiles()),
     extraVars,
     files: world.files,
     cwd: world.cwd,

@@ -1,15 +1,14 @@
 import { existsSync } from 'node:fs'
-import { didYouMean } from '../../errors.js'
+import { journalFolder } from '../../app/options/journal-folder.js'
+import { didYouMean, usage } from '../../errors.js'
 import { exitCodes } from '../../exit-codes.js'
-import { usage } from '../arguments.js'
 import { wantsColour } from '../colour.js'
 import { type CommandName, commandTable } from '../command-table.js'
-import { journalFolder } from '../journal-folder.js'
 
 type Command = (argv: readonly string[]) => Promise<number> | number
 
 const world = () => ({ stdout: process.stdout, stderr: process.stderr, cwd: process.cwd() })
-const asking = async () => ({ ...world(), ask: (await import('../prompt.js')).askTerminal })
+const asking = async () => ({ ...world(), ask: (await import('../../app/prompt.js')).askTerminal })
 
 /** Commands that are no runs; each is loaded when it is asked for. */
 const commands: Partial<Record<CommandName, Command>> = {

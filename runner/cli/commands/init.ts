@@ -1,9 +1,10 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { isIPv6 } from 'node:net'
 import { resolve } from 'node:path'
+import { usage } from '../../errors.js'
 import { type ExitCode, exitCodes } from '../../exit-codes.js'
 import type { Ask } from '../../transport/transport.js'
-import { parseArguments, usage } from '../arguments.js'
+import { parseArguments } from '../arguments.js'
 import type { CommandWorld } from './options.js'
 
 const table = {

@@ -1,9 +1,10 @@
+import { usage } from '../../errors.js'
 import { type ExitCode, exitCodes } from '../../exit-codes.js'
 import { taskTitle } from '../../report/format.js'
 import type { JournalEvent } from '../../report/journal.js'
 import { journalRuns, readJournal } from '../../report/journal-files.js'
 import { createPlainReporter } from '../../report/plain.js'
-import { parseArguments, usage } from '../arguments.js'
+import { parseArguments } from '../arguments.js'
 import type { CommandWorld } from './options.js'
 
 const options = {

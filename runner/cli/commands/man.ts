@@ -1,7 +1,7 @@
+import { type OptionRow, optionGroups } from '../../app/options/options.js'
 import { exitMeanings } from '../../exit-codes.js'
 import { readVersion } from '../../version.js'
 import { commandTable } from '../command-table.js'
-import { type OptionRow, optionGroups } from '../options.js'
 
 /** The man page, made from the tables of the help. */
 export function manPage(): string {

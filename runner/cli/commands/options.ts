@@ -1,13 +1,12 @@
-import { type Diagnostic, InputError } from '../../errors.js'
+import { readAnsibleSettings } from '../../app/options/ansible-settings.js'
+import { keysOfFiles, type VaultSources } from '../../app/options/vault-keys.js'
+import { type Diagnostic, InputError, usage } from '../../errors.js'
 import { vaultedFiles } from '../../expression/vault.js'
 import { loadInventory } from '../../inventory/index.js'
 import type { Inventory } from '../../inventory/inventory.js'
 import { Keyring } from '../../secrets/vault/keyring.js'
 import { diskFiles, type Files } from '../../syntax/files.js'
 import { namesOnly } from '../../vars/load.js'
-import { readAnsibleSettings } from '../ansible/settings.js'
-import { usage } from '../arguments.js'
-import { keysOfFiles, type VaultSources } from '../vault-keys.js'
 
 /** What a sub-command needs of the process. */
 export interface CommandWorld {

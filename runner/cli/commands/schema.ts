@@ -1,12 +1,12 @@
 import { writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { didYouMean } from '../../errors.js'
+import { didYouMean, usage } from '../../errors.js'
 import { type ExitCode, exitCodes } from '../../exit-codes.js'
 import { loadLibrary } from '../../library/load.js'
 import { jsonSchema, schemaNames } from '../../schema/index.js'
 import { makeDirectory } from '../../secrets/make-directory.js'
 import { diskFiles } from '../../syntax/files.js'
-import { parseArguments, usage } from '../arguments.js'
+import { parseArguments } from '../arguments.js'
 import type { CommandWorld } from './options.js'
 
 const page = `Usage: tsplay schema ${schemaNames.join(' | ')}
@@ -28,7 +28,7 @@ export async function schemaCommand(
     stdout.write(page)
     return values.help ? exitCodes.ok : exitCodes.badInput
   }
-  const custom = await loadLibrary([], cwd, diskFiles())
+  const library = loadLibrary({ cwd, files: diskFiles() })
   const [wanted, ...others] = positionals
   if (others.length > 0) throw usage(`unexpected arguments: ${others.join(' ')}`, `tsplay schema ${wanted}`)
   const name = schemaNames.find((each) => each === wanted)
@@ -39,14 +39,14 @@ export async function schemaCommand(
       meant ? `did you mean ${meant}?` : `there are ${schemaNames.join(', ')}`,
     )
   }
-  if (name) stdout.write(`${JSON.stringify(jsonSchema(name, custom), null, 1)}\n`)
+  if (name) stdout.write(`${JSON.stringify(jsonSchema(name, library), null, 1)}\n`)
   if (values.write === undefined) return exitCodes.ok
   const folder = resolve(cwd, values.write)
   makeDirectory(folder, 0o777)
   for (const each of schemaNames)
     writeFileSync(
       join(folder, `${each}.schema.json`),
-      `${JSON.stringify(jsonSchema(each, custom), null, 1)}\n`,
+      `${JSON.stringify(jsonSchema(each, library), null, 1)}\n`,
     )
   return exitCodes.ok
 }

@@ -1,8 +1,9 @@
-import { usage } from '../arguments.js'
-import { type CliOptions, parseOptions } from '../options.js'
+import type { AppOptions } from '../../app/options/options.js'
+import { usage } from '../../errors.js'
+import { parseOptions } from '../parse-options.js'
 
 /** `tsplay unlock [--force] HOST...`: the options of a run of unlock.yaml, on these hosts alone. @throws InputError */
-export function unlockOptions(argv: readonly string[]): CliOptions {
+export function unlockOptions(argv: readonly string[]): AppOptions {
   const options = parseOptions(argv.filter((word) => word !== '--force'))
   const { playbooks: hosts, extraVars } = options
   if (hosts.length === 0) throw usage('no hosts given', 'tsplay unlock -i inventory.yaml server-1')

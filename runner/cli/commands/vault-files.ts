@@ -14,12 +14,11 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
-import { InputError } from '../../errors.js'
+import { InputError, usage } from '../../errors.js'
 import { exitCodes } from '../../exit-codes.js'
 import { encrypt } from '../../secrets/vault/cipher.js'
 import { isVaulted, readEnvelope, writeEnvelope } from '../../secrets/vault/envelope.js'
 import type { Keyring, Unlocked, VaultKey } from '../../secrets/vault/keyring.js'
-import { usage } from '../arguments.js'
 
 export const vaulted = (content: Buffer, { id, password }: VaultKey): string =>
   writeEnvelope(encrypt(content, password.reveal(), id))

@@ -2,7 +2,6 @@ import type { HostStats, TaskStatus } from '../../events.js'
 import type { Compiled } from '../../expression/compiled.js'
 import { HostMemory } from '../../expression/variable-cache.js'
 import { noteAnyChange, noteChange } from '../../expression/variable-changes.js'
-import type { FactGroup } from '../../modules/facts/groups.js'
 import type { Resource } from '../../modules/kit/module.js'
 import type { Play, RoleInfo, Task } from '../../plan/plays.js'
 import type { Layer, Variable } from '../../vars/layers.js'
@@ -50,7 +49,7 @@ export interface HostRun {
   /** What `setup` found: set by `setFacts`. */
   facts?: Readonly<Record<string, unknown>> | undefined
   /** Which groups of facts those are. */
-  readonly factGroups: Set<FactGroup>
+  readonly factGroups: Set<string>
   /** Results of `register` and variables of `set_fact`, by name: set by `setVariable`, since scopes keep what they saw. */
   variables: Layer['vars']
   /** Variables of `include_vars`, by name: set by `includeVariables`. */

@@ -1,8 +1,7 @@
 import { type Compiled, constant, EvaluationError, type Scope } from '../../expression/compiled.js'
 import { noteAnyChange } from '../../expression/variable-changes.js'
 import { resolvePattern } from '../../inventory/index.js'
-import { groupsOf } from '../../modules/facts/groups.js'
-import { setup } from '../../modules/facts/setup.js'
+import { factGroups, groupsOf } from '../../modules/facts/groups.js'
 import type { HostOrder, Play, Task } from '../../plan/plays.js'
 import type { Batch, Run } from '../context.js'
 import type { ControllerFactory } from '../controller.js'
@@ -188,8 +187,12 @@ function gathering(run: Run, batch: Batch): Task | undefined {
 function knows(run: Run, batch: Batch, host: HostRun): boolean {
   if (!host.facts) return false
   try {
-    const wanted = setup.args.safeParse(batch.play.gathering.args.evaluate(taskScope(run, batch, host)))
-    return wanted.success && groupsOf(wanted.data.gather_subset).every((each) => host.factGroups.has(each))
+    const { module, args } = batch.play.gathering
+    const wanted = module.args.safeParse(args.evaluate(taskScope(run, batch, host)))
+    if (!wanted.success) return false
+    const { gather_subset: subset } = wanted.data as { readonly gather_subset: readonly string[] }
+    const groups = groupsOf(subset, [...factGroups, ...run.plan.library.factGroups])
+    return groups.every((group) => host.factGroups.has(group))
   } catch (error) {
     if (error instanceof EvaluationError) return false
     throw error

@@ -1,7 +1,7 @@
 import type { TaskInfo } from '../../events.js'
 import type { Compiled } from '../../expression/compiled.js'
 import type { Task } from '../../plan/plays.js'
-import { formatPosition } from '../../syntax/source.js'
+import { formatPosition } from '../../source.js'
 import type { Batch, Run } from '../context.js'
 import type { HostRun } from '../host/host.js'
 import { titleOf } from '../task/keywords.js'

@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { types } from 'node:util'
 import type { HostTaskResult, ItemResult, TaskStatus } from '../../events.js'
 import { type Compiled, constant, type Scope } from '../../expression/compiled.js'
-import { factGroups, givesFacts } from '../../modules/facts/groups.js'
+import { givesFacts } from '../../modules/facts/groups.js'
 import type { Layer } from '../../vars/layers.js'
 import type { HostScope } from '../../vars/scope.js'
 import { createHostRun, type HostRun, isLost, setFacts, setVariable } from '../host/host.js'
@@ -237,8 +237,7 @@ function remember(context: TaskRun, outcomes: readonly ItemOutcome[], status: Ta
 /** New facts stand beside those of other groups that were gathered before (Ansible's rule). */
 function gathered(host: HostRun, facts: object, groups: unknown): void {
   setFacts(host, { ...host.facts, ...facts })
-  for (const group of factGroups)
-    if (Array.isArray(groups) && groups.includes(group)) host.factGroups.add(group)
+  if (Array.isArray(groups)) for (const group of groups) host.factGroups.add(group)
 }
 
 /** Whose facts a task sets: its host's; with `delegate_facts` those of the host that it is delegated to. */

@@ -85,7 +85,7 @@ const always: Readonly<Record<AlwaysName, Computed>> = {
 export const isOfRole = (name: string): boolean => Object.hasOwn(inRole, name)
 
 /** What depends on more than the host's variables, its role and its play, such as on how other hosts stand. */
-const unsteady: ReadonlySet<string> = new Set([
+const unstable: ReadonlySet<string> = new Set([
   'hostvars',
   'ansible_play_name',
   'ansible_play_hosts',
@@ -134,8 +134,8 @@ export class MagicOfPlace implements Magic, Place {
     return tables.flatMap((table) => Object.keys(table))
   }
 
-  isSteady(name: string): boolean {
-    return !unsteady.has(name)
+  isStable(name: string): boolean {
+    return !unstable.has(name)
   }
 }
 

@@ -19,6 +19,7 @@ export function taskScope(run: Run, batch: Batch, host: HostRun, parts: ScopePar
     memory: host.computed,
     onVariable: run.onVariable,
     effects: run.effects,
+    functions: run.plan.library.functions,
     onComputed: (name, value) => run.secretNames.has(name) && run.redactor.add(value),
     set: host.variables,
     shared: values,
@@ -54,6 +55,7 @@ export function varsFilesOf(run: Run, batch: Batch, host: HostRun): FilesOfHost 
         extraVarsOf(run),
       ],
       new MagicOfPlace(run, batch, host, {}, taskScope),
+      { functions: run.plan.library.functions },
     ),
   )
 }

@@ -20,6 +20,7 @@ export function withTemplateNames(scope: Scope, path: string): Scope {
   return {
     names: () => scope.names(),
     effects: scope.effects,
+    functions: scope.functions,
     ...(scope.withValues && { withValues: (values) => withTemplateNames(scope.withValues!(values), path) }),
     lookup(name) {
       const found = scope.lookup(name)

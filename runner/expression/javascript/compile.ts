@@ -1,10 +1,10 @@
 import { type Expression, parseExpressionAt } from 'acorn'
 import type { Report } from '../../errors.js'
+import type { Span } from '../../source.js'
 import { reportingMemo } from '../../syntax/memo.js'
-import type { Span } from '../../syntax/source.js'
 import type { Compiled, Scope } from '../compiled.js'
 import { seal } from '../data.js'
-import { callable, readsOf } from '../functions.js'
+import { helperNames } from '../helpers.js'
 import { type Locate, locator } from '../locate.js'
 import { type Analysis, analyse } from './analyse.js'
 import { allowedGlobals, refusedName, varsName } from './names.js'
@@ -86,13 +86,13 @@ function paramsOf(free: readonly string[]): string[] {
   return free.filter((name) => !allowedGlobals.has(name))
 }
 
-/** The names among `free` that variables must define. */
+/** The names among `free` that variables or role functions must define. */
 export function variableNames(free: Iterable<string>): Set<string> {
-  return new Set([...free].flatMap((name) => (isProvided(name) ? readsOf(name) : [name])))
+  return new Set([...free].filter((name) => !isProvided(name)))
 }
 
 function isProvided(name: string): boolean {
-  return name === varsName || allowedGlobals.has(name) || callable.has(name)
+  return name === varsName || allowedGlobals.has(name) || helperNames.has(name)
 }
 
 function fromCode({ starts, bare, params, names, run }: Code, text: string, span: Span, locate: Locate) {

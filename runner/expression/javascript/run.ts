@@ -1,10 +1,9 @@
 import { compileFunction } from 'node:vm'
 import { didYouMean } from '../../errors.js'
-import type { Span } from '../../syntax/source.js'
+import type { Span } from '../../source.js'
 import { EvaluationError, type Scope } from '../compiled.js'
 import { isLazy, reveal, seal } from '../data.js'
-import { callable } from '../functions.js'
-import { helperNames } from '../helpers.js'
+import { helperFunctions } from '../helpers.js'
 import { beforeCall, beforeImpure } from '../purity.js'
 import { varsName } from './names.js'
 
@@ -25,18 +24,29 @@ export function lazyCode(body: string, names: readonly string[], filename: strin
 }
 
 /**
- * The value of a free name: a helper, all variables as `vars`, or the variable.
- * @param place where the name stands: asked for only where there is a mistake to tell
+ * The value of a free name: a helper, all variables as `vars`, a variable, or the function of a role.
+ * @param place where the name stands: called only to report an error
  * @throws EvaluationError if nothing defines it
  */
 export function resolveName(name: string, scope: Scope, place?: (name: string) => Span | undefined): unknown {
   if (name === varsName) return varsView(scope)
-  const helper = callable.get(name)
-  if (helperNames.has(name)) beforeCall(scope, 'helper', name)
-  if (helper) return helper
+  const helper = helperFunctions.get(name)
+  if (helper) {
+    beforeCall(scope, 'helper', name)
+    return helper
+  }
   const found = scope.lookup(name)
   if (found) return readable(found.value)
-  const meant = didYouMean(name, [...scope.names(), ...callable.keys()])
+  const call = scope.functions?.get(name)
+  if (call) {
+    if (!call.isPure) beforeImpure(scope, 'effect')
+    return call
+  }
+  const meant = didYouMean(name, [
+    ...scope.names(),
+    ...helperFunctions.keys(),
+    ...(scope.functions?.keys() ?? []),
+  ])
   const hint = meant ? `did you mean ${meant}?` : `if it may be absent, write vars.${name} ?? a default`
   throw new EvaluationError(`nothing defines the variable ${name}`, place?.(name), hint)
 }

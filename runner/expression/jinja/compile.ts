@@ -1,5 +1,5 @@
 import { type Diagnostic, didYouMean, type Report } from '../../errors.js'
-import type { SourceFile, Span } from '../../syntax/source.js'
+import type { SourceFile, Span } from '../../source.js'
 import { type Compiled, EvaluationError, type Scope } from '../compiled.js'
 import { seal } from '../data.js'
 import { varsName } from '../javascript/names.js'

@@ -1,5 +1,5 @@
 import { dirname } from 'node:path'
-import type { SourceFile, Span } from '../../syntax/source.js'
+import type { SourceFile, Span } from '../../source.js'
 import { localNames } from '../../transport/transport.js'
 import { EvaluationError, type Scope } from '../compiled.js'
 import { isLazy, reveal, seal } from '../data.js'
@@ -24,6 +24,7 @@ const withValues = (scope: Scope, values: Mapping): Scope =>
     lookup: (name) => (Object.hasOwn(values, name) ? { value: values[name] } : scope.lookup(name)),
     names: () => [...Object.keys(values), ...scope.names()],
     effects: scope.effects,
+    functions: scope.functions,
   }
 
 /** What a template in a file of the controller sees: the variables of a scope, and files near its own. */

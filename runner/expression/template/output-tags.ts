@@ -1,5 +1,5 @@
 import type { Report } from '../../errors.js'
-import type { Span } from '../../syntax/source.js'
+import type { Span } from '../../source.js'
 import { type Compiled, namesOf, type Scope } from '../compiled.js'
 import { compileAt } from '../javascript/compile.js'
 import { explainError } from '../javascript/run.js'

@@ -1,6 +1,6 @@
 import { type AnyNode, parse } from 'acorn'
 import type { Report } from '../../errors.js'
-import type { Span } from '../../syntax/source.js'
+import type { Span } from '../../source.js'
 import type { Compiled, Scope } from '../compiled.js'
 import { type Analysis, analyse } from '../javascript/analyse.js'
 import { syntaxError, variableNames } from '../javascript/compile.js'
@@ -186,6 +186,7 @@ function lineSpan(
 function overlay(scope: Scope, extra: Readonly<Record<string, unknown>>): Scope {
   return {
     effects: scope.effects,
+    functions: scope.functions,
     lookup: (name) => (Object.hasOwn(extra, name) ? { value: extra[name] } : scope.lookup(name)),
     names: () => new Set([...Object.keys(extra), ...scope.names()]),
   }

@@ -15,7 +15,7 @@ import { compileText, type TextOptions } from './text.js'
  * out. Mistakes are reported; a string that has one stands for nothing.
  */
 export function compileNode(node: Node, report: Report, options: TextOptions = {}): Compiled {
-  // Plain data costs less to look at than to remember.
+  // Do not cache constants.
   if (node.kind === 'scalar' && (node.mark || options.jinja === 'data' || !mayHoldTemplate(node.value)))
     return node.mark ? compileMarked(node) : constant(scalarValue(node, options), node.span)
   return compiled[options.jinja ?? 'error'](node, report, (each) => compileOnce(node, each, options))
@@ -74,7 +74,7 @@ function compileEntries(node: Node & { kind: 'mapping' }, report: Report, option
   return compound(node, values, build)
 }
 
-/** Constants ask for nothing. */
+/** Constants read no variables. */
 const nowhere: Scope = { lookup: () => undefined, names: () => [] }
 
 /** A list or an object: plain data if all its parts are. */

@@ -1,5 +1,5 @@
 /** Facts are asked for by group; a group that was not asked for is missing from `facts`. */
-export const factGroups = ['min', 'hardware', 'network', 'virtual', 'firewall', 'k3s', 'local'] as const
+export const factGroups = ['min', 'hardware', 'network', 'virtual', 'firewall', 'local'] as const
 
 export type FactGroup = (typeof factGroups)[number]
 
@@ -27,12 +27,12 @@ function byName(group: FactGroup, names: string): Record<string, FactGroup> {
   return Object.fromEntries(names.split(' ').map((name) => [name, group]))
 }
 
-const groupOf = (name: string): FactGroup | undefined =>
-  factGroups.find((group) => group === name) ?? (Object.hasOwn(finer, name) ? finer[name] : undefined)
+const groupOf = (name: string, groups: readonly string[]): string | undefined =>
+  groups.find((group) => group === name) ?? (Object.hasOwn(finer, name) ? finer[name] : undefined)
 
 /** Whether a word of `gather_subset` means something; what is left out may have any name, as in Ansible. */
-export function isSubset(word: string): boolean {
-  return word.startsWith('!') || word === 'all' || foreign.has(word) || groupOf(word) !== undefined
+export function isSubset(word: string, groups: readonly string[]): boolean {
+  return word.startsWith('!') || word === 'all' || foreign.has(word) || groupOf(word, groups) !== undefined
 }
 
 /**
@@ -40,17 +40,17 @@ export function isSubset(word: string): boolean {
  * `!` alone leave out of everything, and what is asked for by name comes although a `!` covers it. A finer name with `!`
  * (`!mounts`) leaves nothing out: its group stays whole.
  */
-export function groupsOf(subset: readonly string[]): readonly FactGroup[] {
-  const asked = new Set<FactGroup>()
-  const left = new Set<FactGroup>()
+export function groupsOf(subset: readonly string[], groups: readonly string[]): readonly string[] {
+  const asked = new Set<string>()
+  const left = new Set<string>()
   let all = !subset.some((word) => !word.startsWith('!'))
   for (const word of subset) {
     if (word === 'all') all = true
-    else if (word === '!all') for (const group of factGroups) group === 'min' || left.add(group)
-    else if (word.startsWith('!')) factGroups.filter((group) => `!${group}` === word).map((g) => left.add(g))
-    else if (groupOf(word)) asked.add(groupOf(word)!)
+    else if (word === '!all') for (const group of groups) group === 'min' || left.add(group)
+    else if (word.startsWith('!')) left.add(word.slice(1))
+    else if (groupOf(word, groups)) asked.add(groupOf(word, groups)!)
   }
-  return factGroups.filter((group) => asked.has(group) || ((all || group === 'min') && !left.has(group)))
+  return groups.filter((group) => asked.has(group) || ((all || group === 'min') && !left.has(group)))
 }
 
 /** Modules that do nothing but gather facts of their host. */

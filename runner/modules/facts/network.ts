@@ -26,7 +26,7 @@ export interface NetworkLines {
   readonly dns: readonly string[]
 }
 
-/** Interfaces but the loopback, and the one that leads out. Addresses come without their prefix length. */
+/** All interfaces but the loopback, and the default interface. Addresses come without their prefix length. */
 export function readNetwork({ links, addresses, routes, routes6, table, dns }: NetworkLines) {
   const interfaces = links
     .map((line) => line.split(' '))

@@ -14,7 +14,8 @@ import {
 import { readLocal } from './local.js'
 import { readNetwork } from './network.js'
 import { readOs } from './os.js'
-import { readFirewall, readK3s, readProtection } from './services.js'
+import type { FactSections, RoleFacts } from './role-facts.js'
+import { readFirewall, readProtection } from './services.js'
 
 /** What the host said, by name: the lines without the empty ones. */
 export type Sections = ReadonlyMap<string, readonly string[]>
@@ -50,33 +51,33 @@ interface Asked {
 }
 
 /** The facts of a host, from what it said: those of the groups that were asked for. */
-export function readFacts(text: string, asked: Asked, groups: readonly FactGroup[] = factGroups) {
+export function readFacts(
+  text: string,
+  asked: Asked,
+  groups: readonly string[] = factGroups,
+  ofRoles: ReadonlyMap<string, RoleFacts> = new Map(),
+) {
   const sections = readSections(text)
-  const answer: Answer = {
+  const answer: FactSections = {
     all: (name) => sections.get(name) ?? [],
     first: (name) => sections.get(name)?.[0]?.trim() ?? null,
   }
   const has = (group: FactGroup) => groups.includes(group)
+  const roleFacts = [...ofRoles].flatMap(([name, facts]) =>
+    groups.includes(name) ? [[name, facts.parse(answer)] as const] : [],
+  )
   return {
     ...(has('min') ? { ...readMin(answer), time: readTime(answer, asked) } : {}),
     ...(has('hardware') ? readHardware(answer) : {}),
     ...(has('network') ? { network: readNetworkOf(answer) } : {}),
     ...(has('virtual') ? { virtualization: readVirtualizationOf(answer) } : {}),
     ...(has('firewall') ? { firewall: readFirewallOf(answer) } : {}),
-    ...(has('k3s')
-      ? { k3s: readK3s(answer.first('k3s'), answer.all('k3s_service'), answer.all('k3s_config')) }
-      : {}),
+    ...Object.fromEntries(roleFacts),
     ...(has('local') ? { local: readLocal(answer.all('local')) } : {}),
   }
 }
 
-/** The lines of a section, and the first of them. */
-interface Answer {
-  all(name: string): readonly string[]
-  first(name: string): string | null
-}
-
-function readMin({ all, first }: Answer) {
+function readMin({ all, first }: FactSections) {
   const machine = first('machine') ?? ''
   const manager = first('package_manager')
   const [said = '', home = ''] = all('user')
@@ -130,7 +131,7 @@ function readEnvironment(lines: readonly string[]): Readonly<Record<string, stri
   return Object.fromEntries(variables.filter(([name, value]) => name !== 'LC_ALL' || value !== 'C'))
 }
 
-function readHardware({ all, first }: Answer) {
+function readHardware({ all, first }: FactSections) {
   const disks = readDisks(all('disks'))
   const partitions = readPartitions(
     all('partitions'),
@@ -154,7 +155,7 @@ function readSystemd([head = '', features = '']: readonly string[]) {
   return version === undefined ? null : { version: Number(version), features }
 }
 
-const readNetworkOf = ({ all }: Answer) =>
+const readNetworkOf = ({ all }: FactSections) =>
   readNetwork({
     links: all('links'),
     addresses: all('addresses'),
@@ -164,10 +165,10 @@ const readNetworkOf = ({ all }: Answer) =>
     dns: all('dns'),
   })
 
-const readVirtualizationOf = ({ all, first }: Answer) =>
+const readVirtualizationOf = ({ all, first }: FactSections) =>
   readVirtualization(first('virtualization'), first('container'), all('product'))
 
-const readFirewallOf = ({ all, first }: Answer) =>
+const readFirewallOf = ({ all, first }: FactSections) =>
   readFirewall({
     ufw: all('ufw'),
     firewalld: all('firewalld'),
@@ -181,7 +182,7 @@ const readFirewallOf = ({ all, first }: Answer) =>
  * The host's clock. The offset is what it is ahead of the controller's, as far as that is certain: 0 where the host's time
  * lies between asking and answer. A date without nanoseconds (busybox) may be anything in its second.
  */
-function readTime({ first }: Answer, { startMs, endMs }: Asked) {
+function readTime({ first }: FactSections, { startMs, endMs }: Asked) {
   const [stamp = '', zone = 'UTC', utc_offset = '+0000'] = first('time')?.split(' ') ?? []
   const exact = /^\d{19}$/.test(stamp)
   const from = exact ? Number(BigInt(stamp) / 1_000_000n) : Number(stamp.replace(/\D.*$/, '')) * 1000

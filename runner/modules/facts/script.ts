@@ -1,18 +1,20 @@
 import { expandHome } from '../files/lib/fragments.js'
-import { shellScript } from '../kit/script.js'
+import { type ScriptBuilder, shellScript } from '../kit/script.js'
 import { hardwareScript } from './hardware-script.js'
 import { hostScript } from './host-script.js'
+import type { RoleFacts } from './role-facts.js'
 import { servicesScript } from './services-script.js'
 
 /**
  * Everything that is asked of a host, in one script: `== name`, then what the host said. A group of facts is a function; the
  * variable `groups` names those that are called. Nothing here may fail or hang; what a host does not have is simply not said.
  */
-export const factsScript = shellScript(
-  'setup',
-  'probe',
-  ['groups', 'fact_path'],
-  `${expandHome}own_path=\${PATH-}
+export const factsScript = (ofRoles: ReadonlyMap<string, RoleFacts>): ScriptBuilder<'groups' | 'fact_path'> =>
+  shellScript(
+    'setup',
+    'probe',
+    ['groups', 'fact_path'],
+    `${expandHome}own_path=\${PATH-}
 PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin
 export PATH
 has() { command -v "$1" >/dev/null 2>&1; }
@@ -39,8 +41,7 @@ ${hostScript}${hardwareScript}${servicesScript}facts() {
   if wanted network; then facts_network; fi
   if wanted virtual; then facts_virtual; fi
   if wanted firewall; then facts_firewall; fi
-  if wanted k3s; then facts_k3s; fi
-  if wanted local; then
+${[...ofRoles].map(([name, { script }]) => `  if wanted ${name}; then (\n${script}\n  ) fi\n`).join('')}  if wanted local; then
     fs_expand "$fact_path"
     fact_path=$fs_path
     facts_local
@@ -50,4 +51,4 @@ ${hostScript}${hardwareScript}${servicesScript}facts() {
 # Written at once: sshd sends a packet for each of some hundred lines otherwise.
 { facts=$(facts); } 2>/dev/null
 printf '%s\\n' "$facts"`,
-)
+  )

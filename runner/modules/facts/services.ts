@@ -40,28 +40,3 @@ export function readFirewall({ ufw, firewalld, nftables, tables, iptables, filte
     iptables_rules: Number(rules ?? 0),
   }
 }
-
-/**
- * What is installed of k3s: the version of the binary, the role by its unit, and the state of that; and from config.yaml, where
- * root may read it, the URL of the server that it joins through, `node-ip` and `flannel-iface`.
- */
-export function readK3s(version: string | null, services: readonly string[], config: readonly string[]) {
-  const [service, state] = services[0]?.split(' ') ?? []
-  const setting = (key: string) =>
-    config
-      .find((line) => line.startsWith(`${key}: `))
-      ?.slice(key.length + 1)
-      .trim()
-      .replace(/^(["'])(.*)\1$/, '$2') ?? null
-  // techno-tim's playbook and older releases of k3s-ansible call the agent k3s-node.
-  const role = service === 'k3s' ? 'server' : service === undefined ? null : 'agent'
-  return {
-    installed: /v\d+\.\d+\.\d+\S*/.exec(version ?? '')?.[0] ?? null,
-    role,
-    unit: service ?? null,
-    service: state || null,
-    server: /https:\/\/[^\s'"]+/.exec(setting('server') ?? '')?.[0] ?? null,
-    node_ip: setting('node-ip'),
-    flannel_iface: setting('flannel-iface'),
-  }
-}

@@ -4,57 +4,65 @@ import { defineModule } from '../kit/module.js'
 import { path, seconds, textList } from '../kit/schema.js'
 import { factGroups, groupsOf, isSubset } from './groups.js'
 import { readFacts } from './parse.js'
+import type { RoleFacts } from './role-facts.js'
 import { factsScript } from './script.js'
 
-const args = z.strictObject({
-  gather_subset: textList
-    .refine(
-      (words) => words.every(isSubset),
-      `must be of all, ${factGroups.join(', ')}, or one with ! before it`,
-    )
-    .default(['all'])
-    .describe(
-      `Groups of facts: ${factGroups.join(', ')}; the more detailed names of Ansible select the whole group. \`!\` before a name excludes ` +
-        'the group. `min` is always included, unless `!min` is set.',
-    ),
-  fact_path: path
-    .default('/etc/ansible/facts.d')
-    .describe('Directory on the host with custom facts (`*.fact`). /etc/tsplay/facts.d is read as well.'),
-  filter: textList
-    .default([])
-    .describe('Return only facts whose top-level names match these glob patterns, such as `os` or `net*`.'),
-  gather_timeout: seconds.default(30).describe('Time limit in seconds.'),
-})
+const argsFor = (groups: readonly string[]) =>
+  z.strictObject({
+    gather_subset: textList
+      .refine(
+        (words) => words.every((word) => isSubset(word, groups)),
+        `must be of all, ${groups.join(', ')}, or one with ! before it`,
+      )
+      .default(['all'])
+      .describe(
+        `Groups of facts: ${groups.join(', ')}; the more detailed names of Ansible select the whole group. \`!\` before a name excludes ` +
+          'the group. `min` is always included, unless `!min` is set.',
+      ),
+    fact_path: path
+      .default('/etc/ansible/facts.d')
+      .describe('Directory on the host with custom facts (`*.fact`). /etc/tsplay/facts.d is read as well.'),
+    filter: textList
+      .default([])
+      .describe('Return only facts whose top-level names match these glob patterns, such as `os` or `net*`.'),
+    gather_timeout: seconds.default(30).describe('Time limit in seconds.'),
+  })
 
-type Args = z.output<typeof args>
+type Args = z.output<ReturnType<typeof argsFor>>
 
-/** Gathers the facts of a host. */
-export const setup = defineModule({
-  name: 'setup',
-  doc: {
-    summary: 'Gather facts about a host',
-    description:
-      'Plays run this module automatically, unless `gather_facts: false` is set. Facts are available as `facts`. ' +
-      'Custom facts are under `facts.local`, by file name: JSON or INI files, or programs that print JSON.',
-    examples: [
-      '- name: Gather the facts again\n  setup:',
-      '- name: Gather the cheapest facts\n  setup: { gather_subset: min }',
-    ],
-  },
-  args,
-  async probe(host, args: Args) {
-    const groups = groupsOf(args.gather_subset)
-    const values = { groups: groups.join(' '), fact_path: args.fact_path }
-    const startMs = Date.now()
-    const { stdout } = await host.query(factsScript(values, { timeoutMs: args.gather_timeout * 1000 }))
-    return readFacts(stdout.toString('utf8'), { startMs, endMs: Date.now() }, groups)
-  },
-  diff: () => undefined,
-  apply: async () => ({}),
-  result: ({ gather_subset, filter }, facts) => {
-    const wanted = groupsOf(gather_subset)
-    if (filter.length === 0) return { facts, gather_subset: wanted }
-    const named = Object.entries(facts).filter(([name]) => filter.some((glob) => matchesGlob(glob, name)))
-    return { facts: Object.fromEntries(named) }
-  },
-})
+/** The module `setup`, with the fact groups of a run's roles. */
+export function createSetup(ofRoles: ReadonlyMap<string, RoleFacts>) {
+  const known = [...factGroups, ...ofRoles.keys()]
+  const script = factsScript(ofRoles)
+  return defineModule({
+    name: 'setup',
+    doc: {
+      summary: 'Gather facts about a host',
+      description:
+        'Plays run this module automatically, unless `gather_facts: false` is set. Facts are available as `facts`. ' +
+        'Custom facts are under `facts.local`, by file name: JSON or INI files, or programs that print JSON.',
+      examples: [
+        '- name: Gather the facts again\n  setup:',
+        '- name: Gather the cheapest facts\n  setup: { gather_subset: min }',
+      ],
+    },
+    args: argsFor(known),
+    async probe(host, args: Args) {
+      const groups = groupsOf(args.gather_subset, known)
+      const values = { groups: groups.join(' '), fact_path: args.fact_path }
+      const startMs = Date.now()
+      const { stdout } = await host.query(script(values, { timeoutMs: args.gather_timeout * 1000 }))
+      return readFacts(stdout.toString('utf8'), { startMs, endMs: Date.now() }, groups, ofRoles)
+    },
+    diff: () => undefined,
+    apply: async () => ({}),
+    result: ({ gather_subset, filter }, facts) => {
+      const wanted = groupsOf(gather_subset, known)
+      if (filter.length === 0) return { facts, gather_subset: wanted }
+      const named = Object.entries(facts).filter(([name]) => filter.some((glob) => matchesGlob(glob, name)))
+      return { facts: Object.fromEntries(named) }
+    },
+  })
+}
+
+export const setup = createSetup(new Map())

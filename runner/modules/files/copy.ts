@@ -5,18 +5,19 @@ import { Secret } from '../../secrets/secret.js'
 import { type Change, type Controller, defineModule, ModuleFailure } from '../kit/module.js'
 import { attributes, bool, mode, modeOrPreserve, path, reveal } from '../kit/schema.js'
 import { always } from '../kit/without-effect.js'
+import { jsonText } from './edit/json.js'
 import { applyFile } from './lib/apply.js'
 import { attributesAfter, attributesOf, onlyMode } from './lib/attributes.js'
 import { type Content, contentOf, contentOfFile, largeBytes } from './lib/content.js'
-import { jsonText } from './lib/json.js'
 import { missingOwners } from './lib/missing-owners.js'
 import { fileRead, fileWritten } from './lib/other-files.js'
 import { applyPath } from './lib/path-apply.js'
 import { type FileChanges, planFile } from './lib/plan.js'
 import { type FileAnswer, parentOf, probeFile, shownBytes } from './lib/probe.js'
-import { probeRemote } from './lib/remote-tree.js'
 import { fileFields } from './lib/result.js'
 import { needsPolicyContext } from './lib/selinux-context.js'
+import { validateArg, validatorOf } from './lib/validate.js'
+import { probeRemote } from './tree/remote-tree.js'
 import {
   applyTree,
   planTree,
@@ -25,8 +26,7 @@ import {
   type TreeChanges,
   type TreeState,
   type WantedTree,
-} from './lib/tree.js'
-import { validateArg, validatorOf } from './lib/validate.js'
+} from './tree/tree.js'
 
 const args = z
   .strictObject({

@@ -1,7 +1,6 @@
 import { z } from 'zod'
 import { bool, name, reveal, secretText } from '../kit/schema.js'
 import { editsSharedFile } from '../kit/shared-file.js'
-import { applyFile } from './lib/apply.js'
 import {
   checkEdit,
   editedPath,
@@ -11,8 +10,9 @@ import {
   planEdit,
   probeEdit,
   textArgs,
-} from './lib/edit.js'
-import { editIni } from './lib/ini.js'
+} from './edit/edit.js'
+import { editIni } from './edit/ini.js'
+import { applyFile } from './lib/apply.js'
 import { missingOwners } from './lib/missing-owners.js'
 import { fileRead, fileWritten } from './lib/other-files.js'
 import type { FileAnswer } from './lib/probe.js'

@@ -3,7 +3,6 @@ import { expressionOf } from '../kit/expressions.js'
 import type { ResultFields } from '../kit/module.js'
 import { bool, reveal, secretText, text } from '../kit/schema.js'
 import { editsSharedFile } from '../kit/shared-file.js'
-import { applyFile } from './lib/apply.js'
 import {
   checkEdit,
   checkRegExp,
@@ -16,8 +15,9 @@ import {
   placeFor,
   planEdit,
   probeEdit,
-} from './lib/edit.js'
-import { editMessage, withBackup } from './lib/edit-result.js'
+} from './edit/edit.js'
+import { editMessage, withBackup } from './edit/edit-result.js'
+import { applyFile } from './lib/apply.js'
 import { missingOwners } from './lib/missing-owners.js'
 import { fileRead, fileWritten } from './lib/other-files.js'
 import type { FileAnswer } from './lib/probe.js'
@@ -92,14 +92,18 @@ export const lineinfile = editsSharedFile({
       return failMissing(editedPath(args))
     return withBackup(await applyFile(host, change.data))
   },
-  result: (args, answer) => ({ ...fileFields(answer.path, answer.file), backup: '', ...told(args, answer) }),
+  result: (args, answer) => ({
+    ...fileFields(answer.path, answer.file),
+    backup: '',
+    ...resultFields(args, answer),
+  }),
 })
 
 const edited = (args: Args, lines: readonly string[]): readonly string[] =>
   args.state === 'absent' ? without(args, lines) : withLine(args, lines)
 
 /** What Ansible says of the lines: `msg`, and with `state: absent` how many were `found`. */
-function told(args: Args, answer: FileAnswer): ResultFields {
+function resultFields(args: Args, answer: FileAnswer): ResultFields {
   if (answer.file.kind === 'absent' && args.state === 'absent') return { msg: 'file not present' }
   const { lines } = linesOfAnswer(answer)
   const after = edited(args, lines)

@@ -2,7 +2,6 @@ import { z } from 'zod'
 import { expressionOf } from '../kit/expressions.js'
 import { reveal, secretText, text } from '../kit/schema.js'
 import { editsSharedFile } from '../kit/shared-file.js'
-import { applyFile } from './lib/apply.js'
 import {
   checkEdit,
   checkRegExp,
@@ -14,8 +13,9 @@ import {
   probeEdit,
   textArgs,
   textOfAnswer,
-} from './lib/edit.js'
-import { editMessage } from './lib/edit-result.js'
+} from './edit/edit.js'
+import { editMessage } from './edit/edit-result.js'
+import { applyFile } from './lib/apply.js'
 import { missingOwners } from './lib/missing-owners.js'
 import { fileRead, fileWritten } from './lib/other-files.js'
 import type { FileAnswer } from './lib/probe.js'

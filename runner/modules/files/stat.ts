@@ -68,7 +68,7 @@ export const stat = defineModule({
   },
   diff: () => undefined,
   apply: async () => ({}),
-  // With `follow`, a link that is left leads to nothing.
+  // With `follow`, a remaining link is dangling.
   result: ({ follow }, { path, file, checksum, user }) => ({
     stat: follow && file.kind === 'link' ? { exists: false } : fieldsOf(path, file, checksum, user),
   }),

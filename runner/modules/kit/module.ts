@@ -1,5 +1,6 @@
 import type { Readable } from 'node:stream'
 import type { z } from 'zod'
+import type { Difference } from '../../events.js'
 import type { Output, Script } from '../../transport/transport.js'
 import type { Query } from './batched-query.js'
 import type { RunStore } from './run-store.js'
@@ -53,14 +54,6 @@ export interface Controller {
  * `package:ufw`, `user:debian`. `*` stands for things that cannot be told beforehand (a package, a command).
  */
 export type Resource = string
-
-/** The text of a file, or any before and after that a person can read. */
-export interface Difference {
-  /** What is different: a path, a unit, a rule. */
-  readonly subject: string
-  readonly before: string
-  readonly after: string
-}
 
 /** What applying would do. `data` is what `apply` needs to know of it. */
 export interface Change<C = undefined> {

@@ -26,6 +26,7 @@ interface Declared {
   readonly body: string
 }
 
+/** By body: a role's module is declared again when it is reloaded. */
 const declared = new Map<string, Declared>()
 
 /**
@@ -38,8 +39,7 @@ export function shellScript<const V extends string>(
   vars: readonly V[],
   body: string,
 ): ScriptBuilder<V> {
-  if (declared.has(name)) throw new Error(`two scripts are named ${name}`)
-  declared.set(name, { name, vars, body })
+  declared.set(body, { name, vars, body })
   return (values, use = {}) => ({
     body,
     vars: values,

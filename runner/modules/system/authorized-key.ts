@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
+import { splitLines } from '../files/edit/lines.js'
 import { findPath } from '../files/lib/fragments.js'
-import { splitLines } from '../files/lib/lines.js'
 import { inheritAttributes, takePlace } from '../files/lib/replace-file.js'
 import { Reader } from '../files/lib/state.js'
 import { dropTempFiles, reportDiskFull } from '../files/lib/temp-files.js'

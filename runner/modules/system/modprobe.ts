@@ -1,15 +1,15 @@
 import { z } from 'zod'
-import { linesOfAnswer } from '../files/lib/edit.js'
-import { joinLines } from '../files/lib/lines.js'
-import type { FileAnswer } from '../files/lib/probe.js'
-import { Reader } from '../files/lib/state.js'
+import { linesOfAnswer } from '../files/edit/edit.js'
+import { joinLines } from '../files/edit/lines.js'
 import {
   applyTextFile,
   planTextFile,
   printText,
   readText,
   type TextFileChanges,
-} from '../files/lib/text-file.js'
+} from '../files/edit/text-file.js'
+import type { FileAnswer } from '../files/lib/probe.js'
+import { Reader } from '../files/lib/state.js'
 import { type Change, defineModule } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
 import { name, text } from '../kit/schema.js'

@@ -1,6 +1,6 @@
 import { z } from 'zod'
+import { linesOfAnswer, planEdit } from '../files/edit/edit.js'
 import { applyFile } from '../files/lib/apply.js'
-import { linesOfAnswer, planEdit } from '../files/lib/edit.js'
 import type { FileChanges } from '../files/lib/plan.js'
 import { type FileAnswer, probeFile } from '../files/lib/probe.js'
 import { type Change, ModuleFailure } from '../kit/module.js'

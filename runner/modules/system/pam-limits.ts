@@ -1,6 +1,6 @@
 import { z } from 'zod'
+import { linesOfAnswer, planEdit, probeEdit } from '../files/edit/edit.js'
 import { applyFile } from '../files/lib/apply.js'
-import { linesOfAnswer, planEdit, probeEdit } from '../files/lib/edit.js'
 import { bool, name, path } from '../kit/schema.js'
 import { editsSharedFile } from '../kit/shared-file.js'
 import { type Limit, setLimit } from './lib/limits.js'

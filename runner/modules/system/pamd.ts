@@ -1,6 +1,6 @@
 import { z } from 'zod'
+import { linesOfAnswer, missingFile, planEdit, probeEdit } from '../files/edit/edit.js'
 import { applyFile } from '../files/lib/apply.js'
-import { linesOfAnswer, missingFile, planEdit, probeEdit } from '../files/lib/edit.js'
 import { ModuleFailure } from '../kit/module.js'
 import { bool, name, path, textList } from '../kit/schema.js'
 import { editsSharedFile } from '../kit/shared-file.js'

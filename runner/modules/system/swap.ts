@@ -1,6 +1,6 @@
 import { z } from 'zod'
+import { linesOfAnswer, planEdit } from '../files/edit/edit.js'
 import { applyFile } from '../files/lib/apply.js'
-import { linesOfAnswer, planEdit } from '../files/lib/edit.js'
 import { findPath } from '../files/lib/fragments.js'
 import { missingParent } from '../files/lib/missing-paths.js'
 import type { FileChanges } from '../files/lib/plan.js'

@@ -1,6 +1,5 @@
 import { didYouMean, type Report } from '../../errors.js'
 import { ForbiddenEffects } from '../../expression/effects.js'
-import type { Inventory } from '../../inventory/inventory.js'
 import type { Files } from '../../syntax/files.js'
 import { extraLayer } from '../../vars/extra.js'
 import type { Layer } from '../../vars/layers.js'
@@ -52,14 +51,14 @@ export function checkPlan(plan: Plan, options: CheckOptions): void {
     for (const layer of play.varsFilesOfHosts.flatMap((file) => file.possible)) addNames(layer, known)
     for (const layer of play.nodes.flatMap(exposedBy)) addNames(layer, known)
     const all = tasks.get(play)!
-    const inPlay = namesOfPlay(known, new Set())
+    const inPlay = namesOfPlay(known, plan.library.functions)
     const anywhere = withLayers(inPlay, all)
     checkPlay(play, all, { inPlay, anywhere }, options)
     checkLoops([...play.nodes, ...play.handlers], options.report)
     if (options.hasInventory) checkInventory(inventory, anywhere, options.report)
     for (const name of inPlay.used) used.add(name)
     if (!options.hasInventory) continue
-    checkHosts(play, all, plan.inventory, produced, isLate ? onlyRoleValues(options) : options)
+    checkHosts(play, all, plan, produced, isLate ? onlyRoleValues(options) : options)
   }
   const { extraVars, report } = options
   checkMisspelt({ inventory, extraVars, tasks: [...tasks.values()].flat(), used }, report)
@@ -91,24 +90,20 @@ const onlyRoleValues = (options: CheckOptions): CheckOptions => ({
 function checkHosts(
   play: Play,
   tasks: readonly Task[],
-  inventory: Inventory,
+  { inventory, library: { functions } }: Plan,
   produced: ReadonlySet<string>,
   { extraVars, report }: CheckOptions,
 ): void {
   for (const task of tasks) checkDelegate(task, inventory, report)
   const layers = [...play.layers, extraLayer(extraVars)]
-  const hosts = hostsOf(play, inventory, layers, report)
+  const scopeOf = (host: string) =>
+    staticScope(inventory, host, layers, { functions, effects: new ForbiddenEffects('volatile') })
+  const hosts = hostsOf(play, inventory, scopeOf('localhost'), report)
   const late = new Set([...produced, ...play.prompts.map((prompt) => prompt.name)])
   for (const layer of play.varsFilesOfHosts.flatMap((file) => file.possible)) addNames(layer, late)
   for (const name of extraVars.keys()) late.delete(name)
   // An answer may be in a name.
-  if (play.prompts.length === 0)
-    checkVarsFiles(
-      play.varsFilesOfHosts,
-      hosts,
-      (host) => staticScope(inventory, host, layers, new ForbiddenEffects('volatile')),
-      report,
-    )
+  if (play.prompts.length === 0) checkVarsFiles(play.varsFilesOfHosts, hosts, scopeOf, report)
   checkSpecs(play.nodes, { inventory, hosts, layers, late, report })
   checkCycles(tasks, hosts, layers, inventory, report)
 }

@@ -1,6 +1,6 @@
 import type { Report } from '../../errors.js'
 import { validateArgumentSpecModule } from '../../modules/control/validate-argument-spec.js'
-import type { SourceFile, Span } from '../../syntax/source.js'
+import type { SourceFile, Span } from '../../source.js'
 import type { Layer } from '../../vars/layers.js'
 import type { Task } from '../plays.js'
 

@@ -1,5 +1,6 @@
 import { didYouMean, type Report } from '../../errors.js'
 import type { Compiled } from '../../expression/compiled.js'
+import type { RoleFunctions } from '../../expression/functions.js'
 import type { Layer } from '../../vars/layers.js'
 
 /**
@@ -16,13 +17,13 @@ export function extendNames(known: Known, layers: readonly Layer[]): Known {
 }
 
 /** Names that are known in all of a play; `used` gathers those that are asked for. */
-export function namesOfPlay(names: ReadonlySet<string>, used: Set<string>): Known {
+export function namesOfPlay(names: ReadonlySet<string>, functions: RoleFunctions): Known {
   const guesses = new Map<string, string | undefined>()
   return {
-    used,
-    has: (name) => names.has(name),
+    used: new Set(),
+    has: (name) => names.has(name) || functions.get(name) !== undefined,
     guess(name) {
-      if (!guesses.has(name)) guesses.set(name, didYouMean(name, names))
+      if (!guesses.has(name)) guesses.set(name, didYouMean(name, [...names, ...functions.keys()]))
       return guesses.get(name)
     },
   }

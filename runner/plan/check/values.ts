@@ -2,7 +2,7 @@ import { didYouMean, type Report } from '../../errors.js'
 import { booleanOf } from '../../expression/booleans.js'
 import type { Compiled } from '../../expression/compiled.js'
 import { becomeMethods } from '../../inventory/target.js'
-import type { Span } from '../../syntax/source.js'
+import type { Span } from '../../source.js'
 import type { Keywords, Play, Task } from '../plays.js'
 
 /** Why a value cannot be that of a keyword; nothing if it can. */

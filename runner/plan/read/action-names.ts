@@ -1,7 +1,7 @@
 import type { ControlModule } from '../../modules/control/control.js'
-import { controlModules, findControl } from '../../modules/control/index.js'
+import { findControl } from '../../modules/control/index.js'
 import type { AnyModule } from '../../modules/kit/module.js'
-import { type CustomModules, findModule, modules } from '../../modules/registry.js'
+import { findInLibrary, isControl, type Library, moduleNames } from '../../modules/library.js'
 import { directiveDocs } from './directives.js'
 
 /** Words that stand in a module's place and that the planner itself understands. */
@@ -24,12 +24,9 @@ export type FoundModule =
   | { readonly kind: 'control'; readonly module: ControlModule }
 
 /** The module that a task's key names. */
-export function lookUpModule(key: string, custom: CustomModules): FoundModule | undefined {
-  const name = plainName(key)
-  const control = findControl(name)
-  if (control) return { kind: 'control', module: control }
-  const module = findModule(name) ?? custom.get(key)
-  return module && { kind: 'module', module }
+export function lookUpModule(key: string, library: Library): FoundModule | undefined {
+  const module = findControl(plainName(key)) ?? findInLibrary(plainName(key), library)
+  return module && (isControl(module) ? { kind: 'control', module } : { kind: 'module', module })
 }
 
 interface ActionNames {
@@ -38,9 +35,9 @@ interface ActionNames {
 }
 
 /** The names of all modules and directives. */
-export const actionNames = (custom: CustomModules = new Map()): ActionNames => ({
-  has: (key) => directives.has(plainName(key)) || lookUpModule(key, custom) !== undefined,
+export const actionNames = (library: Library): ActionNames => ({
+  has: (key) => directives.has(plainName(key)) || lookUpModule(key, library) !== undefined,
   get names() {
-    return [...directives, ...Object.keys(controlModules), ...Object.keys(modules), ...custom.keys()]
+    return [...directives, ...moduleNames(library)]
   },
 })

@@ -1,6 +1,6 @@
 import { didYouMean } from '../../errors.js'
+import type { Span } from '../../source.js'
 import type { MappingEntry, MappingNode, Node, ScalarNode } from '../../syntax/node.js'
-import type { Span } from '../../syntax/source.js'
 import { actionNames } from './action-names.js'
 import type { Reader } from './context.js'
 import { nodeOf } from './structure.js'
@@ -18,8 +18,8 @@ export function spelledOut(
 ): { action: MappingEntry | undefined; mapping: MappingNode } {
   if (!isAction(entry.key)) return { action: entry, mapping }
   const action = moduleEntry(entry, reader)
-  if (action && !actionNames(reader.customModules).has(action.key)) {
-    const guess = didYouMean(action.key, actionNames(reader.customModules).names)
+  if (action && !actionNames(reader.library).has(action.key)) {
+    const guess = didYouMean(action.key, actionNames(reader.library).names)
     reader.report({
       code: 'unknown-module',
       message: `'${action.key}' is not a module`,

@@ -1,7 +1,7 @@
 import type { Diagnostic, Report } from '../../errors.js'
 import type { Compiled } from '../../expression/compiled.js'
 import { compileExpression, compileJinjaExpression, compileNode, isJinja } from '../../expression/index.js'
-import type { CustomModules } from '../../modules/registry.js'
+import type { Library } from '../../modules/library.js'
 import type { Files } from '../../syntax/files.js'
 import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
 import { isNull } from '../../syntax/read.js'
@@ -23,7 +23,7 @@ export interface Reader {
   readonly report: Report
   /** `-e`. */
   readonly extraVars: Layer
-  readonly customModules: CustomModules
+  readonly library: Library
   /** Folders that roles are looked for in, after those beside the playbook. */
   readonly rolePaths: readonly string[]
   /** Folders that hold collections, after the one beside the playbook. */

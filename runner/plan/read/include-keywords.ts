@@ -1,5 +1,5 @@
 import { isJinja } from '../../expression/language.js'
-import type { Span } from '../../syntax/source.js'
+import type { Span } from '../../source.js'
 import { inheritable, isLoop } from './keywords.js'
 
 const onImports: ReadonlySet<string> = new Set([

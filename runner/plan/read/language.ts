@@ -1,8 +1,8 @@
 import { resolve } from 'node:path'
 import { isJinja, languageIn, languageOfCondition, markJinja } from '../../expression/language.js'
+import type { SourceFile } from '../../source.js'
 import type { Files } from '../../syntax/files.js'
 import type { Node } from '../../syntax/node.js'
-import type { SourceFile } from '../../syntax/source.js'
 import { parseYaml } from '../../syntax/yaml.js'
 
 type Language = ReturnType<typeof languageIn>

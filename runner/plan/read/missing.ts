@@ -1,8 +1,8 @@
 import { didYouMean } from '../../errors.js'
 import { isJinja } from '../../expression/language.js'
 import { unsupportedReason } from '../../modules/kit/unsupported-arguments.js'
+import type { Span } from '../../source.js'
 import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
-import type { Span } from '../../syntax/source.js'
 import { argumentNames } from './action-arguments.js'
 import { actionNames, directives, type FoundModule, lookUpModule, plainName } from './action-names.js'
 import { isOtherModule } from './ansible-modules.js'
@@ -70,12 +70,12 @@ function missingIn(action: MappingEntry, task: MappingNode, reader: Reader): str
     return refused && `'${refused.key}' cannot be used with '${name}'`
   }
   if (directives.has(name) || name === 'meta' || name === 'block') return undefined
-  const found = lookUpModule(action.key, reader.customModules)
+  const found = lookUpModule(action.key, reader.library)
   if (!found) {
     const isMisspelt =
       !action.key.includes('.') &&
       !isOtherModule(action.key) &&
-      didYouMean(action.key, actionNames(reader.customModules).names) !== undefined
+      didYouMean(action.key, actionNames(reader.library).names) !== undefined
     return isMisspelt ? undefined : `there is no module ${action.key}`
   }
   const unknown = givenArguments(found, action, task).find((key) => isUnknown(found, key))

@@ -1,6 +1,5 @@
 import { didYouMean } from '../../errors.js'
 import type { Compiled } from '../../expression/compiled.js'
-import { findModule } from '../../modules/registry.js'
 import type { MappingNode, Node } from '../../syntax/node.js'
 import { asBoolean, asMapping } from '../../syntax/read.js'
 import type { Layer } from '../../vars/layers.js'
@@ -15,6 +14,7 @@ import {
   strategies,
 } from '../plays.js'
 import { readAction } from './action.js'
+import { lookUpModule } from './action-names.js'
 import { type ParseContext, type PlayParts, type Reader, readValue } from './context.js'
 import { addRoleHandlers, onlyHandlers, readRoleEntry } from './imports.js'
 import { extendContext, inheritKeywords } from './inherit.js'
@@ -142,10 +142,9 @@ const gatheringKeys = ['gather_subset', 'gather_timeout', 'fact_path']
 
 function readGatheringAction(mapping: MappingNode, keywords: Keywords, reader: Reader): Action {
   const entries = mapping.entries.filter(({ key }) => gatheringKeys.includes(key))
-  const module = findModule('setup')!
   const entry = { key: 'setup', keySpan: mapping.span, value: { ...mapping, entries } }
   const none: MappingNode = { ...mapping, entries: [] }
-  return readAction({ kind: 'module', module }, entry, none, keywords.module_defaults, reader)
+  return readAction(lookUpModule('setup', reader.library)!, entry, none, keywords.module_defaults, reader)
 }
 
 function readSerial(node: Node | undefined, reader: Reader): Compiled[] {

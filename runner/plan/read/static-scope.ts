@@ -1,14 +1,13 @@
-import type { Effects } from '../../expression/compiled.js'
 import type { Inventory } from '../../inventory/inventory.js'
 import type { Layer } from '../../vars/layers.js'
-import { createScope, type HostScope } from '../../vars/scope.js'
+import { type Calls, createScope, type HostScope } from '../../vars/scope.js'
 
 /** A host's variables outside of any run: what only a run knows, such as facts, is missing. */
 export function staticScope(
   inventory: Inventory,
   host: string,
   layers: readonly Layer[],
-  effects?: Effects,
+  calls?: Calls,
 ): HostScope {
   const groups = () =>
     Object.fromEntries([...inventory.groups.keys()].map((name) => [name, inventory.hostsOf(name)]))
@@ -16,7 +15,7 @@ export function staticScope(
   const view = (other: string): object => {
     const known = views.get(other)
     if (known) return known
-    const scope = staticScope(inventory, other, layers, effects)
+    const scope = staticScope(inventory, other, layers, calls)
     const made = new Proxy(Object.create(null) as object, {
       get: (_, key) => (typeof key === 'string' ? scope.lookup(key)?.value : undefined),
       has: (_, key) => typeof key === 'string' && scope.lookup(key) !== undefined,
@@ -39,5 +38,5 @@ export function staticScope(
     ['hostvars', hostvars],
     ['inventory_dir', () => inventory.dir],
   ])
-  return createScope([...inventory.layersFor(host), ...layers], magic, undefined, effects)
+  return createScope([...inventory.layersFor(host), ...layers], magic, calls)
 }

@@ -23,7 +23,9 @@ export function staticText(
       .set('ansible_collection_name', () => collectionOf(role.path))
       .set('ansible_parent_role_names', () => role.parents.map(({ name }) => name))
   try {
-    const value = readValue(node, reader).evaluate(createScope([...layers, reader.extraVars], magic))
+    const value = readValue(node, reader).evaluate(
+      createScope([...layers, reader.extraVars], magic, { functions: reader.library.functions }),
+    )
     if (typeof value === 'string' && value !== '') return value
     reader.report({ code: 'structure', message: `${what} must be text`, span: node.span })
   } catch (error) {

@@ -3,10 +3,10 @@ import type { Report } from '../../errors.js'
 import type { Compiled } from '../../expression/compiled.js'
 import { isJinja } from '../../expression/language.js'
 import { addHostModule } from '../../modules/control/add-host.js'
+import type { Span } from '../../source.js'
 import { reportingMemo } from '../../syntax/memo.js'
 import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
 import { asMapping } from '../../syntax/read.js'
-import type { Span } from '../../syntax/source.js'
 import { parseYaml } from '../../syntax/yaml.js'
 import type { Layer } from '../../vars/layers.js'
 import { variablesFromNode } from '../../vars/variables.js'
@@ -73,7 +73,7 @@ function readTaskOrBlock(written: MappingNode, context: ParseContext, outer: Rea
   const { reader, errors } = recordErrors(outer)
   const mapping = deferMissing(withPlainLoops(written), context, reader)
   const place = context.handler ? 'handler' : 'task'
-  checkKeys(mapping, place, reader, actionNames(reader.customModules))
+  checkKeys(mapping, place, reader, actionNames(reader.library))
   const found = actionEntry(mapping, reader)
   const { action, mapping: task } = found
     ? spelledOut(found, mapping, reader)
@@ -92,7 +92,7 @@ function readTaskOrBlock(written: MappingNode, context: ParseContext, outer: Rea
 /** The one key that names a module. */
 function actionEntry(mapping: MappingNode, reader: Reader): MappingEntry | undefined {
   const found = mapping.entries.filter(
-    ({ key }) => isAction(key) || (actionNames(reader.customModules).has(key) && !supported.task.has(key)),
+    ({ key }) => isAction(key) || (actionNames(reader.library).has(key) && !supported.task.has(key)),
   )
   const [first, second] = found
   if (second)
@@ -156,7 +156,7 @@ function readTask(
   context: ParseContext,
   reader: Reader,
 ): Task | undefined {
-  const found = lookUpModule(entry.key, reader.customModules)
+  const found = lookUpModule(entry.key, reader.library)
   const frame = found && taskFrame(mapping, context, reader)
   const late = lateReader(mapping, context, reader)
   if (!frame) return undefined

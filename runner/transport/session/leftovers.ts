@@ -11,7 +11,7 @@ const lists = listTemplate.replace(/X+$/, '*')
  * sh: a kept shell removes its uploads when it ends, however that comes about, and lists them while it lives.
  * - `tsplay_note`: writes the list, after `tsplay_parts` has changed: quoted words.
  * - `tsplay_sweep`: removes what is in the lists of shells that have ended. The first line of a list has the shell and when that
- *   began; in other users' lists nobody looks.
+ *   began; other users' lists are ignored.
  */
 export const leftoverFunctions = `tsplay_parts=
 tsplay_list=

@@ -3,8 +3,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { runApp } from '../../../runner/app.js'
-import { optionTable, parseOptions, refusedOptions } from '../../../runner/cli/options.js'
+import { optionTable } from '../../../runner/app/options/options.js'
+import { runApp } from '../../../runner/app/run.js'
+import { parseOptions, refusedOptions } from '../../../runner/cli/parse-options.js'
 import { isRecording, Recording } from '../../support/ansible/recording.js'
 import { temporaryFolder } from '../../support/playbook.js'
 

@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import type { Controller, ResultFields } from '../../../runner/modules/kit/module.js'
-import { findModule } from '../../../runner/modules/registry.js'
 import { localController, runModule } from '../../support/cases.js'
+import { findModule } from '../../support/library.js'
 import type { LabModuleHost } from './hosts.js'
 
 const nowhere = localController('/nowhere')

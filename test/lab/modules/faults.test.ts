@@ -90,7 +90,7 @@ test('every module that writes a file, or renames one, is here', () => {
     const source = /^(?!kubernetes)[a-z]+\/[^/]+\.ts$/.test(one)
       ? readFileSync(join(modules, one), 'utf8')
       : ''
-    return /defineModule/.test(source) && /lib\/(apply|write|text-file)\.js|mv -f/.test(source)
+    return /defineModule/.test(source) && /(lib\/(apply|write)|edit\/text-file)\.js|mv -f/.test(source)
   })
   const listed = new Set([...ofKeys, ...[...writers, ...inEtc].map(({ module }) => module as string)])
   expect(

@@ -36,7 +36,7 @@ test('firewalld is needed', async () => {
   await play({ name: 'firewalld', state: 'started' }, true, 'systemd')
 })
 
-test.each(shellNames)('ports, sources, rules and zones, now and for ever, under %s', async (shell) => {
+test.each(shellNames)('ports, sources, rules and zones, runtime and permanent, under %s', async (shell) => {
   await host.close()
   host = await connectWithShell(lab, 'agent-1', shell)
   await sh('rm -f /etc/firewalld/zones/*; firewall-cmd --reload')

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { modules } from '../../../runner/modules/registry.js'
 import { type Bench, runModule, withPlaces } from '../../support/cases.js'
 import { type HostileArguments, hostileArguments, hostileValues } from '../../support/hostile.js'
+import { modules } from '../../support/library.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { labBench } from './bench.js'

@@ -29,7 +29,7 @@ const inventory = (): string => {
 /** Parts of the role, without its refusal: what the lab's control groups cannot do, delegation, comes last in one of them. */
 const partsOf = (...parts: object[]): string => {
   const look = {
-    script: `${root}roles/k3s_rootless/files/look.sh debian`,
+    script: `${root}roles/k3s_rootless/files/probe.sh debian`,
     changed_when: false,
     register: 'k3s_rootless_look',
   }

@@ -14,7 +14,7 @@ afterAll(async () => {
   await Promise.all(nodes.map((name) => lab.fresh(name)))
 })
 
-// The lab's stand-in for k3s runs no containers. What the test finds on a real cluster is in test/unit/k3s/verify.test.ts.
+// The lab's stand-in for k3s runs no containers. What the test finds on a real cluster is in test/unit/roles/lib/verify.test.ts.
 it('where no pods run, tells which nodes and what that leaves unproven, and leaves nothing behind', async () => {
   const inventory = readInventory(lab)
   for (const { hosts } of Object.values(inventory.k3s_cluster.children))

@@ -2,10 +2,15 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { bareTask } from '../../../scripts/bench/bare-scripts.js'
-import { renderInventory } from '../../../scripts/bench/inventory.js'
-import { mixChanges, mixTasks, renderPlaybook, renderTemplated } from '../../../scripts/bench/mix-tasks.js'
+import { renderInventory } from '../../../scripts/bench/lib/inventory.js'
+import {
+  mixChanges,
+  mixTasks,
+  renderPlaybook,
+  renderTemplated,
+} from '../../../scripts/bench/lib/mix-tasks.js'
+import { checkRecap, readRecap } from '../../../scripts/bench/lib/recap.js'
 import { runAnyway, runProcess } from '../../../scripts/bench/process.js'
-import { checkRecap, readRecap } from '../../../scripts/bench/recap.js'
 import { play } from '../../support/playbook.js'
 
 describe('the mix', () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { mixTasks } from '../../../scripts/bench/mix-tasks.js'
+import { mixTasks } from '../../../scripts/bench/lib/mix-tasks.js'
 import { checkResults } from '../../../scripts/bench/pyinfra.js'
 
 const results = (totals: string) => `--> Results:

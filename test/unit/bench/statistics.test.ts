@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { median, slope, withTarget } from '../../../scripts/bench/statistics.js'
+import { median, slope, withTarget } from '../../../scripts/bench/lib/statistics.js'
 
 describe('median', () => {
   it('is the middle, in whatever order', () => {

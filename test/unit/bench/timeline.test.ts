@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { timeline } from '../../../scripts/bench/timeline.js'
+import { timeline } from '../../../scripts/bench/lib/timeline.js'
 
 const task = (id: number, name: string) => ({ id, name, module: 'command', at: 'a:1:1', handler: false })
 const result = (host: string, status: string, durationMs: number) => ({

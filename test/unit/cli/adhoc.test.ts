@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { runApp } from '../../../runner/app.js'
+import { runApp } from '../../../runner/app/run.js'
 import { adhocRun, isAdhoc } from '../../../runner/cli/commands/adhoc.js'
 import { InputError } from '../../../runner/errors.js'
 import { temporaryFolder } from '../../support/playbook.js'

@@ -2,8 +2,8 @@ import { chmodSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { readAnsibleSettings } from '../../../runner/cli/ansible/settings.js'
-import { parseOptions } from '../../../runner/cli/options.js'
+import { readAnsibleSettings } from '../../../runner/app/options/ansible-settings.js'
+import { parseOptions } from '../../../runner/cli/parse-options.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
 function settingsOf(cfg: string, env: Record<string, string> = {}) {

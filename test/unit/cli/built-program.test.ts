@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { Script } from 'node:vm'
 import { expect, it } from 'vitest'
 import { optimizingFlags } from '../../../scripts/bundle/built-program.js'
-import { codeKeeper, ownCodePath } from '../../../scripts/bundle/own-code.js'
+import { codeKeeper, ownCodePath } from '../../../scripts/bundle/code-cache.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
 it('sets only flags that this V8 knows', () => {

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { expect, it } from 'vitest'
-import { nextCommand } from '../../../runner/cli/next-command.js'
+import { nextCommand } from '../../../runner/app/next-command.js'
 import { emptyStats } from '../../../runner/engine/host/stats.js'
 import { nextLine } from '../../../runner/report/recap.js'
 import { play } from '../../support/playbook.js'

@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { readAnsibleSettings } from '../../../runner/cli/ansible/settings.js'
-import { parseOptions } from '../../../runner/cli/options.js'
-import { readPasswords } from '../../../runner/cli/passwords.js'
+import { readAnsibleSettings } from '../../../runner/app/options/ansible-settings.js'
+import { readPasswords } from '../../../runner/app/passwords.js'
+import { parseOptions } from '../../../runner/cli/parse-options.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
 function optionsWith(config: string | Buffer) {

@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest'
-import { controlModules } from '../../../runner/modules/control/index.js'
 import { type ArgumentDoc, argumentsOf } from '../../../runner/modules/kit/doc.js'
 import type { AnyModule } from '../../../runner/modules/kit/module.js'
-import { modules } from '../../../runner/modules/registry.js'
 import { directiveDocs } from '../../../runner/plan/read/directives.js'
+import { controlModules, modules } from '../../support/library.js'
 
 const all = [
   ...Object.values(modules),

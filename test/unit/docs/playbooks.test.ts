@@ -2,12 +2,12 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { type ArgumentOption, checkOption } from '../../../runner/modules/control/validate-argument-spec.js'
-import { optionsOf } from '../../../scripts/docs/roles.js'
+import { optionsOf, shippedRoles } from '../../../scripts/docs/roles.js'
 
 const here = new URL('../../../', import.meta.url)
 const read = (path: string): string => readFileSync(new URL(path, here), 'utf8')
 const playbooks = readdirSync(new URL('playbooks/', here)).filter((name) => name.endsWith('.yaml'))
-const roles = readdirSync(new URL('roles/', here))
+const roles = shippedRoles()
 const operate = read('docs/operate.md')
 const configure = read('docs/configure.md')
 

@@ -1,9 +1,9 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { rolePages } from '../../../scripts/docs/roles.js'
+import { rolePages, shippedRoles } from '../../../scripts/docs/roles.js'
 
 const here = new URL('../../../', import.meta.url)
-const roles = readdirSync(new URL('roles/', here))
+const roles = shippedRoles()
 
 /** What is between fences, each with its language: '' for commands. */
 const blocksOf = (text: string) =>

@@ -9,7 +9,7 @@ import {
   type TemplateOptions,
   type TextOptions,
 } from '../../../runner/expression/index.js'
-import { position } from '../../../runner/syntax/source.js'
+import { position } from '../../../runner/source.js'
 import { brief, read, source } from '../syntax/support.js'
 
 /** A scope over plain data. */

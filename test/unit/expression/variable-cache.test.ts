@@ -5,7 +5,8 @@ import { describe, expect, it } from 'vitest'
 import { compileNode, constant } from '../../../runner/expression/index.js'
 import type { Memory } from '../../../runner/expression/variable-cache.js'
 import type { Layer } from '../../../runner/vars/layers.js'
-import { createScope } from '../../../runner/vars/scope.js'
+import { createSharingScope } from '../../../runner/vars/scope.js'
+import { stackOf } from '../../../runner/vars/stack.js'
 import { play } from '../../support/playbook.js'
 import { read } from '../syntax/support.js'
 
@@ -25,7 +26,7 @@ function scopes(computed: Readonly<Record<string, string>>) {
       { name: 'set-fact', vars: new Map(facts) },
     ] satisfies Layer[]
     const magic = new Map([['play_hosts', () => ['h1', 'h2'].slice(0, Number(set.hosts ?? 2))]])
-    return createScope(layers, magic, memory)
+    return createSharingScope({ stack: stackOf(layers), magic, memory })
   }
 }
 

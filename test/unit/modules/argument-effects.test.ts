@@ -28,7 +28,7 @@ const excused = new Set(Object.values(harmless).flatMap((names) => names.split('
 const root = resolve(import.meta.dirname, '../../../runner/modules')
 const sources = new Map(
   readdirSync(root, { recursive: true, encoding: 'utf8' })
-    .filter((path) => path.endsWith('.ts') && !/^(control|kit|k3s)\//.test(path))
+    .filter((path) => path.endsWith('.ts') && !/^(control|kit)\//.test(path))
     .map((path) => [join(root, path), readFileSync(join(root, path), 'utf8')]),
 )
 
@@ -45,11 +45,13 @@ function codeOf(entry: string): string {
 }
 
 // yum_repository writes all its arguments to the file, whatever their names.
-const checked = Object.values(modules).filter(({ name }) => !/^(k3s_|yum_repository)/.test(name))
+const checked = Object.values(modules).filter(({ name }) => name !== 'yum_repository')
 
 test.each(checked)('$name reads each of its arguments', (module) => {
   const code = codeOf(
-    [...sources.keys()].find((path) => sources.get(path)!.includes(`\n  name: '${module.name}',`))!,
+    [...sources.keys()].find((path) =>
+      new RegExp(`\n {2,4}name: '${module.name}',`).test(sources.get(path)!),
+    )!,
   )
   const unread = argumentsOf(module).filter(
     ({ name, description }) =>

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { expect, test } from 'vitest'
-import { modules } from '../../../runner/modules/registry.js'
 import { readCases } from '../../support/cases.js'
+import { modules } from '../../support/library.js'
 
 const root = resolve(import.meta.dirname, '../../..')
 const read = readCases(resolve(root, 'test/cases'))

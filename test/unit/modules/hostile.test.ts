@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { argumentsOf } from '../../../runner/modules/kit/doc.js'
-import { findModule, modules } from '../../../runner/modules/registry.js'
 import {
   argumentsWith,
   hostileValues,
@@ -9,6 +8,7 @@ import {
   refusedFor,
   validArguments,
 } from '../../support/hostile.js'
+import { findModule, modules } from '../../support/library.js'
 
 /** Text that is written into a file may hold any byte. */
 const contents = ['copy.content']

@@ -1,11 +1,11 @@
 import { cpSync, mkdtempSync, readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { runApp } from '../../../runner/app.js'
-import { parseOptions } from '../../../runner/cli/options.js'
+import { runApp } from '../../../runner/app/run.js'
+import { parseOptions } from '../../../runner/cli/parse-options.js'
 import { InputError } from '../../../runner/errors.js'
+import { position } from '../../../runner/source.js'
 import type { Files } from '../../../runner/syntax/files.js'
-import { position } from '../../../runner/syntax/source.js'
 import { unchangingFiles } from '../../support/shipped-files.js'
 
 /** One mistake in what ships: files that are added or changed, and what the message must say. */

@@ -76,7 +76,7 @@ describe('the plain reporter', () => {
     expect(text.match(/it failed/g)).toHaveLength(1)
   })
 
-  it('takes failures for one that differ in the name or address of the host alone', () => {
+  it('groups failures that differ only by host', () => {
     const lost = (host: string, address: string) =>
       result(host, { status: 'unreachable', summary: [], message: `${host} (${address}:22) does not answer` })
     const text = shown([lost('db', '10.0.0.1'), lost('web', '10.0.0.2')])

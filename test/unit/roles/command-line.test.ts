@@ -3,6 +3,7 @@ import { resolve } from 'node:path'
 import { expect, it } from 'vitest'
 import { loadPlan } from '../../../runner/plan/load.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
+import { shippedRoles } from '../../../scripts/docs/roles.js'
 
 const root = resolve(import.meta.dirname, '../../..')
 const names = (folder: string) => readdirSync(resolve(root, folder)).filter((name) => !name.startsWith('.'))
@@ -13,7 +14,7 @@ const words: Readonly<Record<string, string>> = { bool: 'yes', int: '5', float: 
 /** Every variable of the roles that is no text, as `-e name=word` gives it. */
 function typedWords(): Map<string, string> {
   const given = new Map<string, string>()
-  for (const role of names('roles')) {
+  for (const role of shippedRoles()) {
     const spec = readFileSync(resolve(root, 'roles', role, 'meta/argument_specs.yaml'), 'utf8')
     for (const [, name, type] of spec.matchAll(/^ {6}(\w+): \{ type: (bool|int|float)\b(?!.*choices)/gm))
       given.set(name!, words[type!]!)

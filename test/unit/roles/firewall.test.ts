@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { k3sFirewallPlanModule } from '../../../runner/modules/k3s/firewall-plan.js'
+import { k3sFirewallPlanModule } from '../../../roles/firewall/library/k3s_firewall_plan.js'
 import { type Given, onEach } from './variables.js'
 
 const comment = 'tsplay k3s'

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import { settingsProblems } from '../../../runner/k3s/matching-settings.js'
-import { runningConfig, type ServerFiles } from '../../../runner/k3s/running-config.js'
+import { settingsProblems } from '../../../roles/k3s_upgrade/lib/matching-settings.js'
+import { runningConfig, type ServerFiles } from '../../../roles/k3s_upgrade/lib/running-config.js'
 import { play } from '../../support/playbook.js'
 
 const roles = fileURLToPath(new URL('../../../roles/', import.meta.url))

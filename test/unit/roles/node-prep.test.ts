@@ -147,7 +147,7 @@ describe.each(shells())('the look at a host, under $name', ({ argv, env, close }
     })
     const files = ['ours', 'theirs', 'empty', 'none'].map((name) => `${dir}/${name}.yaml`)
     const [command, ...rest] = argv
-    const words = [...rest, `${roles}node_prep/files/look.sh`, '', files.join(' ')]
+    const words = [...rest, `${roles}node_prep/files/probe.sh`, '', files.join(' ')]
     const { status, stdout, stderr } = spawnSync(command!, words, { encoding: 'utf8', env })
     expect([status, stderr]).toEqual([0, ''])
     expect(stdout.split('\n').filter((line) => line.startsWith('ours '))).toEqual([`ours ${files[0]}`])

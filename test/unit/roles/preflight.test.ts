@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { k3sPreflightModule } from '../../../runner/modules/k3s/preflight.js'
+import { k3sPreflightModule } from '../../../roles/preflight/library/k3s_preflight.js'
 import { type Given, onEach } from './variables.js'
 
 /** What `setup` finds on a host that can be a node. */

@@ -3,7 +3,7 @@ import { symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import { runtimeProblems } from '../../../runner/k3s/runtime.js'
+import { runtimeProblems } from '../../../roles/k3s_cluster/lib/runtime.js'
 import { shells } from '../../support/cases.js'
 import { play, temporaryFolder } from '../../support/playbook.js'
 
@@ -162,7 +162,7 @@ describe('what the k3s of a host is told of its runtime', () => {
     ],
   ])('%s', (_, files, said) => {
     const dir = temporaryFolder(files)
-    const words = [`${roles}cgroup_driver/files/look.sh`, `${dir}/etc`, `${dir}/data`, `${dir}/service`]
+    const words = [`${roles}cgroup_driver/files/probe.sh`, `${dir}/etc`, `${dir}/data`, `${dir}/service`]
     for (const { name, argv, env, close } of shells()) {
       const [program = '', ...args] = argv
       const { status, stdout, stderr } = spawnSync(program, [...args, ...words], { encoding: 'utf8', env })

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect } from 'vitest'
 import { constant } from '../../../runner/expression/index.js'
@@ -6,6 +6,7 @@ import type { MappingNode } from '../../../runner/syntax/node.js'
 import type { Layer } from '../../../runner/vars/layers.js'
 import { createScope, type HostScope } from '../../../runner/vars/scope.js'
 import { variablesFromNode } from '../../../runner/vars/variables.js'
+import { library } from '../../support/library.js'
 import { read } from '../syntax/support.js'
 
 const folder = fileURLToPath(new URL('../../../roles/', import.meta.url))
@@ -13,8 +14,8 @@ const folder = fileURLToPath(new URL('../../../roles/', import.meta.url))
 /** The variables of a role as it has them, of its defaults and its vars. */
 const layersOf = (role: string): Layer[] =>
   (['role-defaults', 'role-vars'] as const).map((name) => {
-    const file = `${folder}${role}/${name === 'role-vars' ? 'vars' : 'defaults'}/main.yaml`
-    const { node } = read(readFileSync(file, 'utf8'))
+    const main = `${folder}${role}/${name === 'role-vars' ? 'vars' : 'defaults'}/main`
+    const { node } = read(readFileSync(existsSync(main) ? `${main}/main.yaml` : `${main}.yaml`, 'utf8'))
     return { name, vars: variablesFromNode(node as MappingNode, name, () => expect.unreachable()) }
   })
 
@@ -45,6 +46,7 @@ export function onEach<Name extends string>(
     scopes[name] = createScope(
       [...layers, { name: 'set-fact', vars: new Map(own) }],
       new Map(Object.entries(all).map(([key, value]) => [key, () => value])),
+      { functions: library.functions },
     )
   }
   const found = Object.keys(hosts).map((name) => [name, scopes[name]!.lookup(variable)?.value])

@@ -7,6 +7,7 @@ import { schemaCommand } from '../../../runner/cli/commands/schema.js'
 import { supported } from '../../../runner/plan/read/keywords.js'
 import { jsonSchema, type SchemaName } from '../../../runner/schema/index.js'
 import { keywordDocs } from '../../../runner/schema/keywords.js'
+import { library } from '../../support/library.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
 const root = resolve(import.meta.dirname, '../../..')
@@ -15,7 +16,7 @@ const schemas = new Map<SchemaName, z.ZodType>()
 
 /** What is wrong with a file's content, by the schema. */
 function problems(name: SchemaName, content: unknown): readonly unknown[] {
-  const schema = schemas.get(name) ?? z.fromJSONSchema(jsonSchema(name) as never)
+  const schema = schemas.get(name) ?? z.fromJSONSchema(jsonSchema(name, library) as never)
   schemas.set(name, schema)
   return schema.safeParse(content).error?.issues ?? []
 }
@@ -55,7 +56,7 @@ it.each([
     const stream = { write: () => undefined }
     await schemaCommand(['--write', '.schemas'], { cwd, stdout: stream, stderr: stream })
     const written = readFileSync(`${cwd}/.schemas/${name}.schema.json`, 'utf8')
-    expect(JSON.parse(written)).toEqual(jsonSchema(name as SchemaName))
+    expect(JSON.parse(written)).toEqual(jsonSchema(name as SchemaName, library))
   },
 )
 
@@ -82,7 +83,9 @@ it('describes every keyword and argument', () => {
   const known = new Set(Object.values(supported).flatMap((names) => [...names]))
   expect([...known].filter((name) => !keywordDocs[name] && !name.startsWith('with_'))).toEqual([])
   expect(Object.keys(keywordDocs).filter((name) => !known.has(name))).toEqual([])
-  const { definitions } = jsonSchema('tasks') as { definitions: Record<string, { description?: string }> }
+  const { definitions } = jsonSchema('tasks', library) as {
+    definitions: Record<string, { description?: string }>
+  }
   expect(definitions.module_copy).toMatchObject({
     description: expect.any(String),
     anyOf: [{ properties: { dest: { description: expect.stringMatching(/./) } } }, {}],

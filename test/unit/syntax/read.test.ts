@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { type Diagnostic, InputError } from '../../../runner/errors.js'
+import { codeFrame } from '../../../runner/source.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
 import type { MappingNode } from '../../../runner/syntax/node.js'
 import {
@@ -13,7 +14,6 @@ import {
   asString,
   unknownKeys,
 } from '../../../runner/syntax/read.js'
-import { codeFrame } from '../../../runner/syntax/source.js'
 import { brief, read, source } from './support.js'
 
 describe('schema readers', () => {

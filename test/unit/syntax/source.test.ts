@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { formatDiagnostic } from '../../../runner/errors.js'
-import { codeFrame, type Span, withholdValues } from '../../../runner/syntax/source.js'
+import { codeFrame, type Span, withholdValues } from '../../../runner/source.js'
 
 function spanOf(text: string, marked: string, hides: boolean): Span {
   const file = { path: 'vars.yaml', text }

@@ -1,8 +1,8 @@
 import type { Diagnostic } from '../../../runner/errors.js'
+import { formatPosition, type SourceFile } from '../../../runner/source.js'
 import type { DirectoryEntry, Files } from '../../../runner/syntax/files.js'
 import type { Node } from '../../../runner/syntax/node.js'
 import { toPlain } from '../../../runner/syntax/read.js'
-import { formatPosition, type SourceFile } from '../../../runner/syntax/source.js'
 import { parseYaml } from '../../../runner/syntax/yaml.js'
 
 export interface Read {

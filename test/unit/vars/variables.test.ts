@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Diagnostic } from '../../../runner/errors.js'
+import { formatPosition } from '../../../runner/source.js'
 import type { MappingNode } from '../../../runner/syntax/node.js'
-import { formatPosition } from '../../../runner/syntax/source.js'
 import { variableProblem, variablesFromNode } from '../../../runner/vars/variables.js'
 import { brief, read } from '../syntax/support.js'
 

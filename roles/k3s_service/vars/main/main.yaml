@@ -22,26 +22,53 @@ k3s_joined_at: <%= /^https:\/\/\[?(.+?)\]?:([0-9]+)$/.exec(k3s_config.server ?? 
 k3s_env_file: >-
   <%= k3s_openrc ? k3s_config_dir + '/' + k3s_unit + '.env' : systemd_dir + '/' + k3s_unit + '.service.env' %>
 # `read`: k3s knows it only after a restart.
-k3s_service_files: <%= k3sServiceFiles(vars) %>
-k3s_registration: <%= k3sRegistration(vars) %>
+k3s_fixed_files:
+  - { src: k3s.service.ejs, dest: '<%= systemd_dir %>/<%= k3s_unit %>.service', mode: '0644', read: true, used: '<%= !k3s_openrc %>' }
+  - { src: openrc.ejs, dest: '/etc/init.d/<%= k3s_unit %>', mode: '0755', read: true, used: <%= k3s_openrc %> }
+  - { src: logrotate.ejs, dest: '/etc/logrotate.d/<%= k3s_unit %>', mode: '0644', read: false, used: <%= k3s_openrc %> }
+  - { src: environment.ejs, dest: <%= k3s_env_file %>, mode: '0600', read: true, used: true }
+  - { src: registration.yaml.ejs, dest: '<%= k3s_config_dir %>/config.yaml.d/<%= k3s_registration_file %>', mode: '0600', read: false, used: true }
+  - { src: psa.yaml.ejs, dest: <%= k3s_admission_file %>, mode: '0600', read: true, used: '<%= k3s_is_server && k3s_pod_security !== null %>' }
+k3s_given_files: >-
+  <%= Object.entries(k3s_files).map(([name, content]) => ({ src: 'file.ejs', dest: `${k3s_files_dir}/${name}`, mode: '0600', read: true, content })) %>
+k3s_service_files: <%= [...k3s_fixed_files.filter(file => file.used), ...k3s_given_files] %>
+k3s_registration: <%= k3sRegistration({ k3s_labels, k3s_node_taints }) %>
 # A node may not give itself labels of kubernetes.io and k8s.io but for these: it would not start. The API gives it the others.
-k3s_labels: <%= k3sLabels(vars) %>
+k3s_labels: <%= k3sLabels({ k3s_wanted_labels }) %>
 
 # kube-apiserver's admission configuration: the Pod Security Standard of namespaces that name none.
-k3s_admission: <%= k3sAdmission(vars) %>
+k3s_admission: <%= k3sAdmission({ k3s_pod_security }) %>
 
 # A secret of the user's own in the configuration is not known by name: then its text is not shown at all.
-k3s_config_secret: <%= k3sConfigSecret(vars) %>
+k3s_config_secret: <%= k3sConfigSecret({ k3s_token_given, k3s_user_config }) %>
 
 # Also where only loaded.yaml is used, by roles that change files themselves.
-k3s_restart: <%= k3sRestart(vars) %>
+k3s_restart: >-
+  <%= k3sRestart({
+    k3s_loaded: vars.k3s_loaded, k3s_started_early: vars.k3s_started_early, node_prep_written: vars.node_prep_written,
+    node_prep_gone: vars.node_prep_gone, k3s_config_file: vars.k3s_config_file, k3s_copied: vars.k3s_copied,
+    k3s_fetched: vars.k3s_fetched, k3s_runtime_files: vars.k3s_runtime_files, k3s_runtime_gone: vars.k3s_runtime_gone,
+    k3s_unit_files: vars.k3s_unit_files, k3s_nvidia: vars.k3s_nvidia
+  }) %>
 k3s_starts: <%= k3s_restart || vars.k3s_started_early === true || k3s_loaded.stdout_lines[3] !== 'running' %>
-# k3s keeps its own containerd and kubelet in step, unless it is told otherwise.
-k3s_drivers_may_differ: <%= k3sDriversMayDiffer(vars) %>
+# k3s keeps its own containerd and kubelet in step, unless the user overrides one.
+k3s_drivers_may_differ: >-
+  <%= k3sDriversMayDiffer({
+    container_runtime, cgroup_driver, k3s_kubelet_driver, containerd_config_template: vars.containerd_config_template,
+    containerd_config_extra: vars.containerd_config_extra
+  }) %>
 # A node that runs one release, or ran it until an upgrade failed or was cut, and shall run another.
-k3s_changes_release: <%= k3sChangesRelease(vars) %>
-k3s_drains: <%= k3sDrains(vars) %>
+k3s_changes_release: <%= k3sChangesRelease({ k3s_from_release, k3s_left_release, k3s_release, facts }) %>
+k3s_drains: >-
+  <%= k3sDrains({
+    k3s_is_node, k3s_members, k3s_changes_release, facts, k3s_upgrade_drain, k3s_from_release, k3s_release,
+    k3s_left_before: vars.k3s_left_before
+  }) %>
 # The first servers of a cluster may have no API that could be asked yet.
-k3s_can_ask: <%= k3sCanAsk(vars) %>
+k3s_can_ask: <%= k3sCanAsk({ k3s_is_node, k3s_kubectl_host, inventory_hostname, k3s_is_server, hostvars }) %>
 
-k3s_failure: <%= k3sFailure(vars) %>
+k3s_failure: >-
+  <%= k3sFailure({
+    k3s_unit, k3s_from_release, ansible_failed_result: vars.ansible_failed_result, k3s_said: vars.k3s_said,
+    k3s_rolled_back: vars.k3s_rolled_back
+  }) %>

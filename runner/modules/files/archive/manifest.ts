@@ -47,7 +47,7 @@ export function checkNames({ entries }: Manifest): void {
   }
 }
 
-/** A name without what makes no difference: where it stands once it is unpacked. */
+/** The normalized path of an entry. */
 export const plainPath = (path: string) => path.replace(/^(\.\/+)+/, '').replace(/\/+$/, '')
 
 /** Reads `tar -tv` of GNU or busybox. */
@@ -150,7 +150,7 @@ async function unpacked(source: Readable): Promise<AsyncIterable<Buffer>> {
     yield* { [Symbol.asyncIterator]: () => chunks }
   }
   if (first[0] !== 0x1f || first[1] !== 0x8b) return all()
-  // The one who reads is told what is wrong with either.
+  // Forward errors of both streams.
   return pipeline(Readable.from(all(), { objectMode: false }), createGunzip(), () => undefined)
 }
 

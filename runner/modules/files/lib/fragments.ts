@@ -70,7 +70,7 @@ const quickSum = sharedFunctions(`fs_quick() {
 `)
 
 /**
- * `fs_state PATH FOLLOW HASH`: prints what is there, as files/state.ts reads it. HASH yes: with the SHA-256 of a regular
+ * `fs_state PATH FOLLOW HASH`: prints what is there, as state.ts reads it. HASH yes: with the SHA-256 of a regular
  * file, which is then also in fs_sha; shown: without that, which saves the host a process. fs_file tells whether it is one.
  * With fs_large `yes` the file is probably a large one. What `stat` and `sha256sum` have said of the path already may stand in
  * fs_stat and fs_sum, for the next use alone.

@@ -1,4 +1,5 @@
-import type { Change, Difference } from '../../kit/module.js'
+import type { Difference } from '../../../events.js'
+import type { Change } from '../../kit/module.js'
 import { ModuleFailure } from '../../kit/module.js'
 import { attributesAfter, type WantedAttributes } from './attributes.js'
 import { textOf } from './content.js'

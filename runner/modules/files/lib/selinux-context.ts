@@ -56,7 +56,7 @@ fi
 `
 
 /**
- * `fs_context PATH FOLLOW`: prints the context as files/state.ts reads it, and with fs_policy `yes` the policy's, too.
+ * `fs_context PATH FOLLOW`: prints the context as state.ts reads it, and with fs_policy `yes` the policy's, too.
  * `matchpathcon` is on every host with SELinux.
  */
 export const contextFunction = sharedFunctions(`${findSelinux}fs_policy=no

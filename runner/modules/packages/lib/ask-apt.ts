@@ -1,6 +1,6 @@
 /**
  * What dpkg and apt say of packages. dpkg-query exits 1 for a name that it does not know, and 2 when it fails. `simulate` is
- * what apt-get is asked to play through (`dist-upgrade`); that takes no lock.
+ * the apt-get operation to simulate (`dist-upgrade`); that takes no lock.
  */
 export const askApt = `ask_deb() {
   fs_find "$deb" || { printf 'missing %s\\n' "$deb"; return 0; }

@@ -74,7 +74,7 @@ export async function probePackages(
   return readPackages(stdout.toString('utf8'))
 }
 
-/** What apt-get is asked to play through, where dpkg alone cannot tell what would happen. */
+/** The apt-get operation to simulate, if dpkg cannot predict the result. */
 function simulated({ upgrade, buildDep, autoremove, names, deb, options }: PackageSpec): string[] {
   if (upgrade !== undefined)
     return [...options, ...(autoremove ? ['--auto-remove'] : []), ...aptUpgrade(upgrade)]

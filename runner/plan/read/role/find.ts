@@ -1,6 +1,6 @@
 import { basename, dirname, resolve } from 'node:path'
 import { didYouMean } from '../../../errors.js'
-import type { Span } from '../../../syntax/source.js'
+import type { Span } from '../../../source.js'
 import type { ParseContext, Reader } from '../context.js'
 
 /** Where a role is named: the playbook's folder, and the role that names it. */

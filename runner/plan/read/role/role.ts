@@ -2,9 +2,9 @@ import { basename, resolve } from 'node:path'
 import { type Diagnostic, didYouMean, type Report } from '../../../errors.js'
 import { isJinja } from '../../../expression/language.js'
 import { filesBelow } from '../../../inventory/vars-files.js'
+import type { Span } from '../../../source.js'
 import type { MappingNode } from '../../../syntax/node.js'
 import { asBoolean, asMapping } from '../../../syntax/read.js'
-import type { Span } from '../../../syntax/source.js'
 import { parseYaml } from '../../../syntax/yaml.js'
 import type { Layer, Variable } from '../../../vars/layers.js'
 import { loadVariables } from '../../../vars/load.js'
@@ -95,7 +95,10 @@ function roleFile(
   reader: Reader,
 ): string | undefined {
   if (wanted === undefined) return mainFile(rolePath, folder, reader)
-  const candidates = ['', '.yaml', '.yml', '.json'].map((end) => resolve(rolePath, folder, `${wanted}${end}`))
+  const formerNames = resolve(rolePath, '../tsplay_aliases', folder, basename(rolePath))
+  const candidates = [resolve(rolePath, folder), formerNames].flatMap((dir) =>
+    ['', '.yaml', '.yml', '.json'].map((end) => resolve(dir, `${wanted}${end}`)),
+  )
   const found = candidates.find((candidate) => reader.files.isFile(candidate))
   if (found) return found
   const known = (reader.files.list(resolve(rolePath, folder)) ?? []).map((entry) =>

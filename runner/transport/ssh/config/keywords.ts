@@ -121,7 +121,7 @@ export function toFlag(value: string): boolean | undefined {
 
 const units: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3600, d: 86_400, w: 604_800 }
 
-/** A time of sshd_config(5), `90`, `1m30s`, as seconds; `none` is 0. undefined when it is none. */
+/** A time of sshd_config(5), `90`, `1m30s`, as seconds; `none` is 0. undefined if invalid. */
 export function toSeconds(value: string): number | undefined {
   if (value.toLowerCase() === 'none') return 0
   if (!/^(?:\d+[smhdw]?)+$/i.test(value)) return undefined

@@ -16,7 +16,7 @@ test.each([
   ['all,!local', factGroups.filter((group) => group !== 'local')],
   ['!network,network', ['min', 'network']],
   ['facter', ['min']],
-])('gather_subset: %s', (subset, groups) => expect(groupsOf(subset.split(','))).toEqual(groups))
+])('gather_subset: %s', (subset, groups) => expect(groupsOf(subset.split(','), factGroups)).toEqual(groups))
 
 test('a group that is not there is refused before the run', () => {
   expect(setup.args.safeParse({ gather_subset: ['networks'] }).success).toBe(false)

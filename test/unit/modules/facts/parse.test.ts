@@ -3,7 +3,7 @@ import { readCgroup, readMounts } from '../../../../runner/modules/facts/hardwar
 import { readNetwork } from '../../../../runner/modules/facts/network.js'
 import { readOs } from '../../../../runner/modules/facts/os.js'
 import { readFacts } from '../../../../runner/modules/facts/parse.js'
-import { readFirewall, readK3s } from '../../../../runner/modules/facts/services.js'
+import { readFirewall } from '../../../../runner/modules/facts/services.js'
 
 const asked = { startMs: 1_000_000, endMs: 1_000_100 }
 
@@ -14,7 +14,6 @@ test('an answer that was cut short is no facts', () => {
 test('a host that tells nothing has facts all the same', () => {
   expect(readFacts('== time\n1000000000000000000\n== end\n', asked)).toMatchObject({
     arch: '',
-    k3s: { installed: null, role: null, unit: null, service: null, server: null },
     network: { default_ipv4: { address: null } },
     firewall: { ufw: 'absent', iptables: 'absent' },
     time: { epoch: 1_000_000_000 },
@@ -155,15 +154,4 @@ test('firewalls and k3s', () => {
   })
   const none = { ufw: [], firewalld: [], nftables: [], tables: [], iptables: 'iptables v1.4.21', filter: [] }
   expect(readFirewall(none)).toMatchObject({ nftables: 'absent', iptables: 'legacy', iptables_policy: null })
-  const server = 'https://[2001:db8::11]:6443'
-  const config = [`server: "${server}"`, "node-ip: '192.0.2.12,2001:db8::12'", 'flannel-iface: eth1']
-  expect(readK3s('k3s version v1.34.2+k3s1 (abcdef)', ['k3s-agent active'], config)).toEqual({
-    installed: 'v1.34.2+k3s1',
-    role: 'agent',
-    unit: 'k3s-agent',
-    service: 'active',
-    server,
-    node_ip: '192.0.2.12,2001:db8::12',
-    flannel_iface: 'eth1',
-  })
 })

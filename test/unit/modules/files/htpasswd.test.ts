@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isHashOf, schemes } from '../../../../runner/modules/files/lib/htpasswd.js'
+import { isHashOf, schemes } from '../../../../runner/modules/files/edit/htpasswd.js'
 
 // Made with `openssl passwd -salt abcdefgh` and each of -apr1, -1, -5 and -6.
 test.each([

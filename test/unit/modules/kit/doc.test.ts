@@ -4,11 +4,11 @@ import { runDoc } from '../../../../runner/cli/commands/doc.js'
 import { argumentsOf, docMarkdown, docText } from '../../../../runner/modules/kit/doc.js'
 import type { AnyModule } from '../../../../runner/modules/kit/module.js'
 import { unsupportedArguments } from '../../../../runner/modules/kit/unsupported-arguments.js'
-import { findModule, modules } from '../../../../runner/modules/registry.js'
 import { metaActions } from '../../../../runner/plan/plays.js'
 import { directives } from '../../../../runner/plan/read/action-names.js'
 import { directiveDocs } from '../../../../runner/plan/read/directives.js'
 import { roleFlags, roleNames } from '../../../../runner/plan/read/include.js'
+import { findModule, modules } from '../../../support/library.js'
 
 const told = async (...names: string[]) => {
   let page = ''

@@ -7,8 +7,9 @@ import { modeAfter } from '../../../../runner/modules/files/lib/mode.js'
 import { problemsOf } from '../../../../runner/modules/kit/problems.js'
 import { bool, mode, path, seconds, text, textList } from '../../../../runner/modules/kit/schema.js'
 import { joinWords, splitShellWords } from '../../../../runner/modules/kit/shell-words.js'
-import { findModule, moduleAliases, modules } from '../../../../runner/modules/registry.js'
+import { moduleAliases } from '../../../../runner/modules/registry.js'
 import { anyText } from '../../../support/any-text.js'
+import { findModule, modules } from '../../../support/library.js'
 
 describe('modes', () => {
   test.each([

@@ -58,7 +58,7 @@ describe.each(kinds)('jobs under $name', ({ argv, env }) => {
     expect(readFileSync(join(folder, 'stdout'), 'utf8')).toBe('0027\nout\n')
   })
 
-  it('are lost where their keeper is no more', async () => {
+  it('reports a job as lost if its supervisor died', async () => {
     const home = temporaryFolder()
     const host = localHost(argv, { ...env, HOME: home })
     const folder = await startJob(host, 'j1', { body: 'sleep 5' }, note)
@@ -81,7 +81,7 @@ describe('the answer of a host', () => {
     expect(`${(report as { completed?: { stdout: Buffer } }).completed?.stdout}`).toBe('\nstate lost\n\n')
   })
 
-  it('is refused where it is none', () => {
+  it('rejects malformed output', () => {
     expect(() => answer('state running\nfolder /f\nabout {\n\n')).toThrow('cannot be read')
     expect(() => answer(`state finished\nfolder /f\nabout ${JSON.stringify(note)}\n\n`)).toThrow('damaged')
   })

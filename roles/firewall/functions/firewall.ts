@@ -1,0 +1,120 @@
+import { isIP } from 'node:net'
+import { pure } from 'tsplay'
+import type {
+  FirewallPeer,
+  HostFacts,
+  Hosts,
+  HostVars,
+  NftRule,
+  TaskResult,
+  Text,
+  UfwRule,
+} from 'tsplay/roles/k3s_cluster/lib/types.js'
+
+/** The other nodes, for the module k3s_firewall_plan. */
+export const k3sFirewallPeers = pure(
+  (input: {
+    firewall_nodes: Hosts
+    inventory_hostname: string
+    k3s_servers: Hosts
+    hostvars: HostVars<{
+      firewall_node_ips: readonly string[]
+      firewall_external_ips: readonly string[]
+      facts: HostFacts
+    }>
+    k3s_addresses: Readonly<Record<string, string>>
+    firewall_seen: Hosts
+  }) =>
+    input.firewall_nodes
+      .filter((host) => host !== input.inventory_hostname)
+      .map((host) => {
+        const peer = input.hostvars[host]!
+        return {
+          host,
+          server: input.k3s_servers.includes(host),
+          node_ips: peer.firewall_node_ips,
+          external_ips: peer.firewall_external_ips,
+          address: input.k3s_addresses[host],
+          facts: input.firewall_seen.includes(host) ? (peer.facts.network ?? {}) : null,
+        }
+      }),
+)
+
+/** Addresses of load balancers. A removed server does not count, although api_endpoint may still be its address. */
+export const k3sLoadBalancers = pure(
+  (input: {
+    firewall_balancer: string
+    firewall_balancer_name: string
+    firewall_gone: readonly string[]
+    groups: Readonly<Record<string, Hosts>>
+    server_group: string
+    hostvars: HostVars<{ k3s_node_ip: Text; ansible_host?: string }>
+    firewall_resolved?: TaskResult
+  }) => {
+    const resolved = (input.firewall_resolved?.stdout_lines ?? []).map((line) => line.split(' ')[0]!)
+    const found = input.firewall_balancer_name === '' ? [input.firewall_balancer] : resolved
+    const servers = (input.groups[input.server_group] ?? []).flatMap((host) => {
+      const { k3s_node_ip: nodeIp, ansible_host: address } = input.hostvars[host]!
+      return [...(nodeIp ?? '').split(','), address ?? host]
+    })
+    const known = ['', ...input.firewall_gone, ...servers]
+    return [...new Set(found)].filter((address) => !known.includes(address))
+  },
+)
+
+/** Nodes without any address that a rule could name. */
+export const k3sUnknownPeers = pure(
+  ({ firewall_peers: peers }: { firewall_peers: readonly FirewallPeer[] }) =>
+    peers
+      .filter(({ node_ips: own, address, facts }) =>
+        [...own, address, facts?.default_ipv4?.address].every((each) => isIP(each ?? '') === 0),
+      )
+      .map(({ host }) => host),
+)
+
+/** The rules of nftables to write. The first is always written: that checks that the kernel has loaded the file. */
+export const k3sMissingRules = pure(
+  ({
+    firewall_plan: plan,
+    firewall_nft_now: present,
+  }: {
+    firewall_plan: { nftables: { close: readonly NftRule[] } }
+    firewall_nft_now: { rules: readonly NftRule[] }
+  }) =>
+    plan.nftables.close.filter(
+      (wanted, at) =>
+        at === 0 ||
+        !present.rules.some(({ comment, rule }) => comment === wanted.comment && rule === wanted.rule),
+    ),
+)
+
+/** Comments of the rules that no longer apply. */
+export const k3sOutdatedRules = pure(
+  ({
+    firewall_plan: plan,
+    firewall_nft: written,
+  }: {
+    firewall_plan: { nftables: { close: readonly NftRule[] } }
+    firewall_nft: { results: readonly { rules?: readonly NftRule[] }[] }
+  }) =>
+    (written.results.at(-1)!.rules ?? [])
+      .map(({ comment }) => comment)
+      .filter((comment) => !plan.nftables.close.some((wanted) => wanted.comment === comment)),
+)
+
+/** Whether ufw allows SSH: by its port, or by the name of the application. */
+export const k3sAllowsSsh = pure(
+  ({
+    firewall_now: present,
+    firewall_ssh_port: port,
+  }: {
+    firewall_now: { rules: readonly UfwRule[] }
+    firewall_ssh_port: number
+  }) =>
+    present.rules.some(
+      (rule) =>
+        ['allow', 'limit'].includes(rule.action) &&
+        rule.direction === 'in' &&
+        (['ssh', 'openssh'].includes(rule.app.toLowerCase()) || rule.port.split(',').includes(String(port))),
+    ),
+)

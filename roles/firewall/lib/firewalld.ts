@@ -1,0 +1,85 @@
+import { ipVersion } from 'tsplay/kit'
+import type { FirewallLine } from './open-ports.js'
+import type { AllowedSource } from './sources.js'
+
+/** A rich rule of firewalld that accepts. */
+export interface RichRule {
+  /** `ipv4`, `ipv6`; null: both. */
+  readonly family: string | null
+  readonly source: string | null
+  readonly destination: string | null
+  readonly port: string | null
+  readonly protocol: string | null
+}
+
+/** The policies of tsplay: one for input, one for forwarding. */
+const incoming = 'tsplay-k3s'
+const forwarded = 'tsplay-k3s-fwd'
+
+export type Policies = Readonly<Record<string, readonly RichRule[]>>
+
+const none: RichRule = { family: null, source: null, destination: null, port: null, protocol: null }
+const familyOf = (source: string): string => `ipv${ipVersion(source.split('/')[0])}`
+
+/** The rules of both policies. */
+export function richRules(table: readonly FirewallLine[], networks: readonly string[]): Policies {
+  const rules = table.flatMap((line) =>
+    line.from.flatMap((from) =>
+      line.ports.map((each): RichRule => {
+        const [port = '', protocol = ''] = each.split('/')
+        const source = from === 'any' ? {} : { family: familyOf(from), source: from }
+        return { ...none, ...source, port, protocol }
+      }),
+    ),
+  )
+  const byText = new Map(rules.map((rule) => [richText(rule), rule]))
+  return {
+    [incoming]: [
+      ...byText.values(),
+      ...networks.map((source) => ({ ...none, family: familyOf(source), source })),
+    ],
+    [forwarded]: networks.flatMap((cidr) => [
+      { ...none, family: familyOf(cidr), source: cidr },
+      { ...none, family: familyOf(cidr), destination: cidr },
+    ]),
+  }
+}
+
+/** A rule as firewall-cmd prints it. */
+const richText = (rule: RichRule): string =>
+  [
+    'rule',
+    ...(rule.family ? [`family="${rule.family}"`] : []),
+    ...(rule.source ? [`source address="${rule.source}"`] : []),
+    ...(rule.destination ? [`destination address="${rule.destination}"`] : []),
+    ...(rule.port ? [`port port="${rule.port}" protocol="${rule.protocol}"`] : []),
+    'accept',
+  ].join(' ')
+
+/** The rules of a policy in the output of `firewall-cmd --list-all-policies`; null: it is not loaded. */
+function runningRules(output: string, policy: string): readonly string[] | null {
+  const part = output.split(/^(?=\S)/m).find((each) => each.split(/\s/)[0] === policy)
+  const lines = part?.split('\n').map((line) => line.trim())
+  return lines?.filter((line) => line.startsWith('rule ')) ?? null
+}
+
+/** The sources that the runtime policy of tsplay allows. */
+export function allowedByFirewalld(output: string): readonly AllowedSource[] {
+  return (runningRules(output, incoming) ?? []).flatMap((rule) => {
+    const [, from, port] = /source address="([^"]*)" port port="([^"]*)"/.exec(rule) ?? []
+    return from === undefined || port === undefined ? [] : [{ from, ports: [port] }]
+  })
+}
+
+/** How the running firewalld gets there: `reload` for a new policy, else `POLICY add RULE`, `POLICY remove RULE`. */
+export function firewalldChanges(policies: Policies, output: string): readonly string[] {
+  return Object.entries(policies).flatMap(([policy, rules]) => {
+    const running = runningRules(output, policy)
+    if (running === null) return ['reload']
+    const wanted = rules.map(richText)
+    return [
+      ...wanted.filter((rule) => !running.includes(rule)).map((rule) => `${policy} add ${rule}`),
+      ...running.filter((rule) => !wanted.includes(rule)).map((rule) => `${policy} remove ${rule}`),
+    ]
+  })
+}

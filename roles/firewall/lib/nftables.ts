@@ -1,0 +1,88 @@
+import { cidrContains, ipVersion } from 'tsplay/kit'
+import type { FirewallLine } from './open-ports.js'
+import type { AllowedSource } from './sources.js'
+
+export interface NftRule {
+  readonly comment: string
+  readonly rule: string
+}
+
+/** The sources that tsplay's table currently allows. */
+export function allowedByNftables(rules: readonly NftRule[]): readonly AllowedSource[] {
+  return rules.flatMap(({ rule }) => {
+    const [, from, ports] = /^ip6? saddr != [{] (.*?) [}] ... dport [{] (.*?) [}] drop$/.exec(rule) ?? []
+    if (from === undefined || ports === undefined) return []
+    return from.split(', ').map((each) => ({ from: each, ports: ports.split(', ') }))
+  })
+}
+
+/**
+ * The rules of tsplay's own table. They only close the node-only ports: an accept in one table of nftables does not
+ * overrule a drop in another.
+ */
+export function closingRules(
+  table: readonly FirewallLine[],
+  networks: readonly string[],
+  { comment, sshPort }: { readonly comment: string; readonly sshPort: number },
+): readonly NftRule[] {
+  return [
+    { comment: `${comment} ssh`, rule: `tcp dport ${sshPort} accept` },
+    { comment: `${comment} lo`, rule: 'iifname "lo" accept' },
+    ...table
+      .filter((line) => line.exclusive && !line.from.includes('any'))
+      .flatMap((line) =>
+        portSets(line).flatMap((ports) =>
+          families.map(({ version, word }) => {
+            const from = sourceSet([...line.from, ...networks], version)
+            const others = from === '' ? `meta nfproto ipv${version}` : `${word} saddr != { ${from} }`
+            return {
+              comment: [comment, line.name, ports.slice(0, 3), `v${version}`].join(' '),
+              rule: `${others} ${ports} drop`,
+            }
+          }),
+        ),
+      ),
+  ]
+}
+
+/** The traffic that other tables must accept, as `input RULE` and `forward RULE`. */
+export function openingRules(table: readonly FirewallLine[], networks: readonly string[]): readonly string[] {
+  const input = table.flatMap((line) =>
+    portSets(line).flatMap((ports) => {
+      if (line.from.includes('any')) return [`input ${ports} accept`]
+      return families.flatMap(({ version, word }) => {
+        const from = sourceSet(line.exclusive ? [...line.from, ...networks] : line.from, version)
+        return from === '' ? [] : [`input ${word} saddr { ${from} } ${ports} accept`]
+      })
+    }),
+  )
+  const through = networks.flatMap((cidr) => {
+    const word = cidr.includes(':') ? 'ip6' : 'ip'
+    return [
+      `input ${word} saddr ${cidr} accept`,
+      `forward ${word} saddr ${cidr} accept`,
+      `forward ${word} daddr ${cidr} accept`,
+    ]
+  })
+  return [...input, ...through]
+}
+
+const families = [
+  { version: 4, word: 'ip' },
+  { version: 6, word: 'ip6' },
+] as const
+
+/** The sources of a family. A set allows no overlaps, so contained sources are omitted. */
+function sourceSet(from: readonly string[], version: 4 | 6): string {
+  const own = [...new Set(from)].filter((one) => one !== 'any' && ipVersion(one.split('/')[0]) === version)
+  const contained = (one: string) =>
+    own.some((other) => other !== one && other.includes('/') && cidrContains(other, one))
+  return own.filter((one) => !contained(one)).join(', ')
+}
+
+function portSets({ ports }: FirewallLine): readonly string[] {
+  return ['tcp', 'udp'].flatMap((protocol) => {
+    const own = ports.filter((port) => port.endsWith(`/${protocol}`)).map((port) => port.split('/')[0])
+    return own.length === 0 ? [] : [`${protocol} dport { ${own.join(', ')} }`]
+  })
+}

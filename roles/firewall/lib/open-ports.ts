@@ -1,0 +1,87 @@
+import {
+  listenersOf,
+  type NodeKind,
+  type Port,
+  type PortSettings,
+  tailscaleNetworks,
+} from 'tsplay/roles/k3s_cluster/lib/ports.js'
+import { type AllowedSource, addressesOf, type FirewallPeer, keptSources } from './sources.js'
+
+export interface FirewallRequest {
+  readonly kind: NodeKind
+  readonly settings: PortSettings
+  readonly peers: readonly FirewallPeer[]
+  /** The networks of pods and services. */
+  readonly clusterNetworks: readonly string[]
+  /** The port of `api_endpoint`: a virtual address on the servers may have one of its own. */
+  readonly endpointPort: number
+  /** Addresses of a load balancer in front of the servers. */
+  readonly loadBalancers: readonly string[]
+  readonly apiFrom: readonly string[]
+  readonly nodePortsFrom: readonly string[]
+  /** `service-node-port-range` */
+  readonly nodePortRange: string
+  readonly webFrom: readonly string[]
+  /** Further ports between nodes, such as 179/tcp. */
+  readonly betweenNodes: readonly string[]
+  /** The sources that the current rules of tsplay allow. */
+  readonly allowed: readonly AllowedSource[]
+  /** Addresses of nodes that have left. */
+  readonly gone: readonly string[]
+}
+
+/** The allowed sources for ports of a host. */
+export interface FirewallLine {
+  readonly name: string
+  readonly ports: readonly string[]
+  readonly from: readonly string[]
+  /** Other sources are blocked, even if the host has no other filter. */
+  readonly exclusive: boolean
+}
+
+/** The ports of etcd, which only servers are allowed to. */
+const etcd = '2379-2380'
+
+/** Opens the ports of k3s to the nodes, and the ports of the inventory to other sources. */
+export function firewallTable(request: FirewallRequest): readonly FirewallLine[] {
+  const { kind, settings, peers, gone } = request
+  const dualStack = request.clusterNetworks.some((cidr) => cidr.includes(':'))
+  const isServer = kind.apiServer || kind.etcd
+  const api = isServer ? [...request.loadBalancers, ...request.apiFrom] : []
+  const nodePort = kind.agent ? '10250' : String(settings.api)
+  const kept = keptSources(peers, request.allowed, nodePort, [...gone, ...api])
+  const vpn = settings.flannel.vpn ? tailscaleNetworks : []
+  const sources = (those: readonly FirewallPeer[], more: readonly string[]) => [
+    ...those.flatMap((peer) => addressesOf(peer, dualStack)),
+    ...more,
+    ...vpn,
+  ]
+  const servers = sources(
+    peers.filter((peer) => peer.server),
+    kept.filter((from) => request.allowed.some((rule) => rule.from === from && rule.ports.includes(etcd))),
+  )
+  const nodes = sources(peers, kept)
+  const listeners = listenersOf(kind, settings).filter(({ from }) => from !== 'host')
+  const more: Readonly<Record<string, readonly string[]>> = {
+    api: [`${request.endpointPort}/tcp`],
+    nodes: request.betweenNodes,
+  }
+  const between = [...new Set(listeners.map(({ name }) => name))].map((name): FirewallLine => {
+    const own = listeners.filter((listener) => listener.name === name)
+    const from = own[0]!.from === 'servers' ? servers : [...nodes, ...(name === 'api' ? api : [])]
+    const ports = [...new Set<string>([...own.map(({ port }) => port), ...(more[name] ?? [])])]
+    return { name, ports, from: [...new Set(from.map(withoutFullPrefix))], exclusive: true }
+  })
+  const open = (name: string, from: readonly string[], ...ports: readonly Port[]): FirewallLine[] =>
+    from.length === 0 ? [] : [{ name, ports, from: from.map(withoutFullPrefix), exclusive: false }]
+  const range = request.nodePortRange as `${number}-${number}`
+  return [
+    ...between,
+    ...open('node-ports', request.nodePortsFrom, `${range}/tcp`, `${range}/udp`),
+    ...open('web', request.webFrom, '80/tcp', '443/tcp'),
+  ]
+}
+
+/** Firewalls print a single address without its prefix length. */
+const withoutFullPrefix = (source: string): string =>
+  source.replace(/^([0-9.]+)\/32$/, '$1').replace(/^(.*:.*)\/128$/, '$1')

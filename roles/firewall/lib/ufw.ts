@@ -1,0 +1,68 @@
+import type { FirewallLine } from './open-ports.js'
+import type { AllowedSource } from './sources.js'
+
+/** A rule as module `ufw` reports it. */
+export interface UfwRule {
+  readonly action: string
+  readonly direction: string
+  readonly from: string
+  readonly to: string
+  readonly port: string
+  readonly proto: string
+  readonly comment: string
+}
+type Allow = Pick<UfwRule, 'from' | 'port' | 'proto'>
+
+/** The sources that the current rules of ufw allow. */
+export function allowedByUfw(rules: readonly UfwRule[], comment: string): readonly AllowedSource[] {
+  return rules
+    .filter((rule) => rule.comment === comment)
+    .map(({ from, port }) => ({ from, ports: port.replaceAll(':', '-').split(',') }))
+}
+
+/** The commands, without `ufw`, that bring its rules to the table; SSH's rule stays. */
+export function ufwChanges(
+  table: readonly FirewallLine[],
+  networks: readonly string[],
+  rules: readonly UfwRule[],
+  { comment, sshPort }: { readonly comment: string; readonly sshPort: number },
+): readonly string[] {
+  const wanted = [...grouped(table), ...networks.map((from): Allow => ({ from, port: 'any', proto: 'any' }))]
+  const added = wanted.filter(
+    (allow) =>
+      !rules.some(
+        (rule) =>
+          rule.action === 'allow' && rule.direction === 'in' && rule.to === 'any' && same(rule, allow),
+      ),
+  )
+  const unwanted = rules.filter(
+    (rule) =>
+      rule.comment === comment &&
+      !(rule.from === 'any' && rule.port === String(sshPort)) &&
+      !wanted.some((allow) => same(rule, allow)),
+  )
+  return [
+    ...added.map((allow) => `allow in${words({ ...allow, to: 'any' })}`),
+    ...new Set(unwanted.map((rule) => `delete ${rule.action} in${words(rule)}`)),
+  ]
+}
+
+/** A rule for each source and protocol, with all its ports. */
+function grouped(table: readonly FirewallLine[]): readonly Allow[] {
+  const rules = new Map<string, { from: string; proto: string; ports: string[] }>()
+  for (const line of table)
+    for (const from of line.from)
+      for (const each of line.ports) {
+        const [port = '', proto = ''] = each.split('/')
+        const key = `${from} ${proto}`
+        const rule = rules.get(key) ?? { from, proto, ports: [] }
+        rule.ports.push(port.replace('-', ':'))
+        rules.set(key, rule)
+      }
+  return [...rules.values()].map(({ from, proto, ports }) => ({ from, proto, port: ports.join(',') }))
+}
+
+const same = (a: Allow, b: Allow): boolean => a.from === b.from && a.port === b.port && a.proto === b.proto
+
+const words = ({ from, to, port, proto }: Allow & { readonly to: string }): string =>
+  `${proto === 'any' ? '' : ` proto ${proto}`} from ${from} to ${to}${port === 'any' ? '' : ` port ${port}`}`

@@ -1,0 +1,69 @@
+import type { AddonSource, ClusterObject } from './object.js'
+
+export interface AddonPlan {
+  /** Namespaces and kinds of objects: others need them. */
+  readonly bases: readonly AddonSource[]
+  readonly others: readonly AddonSource[]
+  /** The objects of `bases` and of `others`, each with its namespace, for one kubectl. */
+  readonly batches: Readonly<Record<'bases' | 'others', readonly ClusterObject[]>>
+  readonly deleted: readonly ClusterObject[]
+  /** No longer requested, and not deleted. */
+  readonly kept: readonly string[]
+  /** Requested more than once. */
+  readonly duplicates: readonly string[]
+  /** One line for each requested object: `apps/v1 Deployment shop/web`. */
+  readonly requested: readonly string[]
+  /** Recorded before, and no longer requested. */
+  readonly dropped: readonly string[]
+}
+
+const baseKinds = ['Namespace', 'CustomResourceDefinition']
+/** They hold data, or much else depends on them. */
+const keptKinds = [...baseKinds, 'PersistentVolume', 'PersistentVolumeClaim']
+
+const isBase = ({ kind }: ClusterObject): boolean => baseKinds.includes(kind)
+
+const lineOf = ({ apiVersion, kind, metadata }: ClusterObject, { namespace }: AddonSource): string =>
+  `${apiVersion} ${kind} ${metadata.namespace ?? namespace}/${metadata.name}`
+
+function objectOf(line: string): ClusterObject {
+  const [apiVersion = '', kind = '', path = ''] = line.split(' ')
+  const [namespace, name = ''] = path.split('/')
+  return { apiVersion, kind, metadata: { name, namespace } }
+}
+
+const only = (sources: readonly AddonSource[], wanted: (object: ClusterObject) => boolean): AddonSource[] =>
+  sources
+    .map((source) => ({ ...source, objects: source.objects.filter(wanted) }))
+    .filter(({ objects }) => objects.length > 0)
+
+/**
+ * Plans the objects to apply and to delete.
+ * @param recorded the lines of objects that earlier runs have applied
+ */
+export function planAddons(sources: readonly AddonSource[], recorded: readonly string[]): AddonPlan {
+  const present = sources.filter(({ state }) => state === 'present')
+  const requested = present.flatMap((source) => source.objects.map((object) => lineOf(object, source))).sort()
+  const dropped = recorded.filter((line) => !requested.includes(line))
+  const kept = dropped.filter((line) => keptKinds.includes(objectOf(line).kind))
+  const absent = sources
+    .filter(({ state }) => state === 'absent')
+    .flatMap((source) => source.objects.map((object) => objectOf(lineOf(object, source))))
+  const deleted = [...dropped.filter((line) => !kept.includes(line)).map(objectOf), ...absent]
+  const placed = present.flatMap(({ objects, namespace }) =>
+    objects.map((object) => ({
+      ...object,
+      metadata: { ...object.metadata, namespace: object.metadata.namespace ?? namespace },
+    })),
+  )
+  return {
+    batches: { bases: placed.filter(isBase), others: placed.filter((object) => !isBase(object)) },
+    bases: only(present, isBase),
+    others: only(present, (object) => !isBase(object)),
+    deleted: [...deleted.filter((object) => !isBase(object)), ...deleted.filter(isBase)],
+    kept,
+    duplicates: [...new Set(requested.filter((line, at) => requested.indexOf(line) !== at))],
+    requested,
+    dropped,
+  }
+}

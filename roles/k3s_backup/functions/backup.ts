@@ -1,0 +1,33 @@
+import { pure } from 'tsplay'
+import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/k3s_cluster/lib/types.js'
+
+/** The server whose datastore is copied: one that answers, and has the data. */
+export const k3sBackupServer = pure(
+  ({
+    k3s_answering: answering,
+    k3s_backup_kinds: kinds,
+    k3s_servers: servers,
+  }: {
+    k3s_answering: Hosts
+    k3s_backup_kinds: Readonly<Record<string, string>>
+    k3s_servers: Hosts
+  }) =>
+    answering.find((host) => kinds[host] !== 'none') ??
+    servers.find((host) => answering.length > 0 && kinds[host] === 'etcd') ??
+    null,
+)
+
+/** A line of sha256sum. */
+const readSum = (line: string) => ({ sha256: line.slice(0, 64), name: line.slice(66).replace(/^\.\//, '') })
+
+/** The files that each server has collected. */
+export const k3sBackupFiles = pure(
+  (input: { k3s_backup_hosts: Hosts; hostvars: HostVars<{ k3s_collected?: TaskResult }> }) =>
+    input.k3s_backup_hosts.flatMap((host) =>
+      (input.hostvars[host]!.k3s_collected?.stdout_lines ?? []).map((line) => ({ host, ...readSum(line) })),
+    ),
+)
+
+export const k3sBackupSums = pure((input: { k3s_collected?: TaskResult }) =>
+  input.k3s_collected!.stdout_lines!.map(readSum),
+)

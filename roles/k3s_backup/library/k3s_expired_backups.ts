@@ -1,0 +1,21 @@
+import { defineControl, z } from 'tsplay'
+import { int, text } from 'tsplay/kit'
+import { expiredBackups } from '../lib/backups.js'
+
+export const k3sExpiredBackupsModule = defineControl({
+  name: 'k3s_expired_backups',
+  doc: {
+    summary: 'Select old backups to delete',
+    description: 'Returns `expired`, a list of names. Deletes nothing.',
+    examples: [
+      '- k3s_expired_backups: { names: [2026-03-01T040000Z, 2026-03-02T040000Z], newest: 2026-03-02T040000Z, keep: 1 }\n  register: backups',
+    ],
+  },
+  args: z.strictObject({
+    names: z.array(text).describe('The directories of the backups.'),
+    newest: text.describe('The newest backup, which is always kept.'),
+    keep: int.describe('Number of backups to keep; 0: all.'),
+  }),
+  readOnly: true,
+  run: (args) => ({ fields: { expired: expiredBackups(args) } }),
+})

@@ -1,0 +1,33 @@
+import { basename } from 'node:path'
+import { pure } from 'tsplay'
+import type { Text } from 'tsplay/roles/k3s_cluster/lib/types.js'
+
+/** The files of a release, with their destinations. */
+export const k3sReleaseCopies = pure(
+  (input: {
+    k3s_files_of_release: { binary: string; scripts: readonly string[] }
+    k3s_release_path: string
+    k3s_is_release: string
+    k3s_images: readonly string[]
+    k3s_data_dir: string
+    k3s_bin_dir: string
+  }) => {
+    const { binary, scripts } = input.k3s_files_of_release
+    const copies = (files: readonly string[], directory: string, mode: string) =>
+      files.map((src) => ({ src, dest: `${directory}/${basename(src)}`, mode }))
+    return [
+      { src: binary, dest: input.k3s_release_path, mode: '0755', validate: input.k3s_is_release },
+      ...copies(input.k3s_images, `${input.k3s_data_dir}/agent/images`, '0644'),
+      ...copies(scripts, input.k3s_bin_dir, '0755'),
+    ]
+  },
+)
+
+/** The URL of the directory with the files of the release. */
+export const k3sReleaseUrl = pure((input: { k3s_release: Text; k3s_mirror?: string }) => {
+  const mirror = (input.k3s_mirror ?? 'https://github.com/k3s-io/k3s/releases/download').replace(/\/+$/, '')
+  const release = input.k3s_release ?? ''
+  return (/\{(version|tag)\}/.test(mirror) ? mirror : `${mirror}/{version}`)
+    .replaceAll('{version}', encodeURIComponent(release))
+    .replaceAll('{tag}', release.replace('+', '-'))
+})

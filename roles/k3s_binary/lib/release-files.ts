@@ -1,0 +1,138 @@
+/** Files of a release, by the names that k3s gives them. */
+const binaryNames: Readonly<Record<string, string>> = {
+  amd64: 'k3s',
+  arm64: 'k3s-arm64',
+  arm: 'k3s-armhf',
+  s390x: 'k3s-s390x',
+}
+
+const releaseName = /^v?(\d+\.\d+\.\d+(?:-[a-z0-9]+)?)[-+_](k3s\d+)$/
+/** The directory names of a release: `v1.34.2+k3s1`, `1.34.2-k3s1`. */
+const releaseOf = (name: string): string | undefined => {
+  const [, version, build] = releaseName.exec(name) ?? []
+  return version === undefined ? undefined : `v${version}+${build}`
+}
+const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
+const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/'))
+
+/** A problem with the files of a release. */
+export class ReleaseFilesError extends Error {}
+
+/**
+ * The directory with the files of a release: `root`, or its subdirectory for that release.
+ * @param files paths of the files in `root` and in the folders in it
+ * @param release without one, any release will do if there is only one
+ * @throws ReleaseFilesError that lists the available releases
+ */
+export function findReleaseFolder(root: string, files: readonly string[], release: string | null): string {
+  const folders = new Map<string, string>()
+  for (const folder of new Set(files.map(parentOf))) {
+    const found = folder === root ? undefined : releaseOf(nameOf(folder))
+    if (found !== undefined) folders.set(found, folder)
+  }
+  const isFlat = files.some(
+    (file) => parentOf(file) === root && /^k3s(-(arm64|armhf|s390x))?$/.test(nameOf(file)),
+  )
+  const named = isFlat ? releaseOf(nameOf(root)) : undefined
+  const exact = release === null ? undefined : folders.get(release)
+  if (exact !== undefined) return exact
+  if (isFlat && (release === null || named === undefined || named === release)) return root
+  const held = [...folders.keys(), ...(named === undefined ? [] : [named])].sort()
+  if (release === null && held.length === 1) return folders.get(held[0]!) ?? root
+  if (held.length === 0)
+    throw new ReleaseFilesError(
+      `airgap_dir ${root} contains no release of k3s: put the files of a release into it, or into a subdirectory such as ${root}/${release ?? 'v1.34.2+k3s1'}`,
+    )
+  throw new ReleaseFilesError(
+    release === null
+      ? `airgap_dir ${root} contains several releases: set k3s_version to one of ${held.join(', ')}`
+      : `airgap_dir ${root} does not contain ${release}, only ${held.join(', ')}: ${
+          named === undefined
+            ? `put the files of ${release} into ${root}/${release}`
+            : `set airgap_dir to the parent directory, and put the files of ${release} into ${release}/ in it`
+        }`,
+  )
+}
+
+/** The files that a host of an architecture gets. */
+export interface ReleaseFiles {
+  readonly binary: string
+  readonly images: readonly string[]
+  readonly scripts: readonly string[]
+}
+
+/** The archives of images that k3s imports. */
+export const imageArchive = /\.(tar(\.(zst|gz|bz2|lz4))?|tzst)$/
+
+/** The images of k3s, and those of the user. k3s publishes its archive in several forms: the smallest is enough. */
+function imagesOf(files: readonly string[], arch: string): string[] {
+  const named = (suffix: string) =>
+    files.find((file) => nameOf(file) === `k3s-airgap-images-${arch}${suffix}`)
+  const found = named('.tar.zst') ?? named('.tar.gz') ?? named('.tar')
+  const others = files.filter((file) => {
+    const name = nameOf(file)
+    // The role k3s_addons takes the release of etcd from the same directory.
+    if (!imageArchive.test(name) || /^(\.|etcd-v.*-linux-)/.test(name)) return false
+    const [, stem, built = arch] = /^(.*)[-_.](amd64|arm64|arm|s390x)\.t/.exec(name) ?? []
+    return built === arch && stem !== 'k3s-airgap-images'
+  })
+  return [...(found === undefined ? [] : [found]), ...others]
+}
+
+/** Archives beside the subdirectories of releases: every release gets them, unless it has a file of that name. */
+export const sharedImages = (root: string, folder: string, files: readonly string[]): string[] =>
+  files.filter(
+    (file) =>
+      parentOf(file) === root &&
+      parentOf(folder) === root &&
+      imageArchive.test(file) &&
+      !nameOf(file).startsWith('k3s-airgap-images') &&
+      !files.includes(`${folder}/${nameOf(file)}`),
+  )
+
+/** @throws ReleaseFilesError if the directory has no binary for the architecture */
+export function releaseFiles(
+  folder: string,
+  files: readonly string[],
+  arch: string,
+  shared: readonly string[] = [],
+): ReleaseFiles {
+  const own = files.filter((file) => parentOf(file) === folder)
+  const binary = own.find((file) => nameOf(file) === binaryNames[arch])
+  if (binary === undefined)
+    throw new ReleaseFilesError(
+      `${folder} has no ${binaryNames[arch] ?? 'k3s'}, which hosts with ${arch} need`,
+    )
+  return {
+    binary,
+    images: imagesOf([...own, ...shared], arch),
+    scripts: own.filter((file) => /^k3s-(killall|uninstall|agent-uninstall)\.sh$/.test(nameOf(file))),
+  }
+}
+
+/** A list of checksums of a release: `sha256sum-amd64.txt`. */
+export interface ChecksumList {
+  readonly path: string
+  readonly text: string
+}
+
+const entriesOf = ({ path, text }: ChecksumList) =>
+  text.split('\n').flatMap((line) => {
+    const [sum = '', name] = line.trim().split(/\s+\*?/)
+    return name === undefined ? [] : [{ path: `${parentOf(path)}/${name}`, sum }]
+  })
+
+/** The files that a checksum list in their directory covers. */
+export function listedFiles(lists: readonly ChecksumList[], files: readonly string[]): string[] {
+  const listed = new Set(lists.flatMap(entriesOf).map(({ path }) => path))
+  return files.filter((file) => listed.has(file))
+}
+
+/** Files whose checksum is not the one of a list. */
+export function alteredFiles(
+  lists: readonly ChecksumList[],
+  sums: readonly { readonly path: string; readonly sum: string }[],
+): string[] {
+  const right = new Set(lists.flatMap(entriesOf).map(({ path, sum }) => `${sum} ${path}`))
+  return sums.filter(({ path, sum }) => !right.has(`${sum} ${path}`)).map(({ path }) => path)
+}

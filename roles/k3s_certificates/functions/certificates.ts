@@ -1,0 +1,17 @@
+import { pure } from 'tsplay'
+import type { HostFacts, Hosts, HostVars, TaskResult } from 'tsplay/roles/k3s_cluster/lib/types.js'
+
+/** The nodes that answered, for the module k3s_certificates. */
+export const k3sCertificateNodes = pure(
+  ({
+    k3s_nodes: nodes,
+    hostvars,
+  }: {
+    k3s_nodes: Hosts
+    hostvars: HostVars<{ k3s_certificate_files?: TaskResult; facts: HostFacts }>
+  }) =>
+    nodes.flatMap((host) => {
+      const text = hostvars[host]!.k3s_certificate_files?.stdout
+      return text === undefined ? [] : [{ host, version: hostvars[host]!.facts.k3s.installed, text }]
+    }),
+)

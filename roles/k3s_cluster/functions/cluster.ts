@@ -1,0 +1,154 @@
+import { pure } from 'tsplay'
+import { largestBatch } from '../lib/batches.js'
+import type { Settings } from '../lib/flags.js'
+import type { HostFacts, Hosts, HostVars, Text } from '../lib/types.js'
+
+/** Servers in upgrade order: etcd-only servers first, control-plane-only servers last. */
+export const k3sServers = pure(
+  ({
+    groups,
+    server_group: group,
+    hostvars,
+  }: {
+    groups: Readonly<Record<string, Hosts>>
+    server_group: string
+    hostvars: HostVars<{ k3s_server_role: string }>
+  }) =>
+    ['etcd', 'all', 'control-plane'].flatMap((role) =>
+      (groups[group] ?? []).filter((host) => (hostvars[host]!.k3s_server_role ?? 'all') === role),
+    ),
+)
+
+/** Other servers that this run has seen running. */
+export const k3sRunningServers = pure(
+  (input: {
+    k3s_servers: Hosts
+    inventory_hostname: string
+    ansible_play_hosts: Hosts
+    hostvars: HostVars<{ facts: HostFacts }>
+  }) =>
+    input.k3s_servers.filter((host) => {
+      if (host === input.inventory_hostname || !input.ansible_play_hosts.includes(host)) return false
+      const { role, service } = input.hostvars[host]!.facts.k3s
+      return role === 'server' && service === 'active'
+    }),
+)
+
+/**
+ * Whether so many servers are stopped that etcd has no majority. Then none of them can start alone. Those that were never
+ * part of the cluster do not count.
+ */
+export const k3sMajorityStopped = pure(
+  (input: {
+    k3s_has_etcd: boolean
+    k3s_servers: Hosts
+    ansible_play_hosts: Hosts
+    hostvars: HostVars<{ k3s_server_role: string; facts: HostFacts }>
+  }) => {
+    if (!input.k3s_has_etcd) return false
+    const members = input.k3s_servers
+      .filter((host) => input.ansible_play_hosts.includes(host))
+      .map((host) => input.hostvars[host]!)
+      .filter((host) => host.k3s_server_role !== 'control-plane' && host.facts.k3s.role === 'server')
+    const running = members.filter(({ facts }) => facts.k3s.service === 'active')
+    return members.length > 1 && running.length <= members.length / 2
+  },
+)
+
+/** Whether this host starts without waiting for other nodes to be Ready. Only in a new cluster: it has no data to lose. */
+export const k3sStartsEarly = pure(
+  (input: {
+    inventory_hostname: string
+    ansible_check_mode: boolean
+    facts: HostFacts
+    hostvars: HostVars<{ k3s_own_facts: HostFacts | null }>
+    k3s_nodes: Hosts
+    k3s_servers: Hosts
+    k3s_api_servers: Hosts
+  }) => {
+    const { k3s_servers: servers, inventory_hostname: name } = input
+    const isNew = (facts: typeof input.facts | null) => facts?.k3s.role === null && facts.init === 'systemd'
+    if (input.ansible_check_mode || !isNew(input.facts) || input.k3s_nodes.length === 1) return false
+    if (!servers.every((host) => isNew(input.hostvars[host]!.k3s_own_facts))) return false
+    // Agents need the API, which an etcd-only first server does not have.
+    return input.k3s_api_servers.includes(servers[0]!)
+      ? input.k3s_nodes.indexOf(name) < largestBatch
+      : servers.includes(name)
+  },
+)
+
+/** The address of this host that decides the family of k3s's default networks. */
+export const k3sDefaultAddress = pure(
+  (input: {
+    k3s_node_ip: Text
+    k3s_settings: Settings
+    k3s_own_facts: HostFacts | null
+    ansible_host?: string
+  }) => {
+    const network = input.k3s_own_facts?.network
+    const address =
+      input.k3s_node_ip ??
+      input.k3s_settings['node-ip'] ??
+      network?.default_ipv4?.address ??
+      network?.default_ipv6?.address ??
+      input.ansible_host ??
+      ''
+    return String([address].flat()[0]).split(',')[0]!.trim()
+  },
+)
+
+/** All nodes, for the choice of `node-ip` and `flannel-iface`. */
+export const k3sNetworkNodes = pure(
+  ({
+    k3s_nodes: nodes,
+    hostvars,
+  }: {
+    k3s_nodes: Hosts
+    hostvars: HostVars<{
+      ansible_host?: string
+      k3s_node_ip: Text
+      k3s_settings: Settings
+      k3s_own_facts: HostFacts | null
+    }>
+  }) =>
+    nodes.map((host) => {
+      const node = hostvars[host]!
+      return {
+        host,
+        address: node.ansible_host ?? host,
+        node_ip: node.k3s_node_ip ?? node.k3s_settings['node-ip'] ?? null,
+        flannel_iface: node.k3s_settings['flannel-iface'] ?? null,
+        facts: node.k3s_own_facts,
+      }
+    }),
+)
+
+/** The port of the embedded registry, which only the environment of k3s can change. */
+export const k3sRegistryPort = pure(
+  (input: {
+    extra_install_envs: Readonly<Record<string, unknown>>
+    extra_service_envs: readonly string[]
+  }) => {
+    const lines = [
+      ...Object.entries(input.extra_install_envs).map(([name, value]) => `${name}=${value}`),
+      ...input.extra_service_envs,
+    ]
+    const ports = lines.map((line) => /^K3S_P2P_PORT=["']?([0-9]+)/.exec(line)?.[1])
+    return Number(ports.findLast((port) => port !== undefined) ?? 5001)
+  },
+)
+
+/** A server that keeps data: one that runs, if any does. */
+export const k3sEtcdHost = pure(
+  (input: {
+    k3s_running_servers: Hosts
+    k3s_servers: Hosts
+    inventory_hostname: string
+    hostvars: HostVars<{ k3s_server_role: string }>
+    k3s_first_server: string
+  }) =>
+    [...input.k3s_running_servers, ...input.k3s_servers].find(
+      (host) =>
+        host !== input.inventory_hostname && input.hostvars[host]!.k3s_server_role !== 'control-plane',
+    ) ?? input.k3s_first_server,
+)

@@ -1,0 +1,43 @@
+import { resolve } from 'node:path'
+import { pure } from 'tsplay'
+import type { HostVars, Removal, Text } from '../lib/types.js'
+
+const withTimeout = (options: object, timeout: number | string | null): object =>
+  timeout === null ? options : { ...options, timeout: Number(timeout) }
+
+/** The argument `drain` of k8s_node for this host. */
+export const k3sDrainOptions = pure(
+  (input: { k3s_drain: object; k3s_drain_timeout: number | string | null }) =>
+    withTimeout(input.k3s_drain, input.k3s_drain_timeout),
+)
+
+/** The leaving nodes to drain, each with the options of its host. Nothing can stop the pods of a node that is down. */
+export const k3sRemovalDrains = pure(
+  (input: {
+    k3s_removal: Removal
+    hostvars: HostVars<{ k3s_leaving_down?: { seen?: string }; k3s_drain: object }>
+    k3s_drain: object
+    k3s_drain_timeout: number | string | null
+  }) =>
+    input.k3s_removal.leave.flatMap(({ name, host, ready, cordoned, version }) => {
+      const own = host === null ? undefined : input.hostvars[host]!
+      const isDown = !ready || / Ready=(False|Unknown)/.test(own?.k3s_leaving_down?.seen ?? '')
+      // A server without an agent has no version, and no pods.
+      if (isDown || version === null) return []
+      const drain = withTimeout(
+        { force: true, ...(own?.k3s_drain ?? input.k3s_drain) },
+        input.k3s_drain_timeout,
+      )
+      return [{ name, cordoned, drain }]
+    }),
+)
+
+/** The absolute paths of the user's task files, by variable. */
+export const k3sHooks = pure((input: { k3s_before_node: Text; k3s_after_node: Text; inventory_dir?: Text }) =>
+  Object.fromEntries(
+    (['k3s_before_node', 'k3s_after_node'] as const).flatMap((name) => {
+      const file = input[name]
+      return file === null ? [] : [[name, resolve(input.inventory_dir ?? '.', file)]]
+    }),
+  ),
+)

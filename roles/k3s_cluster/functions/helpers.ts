@@ -1,0 +1,21 @@
+import { pure } from 'tsplay'
+import { helperText } from 'tsplay/kit'
+import { serverUrl } from '../lib/address.js'
+import { agentsAtOnce, batchSizes } from '../lib/batches.js'
+import { oneLine, readFlags } from '../lib/flags.js'
+import { withNoProxy } from '../lib/no-proxy.js'
+
+// These are public: docs/expressions.md lists them.
+
+export const k3sArgs = pure((args: unknown) => oneLine(helperText('k3sArgs', args)))
+
+export const k3sFlags = pure((args: unknown) => readFlags(helperText('k3sFlags', args)))
+
+export const k3sEnvironment = pure(withNoProxy)
+
+export const k3sBatches = pure(
+  (agents: Parameters<typeof batchSizes>[0], limit: number | string, total: number) =>
+    batchSizes(agents, agentsAtOnce(limit, total)),
+)
+
+export const k3sUrl = pure((address: unknown, port: unknown) => serverUrl(String(address), String(port)))

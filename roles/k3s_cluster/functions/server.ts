@@ -1,0 +1,53 @@
+import { pure } from 'tsplay'
+import type { Settings } from '../lib/flags.js'
+import type { Hosts, HostVars, PodSecurity, Text } from '../lib/types.js'
+
+const listOf = (value: unknown): unknown[] => [value ?? []].flat()
+const when = (condition: boolean, settings: Settings): Settings => (condition ? settings : {})
+
+/** The settings that enable or disable components of a server. */
+export const k3sServerSwitches = pure(
+  (input: {
+    agent_token: unknown
+    k3s_datastore_endpoint: Text
+    k3s_network_policy: boolean
+    k3s_cloud_controller: boolean
+    k3s_helm_controller: boolean
+    k3s_kube_proxy: boolean
+    k3s_agentless: boolean
+    k3s_servers: Hosts
+    k3s_server_role: string
+    hostvars: HostVars<{ k3s_agentless: boolean }>
+  }): Settings => {
+    const isAnyAgentless = input.k3s_servers.some((host) => input.hostvars[host]!.k3s_agentless === true)
+    return {
+      ...when(input.agent_token !== null, { 'agent-token': String(input.agent_token) }),
+      ...when(input.k3s_datastore_endpoint !== null, { 'datastore-endpoint': input.k3s_datastore_endpoint }),
+      ...when(!input.k3s_network_policy, { 'disable-network-policy': true }),
+      ...when(!input.k3s_cloud_controller, { 'disable-cloud-controller': true }),
+      ...when(!input.k3s_helm_controller, { 'disable-helm-controller': true }),
+      ...when(!input.k3s_kube_proxy, { 'disable-kube-proxy': true }),
+      ...when(input.k3s_agentless, { 'disable-agent': true }),
+      // Without an agent, a server reaches webhooks and metrics through other nodes. All servers must agree.
+      ...when(isAnyAgentless, { 'egress-selector-mode': 'cluster' }),
+      ...when(input.k3s_server_role === 'etcd', {
+        'disable-apiserver': true,
+        'disable-controller-manager': true,
+        'disable-scheduler': true,
+      }),
+      ...when(input.k3s_server_role === 'control-plane', { 'disable-etcd': true }),
+    }
+  },
+)
+
+/** kube-apiserver takes the last of two values: that of the user. */
+export const k3sApiserverArgs = pure(
+  (input: {
+    k3s_pod_security: PodSecurity | null
+    k3s_admission_file: string
+    k3s_user_server_config: Settings
+  }) => [
+    ...(input.k3s_pod_security === null ? [] : [`admission-control-config-file=${input.k3s_admission_file}`]),
+    ...listOf(input.k3s_user_server_config['kube-apiserver-arg']),
+  ],
+)

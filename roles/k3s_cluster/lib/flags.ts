@@ -1,0 +1,35 @@
+/** Settings of k3s by the names of its flags, as config.yaml holds them. */
+export type Settings = Readonly<Record<string, unknown>>
+
+/** Flags that may be repeated: their values are a list. */
+const isList = (name: string): boolean =>
+  /^(disable|tls-san|(cluster|service)-cidr|cluster-dns|node-(label|taint|ip|external-ip)|.*-arg)$/.test(name)
+
+const shortNames: Readonly<Record<string, string>> = { d: 'data-dir', i: 'node-ip', s: 'server', t: 'token' }
+
+/**
+ * Arguments on one line. People write them on several, each ended by a backslash: that is for a shell or a unit file, where
+ * k3s would take it for an argument and ignore all that follows.
+ */
+export const oneLine = (args: string): string =>
+  args
+    .replace(/\\\r?\n/g, ' ')
+    .replace(/(?<=^|\s)\\(?=\s|$)/g, ' ')
+    .replace(/\s+/g, ' ')
+    .trim()
+
+/** Converts the arguments of `k3s server` or `k3s agent` to settings. */
+export function readFlags(args: string): Settings {
+  const words = (oneLine(args).match(/(?:[^\s"']|"[^"]*"|'[^']*')+/g) ?? []).map((word) =>
+    word.replace(/"([^"]*)"|'([^']*)'/g, '$1$2'),
+  )
+  const flags = words.flatMap((word, at) => {
+    const [, name, given] = /^--?([a-z][a-z0-9-]*)(?:=(.*))?$/s.exec(word) ?? []
+    if (name === undefined) return []
+    const next = words[at + 1] ?? ''
+    const value = given ?? (/^[^->]/.test(next) ? next : 'true')
+    return [{ name: shortNames[name] ?? name, value: value === 'true' || (value !== 'false' && value) }]
+  })
+  const valuesOf = (name: string) => flags.filter((flag) => flag.name === name).map((flag) => flag.value)
+  return Object.fromEntries(flags.map(({ name, value }) => [name, isList(name) ? valuesOf(name) : value]))
+}

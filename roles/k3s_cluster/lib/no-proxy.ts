@@ -1,0 +1,59 @@
+import { BlockList, isIP } from 'node:net'
+
+/** A line `NAME=value` of an environment file, the value perhaps in quotes. */
+const readLine = (line: string) => {
+  const [, name, , value] = /^([^=]*)=\s*(["']?)(.*)\2\s*$/.exec(line) ?? []
+  return name === undefined || value === undefined ? [] : [[name, value] as const]
+}
+
+const familyOf = (address: string) => (isIP(address) === 6 ? 'ipv6' : 'ipv4')
+
+/** Whether a network such as 10.0.0.0/8 holds an address, or all of another network. */
+function holds(network: string, wanted: string): boolean {
+  const [base = '', bits] = network.split('/')
+  const [address = '', length] = wanted.split('/')
+  if (bits === undefined || isIP(base) === 0 || isIP(base) !== isIP(address)) return false
+  if (length !== undefined && Number(length) < Number(bits)) return false
+  const list = new BlockList()
+  list.addSubnet(base, Number(bits), familyOf(base))
+  return list.check(address, familyOf(address))
+}
+
+/** Whether an entry of NO_PROXY makes another one needless. */
+function covers(entry: string, wanted: string): boolean {
+  if (entry === '*' || entry === wanted) return true
+  if (isIP(wanted.split('/')[0]!) !== 0) return holds(entry, wanted)
+  return /^(\*?\.)?[a-z]/i.test(entry) && `.${wanted}`.endsWith(`.${entry.replace(/^\*?\./, '')}`)
+}
+
+const entriesOf = (text: string): string[] =>
+  text
+    .split(',')
+    .map((entry) => entry.trim())
+    .filter((entry) => entry !== '')
+
+/**
+ * The environment of k3s. Where it sets a proxy, whatever the cluster reaches without one is added to NO_PROXY, by the name that is there
+ * already, and to CONTAINERD_NO_PROXY for a proxy of containerd alone. An entry that covers others spares them: where a network of
+ * the user's covers the nodes, a new node changes nothing on the others.
+ * @param lines the user's variables; of several lines for one name, the last counts
+ * @param direct names, addresses and networks of the cluster
+ */
+export function withNoProxy(lines: readonly string[], direct: readonly string[]): string[] {
+  const values = new Map(lines.flatMap(readLine))
+  const named = (pattern: RegExp) => [...values.keys()].filter((name) => pattern.test(name))
+  const added = ['', 'CONTAINERD_'].flatMap((prefix) => {
+    const proxies = named(new RegExp(`^${prefix}(https?|all)_proxy$`, 'i'))
+    if (proxies.every((name) => values.get(name) === '')) return []
+    const own = named(new RegExp(`^${prefix}no_proxy$`, 'i'))
+    const sources = own.length > 0 ? own : named(/^no_proxy$/i)
+    const given = [...new Set(sources.flatMap((name) => entriesOf(values.get(name)!)))]
+    const missing = direct.filter((wanted) => !given.some((entry) => covers(entry, wanted)))
+    const text = [...given, ...missing].join(',')
+    return (own.length > 0 ? own : [`${prefix}NO_PROXY`]).map((name) => [name, text] as const)
+  })
+  return [
+    ...lines.filter((line) => !added.some(([name]) => line.startsWith(`${name}=`))),
+    ...added.map(([name, text]) => `${name}=${text}`),
+  ]
+}

@@ -1,0 +1,99 @@
+/** A node, as the API reports it. */
+export interface KnownNode {
+  readonly name: string
+  readonly cordoned: boolean
+  readonly ready: boolean
+  /** Its etcd votes. */
+  readonly voter: boolean
+  /** It serves the API, stores data, or both. */
+  readonly server: boolean
+  /** It stores data of etcd. */
+  readonly etcd: boolean
+  readonly version: string | null
+  readonly addresses: readonly string[]
+}
+
+/** For `kubectl get nodes -o jsonpath=`: a line for each node. Whole nodes would be ten kilobytes each. */
+export const nodeColumns = [
+  '{range .items[*]}{.metadata.name}',
+  '{.spec.unschedulable}',
+  '{range .status.conditions[*]}{.type}={.status},{end}',
+  '{range .status.addresses[*]}{.address},{end}',
+  '{.metadata.labels.node-role\\.kubernetes\\.io/control-plane}',
+  '{.metadata.labels.node-role\\.kubernetes\\.io/etcd}',
+  '{.metadata.annotations.etcd\\.k3s\\.cattle\\.io/removed-node-name}',
+  '{.status.nodeInfo.kubeletVersion}{"\\n"}{end}',
+].join('{"\\t"}')
+
+/** Parses the output of `nodeColumns`. */
+export function parseNodes(text: string): KnownNode[] {
+  return text
+    .split('\n')
+    .map((line) => line.split('\t'))
+    .filter((fields) => fields.length === 8)
+    .map(([name, cordoned, conditions, addresses, controlPlane, etcd, removed, version]) => ({
+      name: name!,
+      cordoned: cordoned === 'true',
+      ready: conditions!.includes('Ready=True,'),
+      voter: conditions!.includes('EtcdIsVoter=True,'),
+      server: controlPlane === 'true' || etcd === 'true',
+      etcd: etcd === 'true' && removed === '',
+      version: version || null,
+      addresses: addresses!.split(',').filter((address) => address !== ''),
+    }))
+}
+
+/** A member of etcd. */
+export interface EtcdMember {
+  /** The name of its node, a dash and eight hexadecimal digits; empty until it has started. */
+  readonly name: string
+  readonly address: string
+  readonly learner: boolean
+}
+
+/** Reads the members from `/db/info` of a server; none: it has no embedded etcd, or did not answer. */
+export function parseMembers(json: string): EtcdMember[] {
+  try {
+    const { members } = JSON.parse(json) as { members?: RawMember[] }
+    return (members ?? [])
+      .map(({ name = '', peerURLs: [url = ''] = [], isLearner = false }) => ({
+        name,
+        address: URL.canParse(url) ? new URL(url).hostname.replace(/^\[|\]$/g, '') : '',
+        learner: isLearner,
+      }))
+      .filter(({ address }) => address !== '')
+  } catch {
+    return []
+  }
+}
+
+interface RawMember {
+  readonly name?: string
+  readonly peerURLs?: readonly string[]
+  readonly isLearner?: boolean
+}
+
+/**
+ * Why the members of etcd are unknown; undefined if they are known, or the cluster has no etcd.
+ * @param info the answer to `/db/info`, or the error
+ * @param hasAgentless whether the inventory has members that are not nodes
+ */
+export function membersProblem(
+  info: string,
+  nodes: readonly KnownNode[],
+  hasAgentless: boolean,
+): string | undefined {
+  if (parseMembers(info).length > 0 || /BadRequest|etcd datastore disabled/.test(info)) return undefined
+  // With bind-address, k3s always forbids this request. The nodes then show the members.
+  if (!hasAgentless && (/forbidden/i.test(info) || !nodes.some(({ etcd }) => etcd))) return undefined
+  return `the members of etcd cannot be read: ${info.trim() || 'no answer'}`
+}
+
+export const isMemberOf = ({ name, address }: EtcdMember, node: KnownNode): boolean =>
+  node.name === name.slice(0, -9) || node.addresses.includes(address)
+
+/** Members without a node: servers that run no agent. */
+export const membersWithoutNode = <Member extends EtcdMember>(
+  members: readonly Member[],
+  nodes: readonly KnownNode[],
+): Member[] => members.filter((member) => !nodes.some((node) => isMemberOf(member, node)))

@@ -1,0 +1,140 @@
+import { ipVersion } from 'tsplay/kit'
+
+/** The network of a host, as its facts describe it. */
+export interface HostNetwork {
+  readonly interfaces: readonly Interface[]
+  /** The default routes, by family. */
+  readonly defaults: Readonly<Record<4 | 6, DefaultRoute>>
+}
+interface Interface {
+  readonly name: string
+  readonly addresses: readonly string[]
+}
+interface DefaultRoute {
+  readonly address: string | null
+  readonly interface: string | null
+}
+
+/** `node-ip` and `flannel-iface`; null: k3s chooses by the default route. */
+export interface NetworkSettings {
+  readonly nodeIp: string | null
+  readonly flannelIface: string | null
+}
+
+export interface NetworkNode {
+  readonly host: string
+  /** The address in the inventory, or a name. */
+  readonly address: string
+  /** null: this run has no facts of the host. */
+  readonly network: HostNetwork | null
+  /** The user's settings. */
+  readonly wanted: NetworkSettings
+  /** The settings of the installed k3s; null without one. */
+  readonly current: NetworkSettings | null
+}
+
+export interface ClusterNetwork {
+  /** Of `cluster-cidr`, in its order. */
+  readonly families: readonly (4 | 6)[]
+  /** Whether flannel carries the pod traffic over an interface of the host. */
+  readonly flannel: boolean
+}
+
+export interface NodeNetworkPlan extends NetworkSettings {
+  /** The problem and its remedy, or null. */
+  readonly problem: string | null
+}
+
+const byDefaultRoute: NodeNetworkPlan = { nodeIp: null, flannelIface: null, problem: null }
+
+/**
+ * Chooses the address that other nodes reach a node by, and the interface for pod traffic. k3s takes both from the default
+ * route. That fails where all hosts have the same address there (VirtualBox, Vagrant), and leaves the network of the inventory
+ * where the default route leads through another one. Running nodes keep their settings.
+ */
+export function planNodeNetwork(
+  name: string,
+  nodes: readonly NetworkNode[],
+  cluster: ClusterNetwork,
+): NodeNetworkPlan {
+  const node = nodes.find(({ host }) => host === name)
+  if (!node) return byDefaultRoute
+  const { network, wanted, current, address } = node
+  // Of an interface that is set, k3s finds the address itself.
+  if (network === null || wanted.flannelIface !== null) return { ...wanted, problem: null }
+  const others = nodes.filter(({ host }) => host !== name)
+  const own = defaultAddress(network, cluster)
+  const twin = others.find(
+    (other) => own !== null && other.network && defaultAddress(other.network, cluster) === own,
+  )
+  if (wanted.nodeIp !== null) {
+    const holder = interfaceOf(network, firstOf(wanted.nodeIp))
+    const isNew = current === null || (current.nodeIp !== null && current.nodeIp !== wanted.nodeIp)
+    const chosen = leavesDefault(network, holder, cluster) && cluster.flannel ? holder!.name : null
+    return {
+      nodeIp: wanted.nodeIp,
+      flannelIface: isNew || twin ? chosen : current.flannelIface,
+      problem: null,
+    }
+  }
+  if (current?.nodeIp && interfaceOf(network, firstOf(current.nodeIp))) return { ...current, problem: null }
+
+  const holder = interfaceOf(network, address)
+  const settings = leavesDefault(network, holder, cluster) ? settingsFor(holder!, address, cluster) : null
+  if (twin === undefined) {
+    const established = current !== null || others.some((other) => runsByDefaultRoute(other, cluster))
+    return established || settings === null ? byDefaultRoute : { ...settings, problem: null }
+  }
+  return settings === null
+    ? { ...byDefaultRoute, problem: describeTwin(network, own!, twin, cluster) }
+    : { ...settings, problem: null }
+}
+
+const firstOf = (addresses: string): string => addresses.split(',')[0]!.trim()
+
+const interfaceOf = (network: HostNetwork, address: string): Interface | undefined =>
+  network.interfaces.find(({ addresses }) => addresses.includes(address))
+
+const defaultRoute = (network: HostNetwork, { families }: ClusterNetwork): DefaultRoute =>
+  network.defaults[families[0] ?? 4]
+const defaultAddress = (network: HostNetwork, cluster: ClusterNetwork): string | null =>
+  defaultRoute(network, cluster).address
+
+/** Whether an address is on another interface than k3s would take. */
+const leavesDefault = (
+  network: HostNetwork,
+  holder: Interface | undefined,
+  cluster: ClusterNetwork,
+): boolean => holder !== undefined && holder.name !== defaultRoute(network, cluster).interface
+
+/** A node that runs well on the default route, although the inventory names another network: new nodes do as it does. */
+function runsByDefaultRoute({ network, current, address }: NetworkNode, cluster: ClusterNetwork): boolean {
+  if (network === null || current === null || current.nodeIp !== null) return false
+  return leavesDefault(network, interfaceOf(network, address), cluster)
+}
+
+/** An address of each family of the cluster; null: the interface lacks one. */
+function settingsFor(
+  { name, addresses }: Interface,
+  preferred: string,
+  { families, flannel }: ClusterNetwork,
+): NetworkSettings | null {
+  const found = families.map((family) =>
+    [preferred, ...addresses].find((each) => ipVersion(each) === family && !/^fe80:/i.test(each)),
+  )
+  if (found.includes(undefined)) return null
+  return { nodeIp: found.join(','), flannelIface: flannel ? name : null }
+}
+
+/** Interfaces that k3s, container runtimes and pod networks make. */
+const virtual = /^(cni|flannel|veth|cali|vxlan|kube-|tunl|cilium|lxc|docker|br-|virbr)/
+
+function describeTwin(network: HostNetwork, own: string, twin: NetworkNode, cluster: ClusterNetwork): string {
+  const isFree = ({ name }: Interface) =>
+    name !== defaultRoute(network, cluster).interface && !virtual.test(name)
+  const usable = network.interfaces.filter(isFree).flatMap((each) => settingsFor(each, '', cluster) ?? [])
+  const shared = `this host and ${twin.host} have the same address on the default route, ${own}, so nodes could not reach each other: `
+  if (usable.length === 0)
+    return `${shared}give this host a second network, and set k3s_node_ip to its address there`
+  return `${shared}set ${usable.map(({ nodeIp }) => `k3s_node_ip: ${nodeIp}`).join(' or ')} for this host`
+}

@@ -1,0 +1,123 @@
+/** A port or a range of ports, as `6443/tcp` and `2379-2380/tcp`. */
+export type Port = `${number}/${'tcp' | 'udp'}` | `${number}-${number}/${'tcp' | 'udp'}`
+
+/** The settings of flannel, k3s's pod network, on a node. */
+export interface FlannelSettings {
+  /** `flannel-backend`; default vxlan. */
+  readonly backend?: string | undefined
+  /** The text of the file that `flannel-conf` names: it replaces the backend. */
+  readonly conf?: string | null | undefined
+  /** The node joins a VPN (`vpn-auth`, `vpn-auth-file`), which replaces the backend, too. */
+  readonly vpn?: boolean | undefined
+}
+
+/** The requirements of a flannel backend. */
+interface FlannelBackend {
+  /** The ports for pod traffic between nodes. */
+  readonly ports: readonly Port[]
+  /** The kernel module that carries it. */
+  readonly kernelModule: string | null
+}
+
+const backends: Readonly<Record<string, FlannelBackend>> = {
+  vxlan: { ports: ['8472/udp'], kernelModule: 'vxlan' },
+  'wireguard-native': { ports: ['51820/udp', '51821/udp'], kernelModule: 'wireguard' },
+  'host-gw': { ports: [], kernelModule: null },
+  // Without this port, Tailscale sends the traffic through a relay.
+  tailscale: { ports: ['41641/udp'], kernelModule: null },
+  none: { ports: [], kernelModule: null },
+}
+
+/** The networks that Tailscale gives addresses from: nodes with `vpn-auth` reach each other by these. */
+export const tailscaleNetworks: readonly string[] = ['100.64.0.0/10', 'fd7a:115c:a1e0::/48']
+
+/** The backend in use, as k3s names it; `other` is a type of `flannel-conf` that k3s has no name for. */
+export function flannelName({ backend = 'vxlan', conf, vpn }: FlannelSettings): string {
+  if (backend === 'none') return 'none'
+  const type = readFlannelConf(conf)?.Type
+  if (type === undefined) return vpn ? 'tailscale' : backend
+  return { vxlan: 'vxlan', 'host-gw': 'host-gw', wireguard: 'wireguard-native' }[type] ?? 'other'
+}
+
+/** The requirements of the configured backend. */
+export function flannelBackend(settings: FlannelSettings): FlannelBackend {
+  const name = flannelName(settings)
+  const usual = backends[name] ?? { ports: [], kernelModule: null }
+  const own = readFlannelConf(settings.conf)
+  if (name === 'vxlan' && own?.Port) return { ...usual, ports: [`${own.Port}/udp`] }
+  if (name !== 'wireguard-native' || own === undefined) return usual
+  return { ...usual, ports: [`${own.ListenPort || 51820}/udp`, `${own.ListenPortV6 || 51821}/udp`] }
+}
+
+interface OwnBackend {
+  readonly Type: string
+  readonly Port?: number
+  readonly ListenPort?: number
+  readonly ListenPortV6?: number
+}
+
+/** undefined if it is missing or invalid; k3s reports invalid JSON itself. */
+function readFlannelConf(conf: string | null | undefined): OwnBackend | undefined {
+  try {
+    const found = JSON.parse(conf ?? 'null')?.Backend
+    return typeof found?.Type === 'string' ? found : undefined
+  } catch {
+    return undefined
+  }
+}
+
+/** The components of k3s on a host. */
+export interface NodeKind {
+  /** A server that runs the API server. */
+  readonly apiServer: boolean
+  /** A server that stores etcd's data. */
+  readonly etcd: boolean
+  /** It runs pods: every host but a server without an agent. */
+  readonly agent: boolean
+}
+
+export interface PortSettings {
+  /** `https-listen-port` */
+  readonly api: number
+  /** `lb-server-port`: an agent's own load balancer in front of the servers. */
+  readonly loadBalancer: number
+  readonly flannel: FlannelSettings
+  /** The port of the embedded registry (`K3S_P2P_PORT`); null: it is off. */
+  readonly registry: number | null
+  readonly kubeProxy: boolean
+}
+
+/** A listening port of k3s, and its clients. `host`: local clients only. */
+export interface Listener {
+  readonly name: string
+  readonly port: Port
+  readonly from: 'servers' | 'nodes' | 'host'
+}
+
+/** The ports that k3s uses on a host: https://docs.k3s.io/installation/requirements#networking */
+export function listenersOf(kind: NodeKind, settings: PortSettings): readonly Listener[] {
+  const { api, loadBalancer, registry } = settings
+  const server = kind.apiServer || kind.etcd
+  const on = (there: boolean, name: string, from: Listener['from'], ...ports: readonly Port[]): Listener[] =>
+    there ? ports.map((port) => ({ name, port, from })) : []
+  return [
+    ...on(kind.etcd, 'etcd', 'servers', '2379-2380/tcp'),
+    ...on(kind.etcd, 'etcd-metrics', 'host', '2381-2382/tcp'),
+    // With the embedded registry, agents serve its images on the API's port, too.
+    ...on(registry !== null, 'registry', 'nodes', `${registry ?? 0}/tcp`),
+    ...on(server || registry !== null, 'api', 'nodes', `${api}/tcp`),
+    ...on(kind.apiServer, 'apiserver', 'host', `${api + 1}/tcp`),
+    ...on(!kind.apiServer, 'load-balancer', 'host', `${loadBalancer}/tcp`),
+    ...on(kind.apiServer, 'control-plane', 'host', '10257/tcp', '10259/tcp'),
+    ...on(kind.agent, 'nodes', 'nodes', '10250/tcp', ...flannelBackend(settings.flannel).ports),
+    ...on(kind.agent, 'kubelet-health', 'host', '10248/tcp'),
+    ...on(kind.agent && settings.kubeProxy, 'kube-proxy', 'host', '10249/tcp', '10256/tcp'),
+  ]
+}
+
+/** Each port of a range: `2379-2380/tcp` is `2379/tcp` and `2380/tcp`. */
+export function singlePorts(port: Port): readonly Port[] {
+  const [range = '', protocol] = port.split('/') as [string, 'tcp' | 'udp']
+  const [first = 0, last = first] = range.split('-').map(Number)
+  return Array.from({ length: last - first + 1 }, (_, at): Port => `${first + at}/${protocol}`)
+}

@@ -1,0 +1,137 @@
+import { defineModule, ModuleFailure, type ProbeHost, z } from 'tsplay'
+import {
+  bool,
+  kubectl,
+  kubectlFunction,
+  kubectlLine,
+  nodeName,
+  outputText,
+  port,
+  seconds,
+  shellScript,
+} from 'tsplay/kit'
+import { type ServerAnswer, viewCluster } from '../lib/cluster-view.js'
+import {
+  type EtcdMember,
+  isMemberOf,
+  membersProblem,
+  membersWithoutNode,
+  nodeColumns,
+  parseMembers,
+  parseNodes,
+} from '../lib/node-list.js'
+import { restartProblem } from '../lib/quorum.js'
+
+const args = z.strictObject({
+  kubectl,
+  without: nodeName
+    .optional()
+    .describe('A server that will restart. The task fails unless all other members of etcd work.'),
+  agentless: bool
+    .default(false)
+    .describe('Whether etcd has members without an agent, which the nodes do not show.'),
+  port: port.default(6443).describe('`https-listen-port` of the servers.'),
+  timeout: seconds.default(15).describe('Time limit of each request, in seconds.'),
+})
+
+type Args = z.output<typeof args>
+
+const listing = shellScript(
+  'k3s-cluster-info',
+  'probe',
+  ['kubectl', 'columns', 'limit'],
+  `${kubectlFunction}err=$(mktemp) || exit 1
+trap 'rm -f -- "$err"' EXIT
+if nodes=$(kube get nodes "--request-timeout=$limit" -o "jsonpath=$columns" 2>"$err"); then
+  printf 'nodes\\n%s\\n' "$nodes"
+  printf 'members\\n'
+  kube get --raw /db/info "--request-timeout=$limit" 2>"$err" || tail -n 1 "$err"
+else
+  printf 'error\\n'
+  tail -n 1 "$err"
+fi`,
+)
+
+/** Asks servers directly: one without an agent has no node, and a node stays Ready for a while after k3s has stopped. */
+const pings = shellScript(
+  'k3s-ping',
+  'probe',
+  ['kubectl', 'urls', 'limit'],
+  `${kubectlFunction}for url in $urls; do
+  if kube get --raw /ping --server "$url" "--request-timeout=$limit" >/dev/null 2>&1; then echo yes; else echo no; fi
+done`,
+)
+
+type Answer = ServerAnswer & { readonly error: string | null }
+
+/** Reads the nodes and the members of etcd. */
+export const k3sClusterInfo = defineModule({
+  name: 'k3s_cluster_info',
+  doc: {
+    summary: 'Get the nodes of a cluster and its etcd members',
+    description:
+      'Runs on a server. Returns `nodes`, and `agentless`: the etcd members whose server runs no agent. If the server does not ' +
+      'answer, or cannot list the members, the task does not fail: `answered` is false, and `error` has the reason. Changes nothing.',
+    examples: [
+      '- k3s_cluster_info: {}\n  register: cluster',
+      '- name: Wait until the cluster can work without this server\n  k3s_cluster_info: { without: server-1 }\n  register: cluster\n  until: "!cluster.failed"\n  retries: 30',
+    ],
+  },
+  args,
+  async probe(host, args: Args): Promise<Answer> {
+    const answer = await readCluster(host, args)
+    const problem = args.without === undefined ? undefined : spareProblem(args.without, answer)
+    if (problem === undefined) return answer
+    throw new ModuleFailure(`${args.without} cannot be stopped now: ${problem}`, {
+      answered: answer.error === null,
+    })
+  },
+  diff: () => undefined,
+  apply: async () => ({}),
+  result: (_args, { nodes, agentless, error }) => ({ answered: error === null, error, nodes, agentless }),
+})
+
+async function readCluster(host: ProbeHost, args: Args): Promise<Answer> {
+  const limit = `${Math.ceil(args.timeout)}s`
+  const run = { kubectl: kubectlLine(args.kubectl), limit }
+  const options = { timeoutMs: (args.timeout * 2 + 30) * 1000 }
+  const said = outputText((await host.query(listing({ ...run, columns: nodeColumns }, options))).stdout)
+  if (!said.startsWith('nodes\n'))
+    return { nodes: [], agentless: [], error: said.slice('error\n'.length).trim() || 'k3s does not answer' }
+  const at = said.lastIndexOf('\nmembers\n')
+  const nodes = parseNodes(said.slice(0, at))
+  const info = said.slice(at + 9)
+  const error = membersProblem(info, nodes, args.agentless)
+  if (error !== undefined) return { nodes: [], agentless: [], error }
+  const members = parseMembers(info)
+  const asked = args.without === undefined ? membersWithoutNode(members, nodes) : members
+  const checked = await withHealth(host, asked, run, args)
+  const down = checked.filter(({ healthy }) => !healthy)
+  return {
+    nodes: nodes.map((node) =>
+      down.some((member) => isMemberOf(member, node)) ? { ...node, ready: false } : node,
+    ),
+    agentless: membersWithoutNode(checked, nodes),
+    error: null,
+  }
+}
+
+/** Why the others cannot do without a server. */
+const spareProblem = (name: string, { error, ...answer }: Answer): string | undefined =>
+  error ?? restartProblem(name, viewCluster(new Map([['', answer]]), []).nodes)
+
+async function withHealth(
+  host: ProbeHost,
+  members: readonly EtcdMember[],
+  run: { kubectl: string; limit: string },
+  { port, timeout }: Args,
+) {
+  if (members.length === 0) return []
+  const urls = members.map(
+    ({ address }) => `https://${address.includes(':') ? `[${address}]` : address}:${port}`,
+  )
+  const options = { timeoutMs: (timeout * members.length + 30) * 1000 }
+  const { stdout } = await host.query(pings({ ...run, urls: urls.join(' ') }, options))
+  const answers = outputText(stdout).split('\n')
+  return members.map((member, at) => ({ ...member, healthy: answers[at] === 'yes' }))
+}

@@ -1,0 +1,79 @@
+import { defineControl, z } from 'tsplay'
+import { bool, text, textList } from 'tsplay/kit'
+import { type HostNetwork, type NetworkNode, planNodeNetwork } from '../lib/node-network.js'
+
+const route = z
+  .looseObject({ address: text.nullable().default(null), interface: text.nullable().default(null) })
+  .default({ address: null, interface: null })
+
+const node = z.strictObject({
+  host: text,
+  address: text.describe('Address or name of the host in the inventory.'),
+  node_ip: textList.nullable().default(null).describe('`node-ip` in the inventory.'),
+  flannel_iface: text.nullable().default(null).describe('`flannel-iface` in the inventory.'),
+  facts: z
+    .looseObject({
+      network: z
+        .looseObject({
+          interfaces: z.array(
+            z.looseObject({ name: text, ipv4: z.array(text).default([]), ipv6: z.array(text).default([]) }),
+          ),
+          default_ipv4: route,
+          default_ipv6: route,
+        })
+        .optional(),
+      k3s: z
+        .looseObject({
+          role: text.nullable().default(null),
+          node_ip: text.nullable().default(null),
+          flannel_iface: text.nullable().default(null),
+        })
+        .optional(),
+    })
+    .nullable()
+    .describe('The facts of the host; null if they were not gathered.'),
+})
+
+export const k3sNodeNetworkModule = defineControl({
+  name: 'k3s_node_network',
+  doc: {
+    summary: 'Choose the address and network interface of a k3s node for the traffic between nodes',
+    description:
+      'Sets the variable `k3s_node_network` of the host. `node_ip` and `flannel_iface` are null if the defaults of k3s are right; `problem` is a text if no address is usable.',
+    examples: ['- k3s_node_network: { nodes: <%= k3s_network_nodes %>, families: [4] }'],
+  },
+  args: z.strictObject({
+    nodes: z.array(node).describe('All nodes of the cluster.'),
+    families: z
+      .array(z.union([z.literal(4), z.literal(6)]))
+      .describe('IP versions of `cluster-cidr`: 4, 6 or both.'),
+    flannel: bool.default(true).describe('Whether the cluster uses flannel.'),
+  }),
+  sets: ['k3s_node_network'],
+  run({ nodes, families, flannel }, { host }) {
+    const { nodeIp, flannelIface, problem } = planNodeNetwork(host, nodes.map(readNode), {
+      families,
+      flannel,
+    })
+    const chosen = { node_ip: nodeIp, flannel_iface: flannelIface, problem }
+    return { fields: chosen, facts: { k3s_node_network: chosen } }
+  },
+})
+
+function readNode({ host, address, facts, ...wanted }: z.output<typeof node>): NetworkNode {
+  const k3s = facts?.k3s
+  return {
+    host,
+    address,
+    network: facts?.network ? readNetwork(facts.network) : null,
+    wanted: { nodeIp: wanted.node_ip?.join(',') ?? null, flannelIface: wanted.flannel_iface },
+    current: k3s?.role ? { nodeIp: k3s.node_ip, flannelIface: k3s.flannel_iface } : null,
+  }
+}
+
+type NetworkFacts = NonNullable<NonNullable<z.output<typeof node>['facts']>['network']>
+
+const readNetwork = ({ interfaces, default_ipv4, default_ipv6 }: NetworkFacts): HostNetwork => ({
+  interfaces: interfaces.map(({ name, ipv4, ipv6 }) => ({ name, addresses: [...ipv4, ...ipv6] })),
+  defaults: { 4: default_ipv4, 6: default_ipv6 },
+})

@@ -1,0 +1,31 @@
+import { defineControl, z } from 'tsplay'
+import { bool, text } from 'tsplay/kit'
+import { addCluster } from '../lib/kubeconfig.js'
+
+const entries = z.array(z.looseObject({ name: text })).nullish()
+const kubeconfig = z.looseObject({
+  'current-context': z.string().optional().describe('Name of the context that kubectl uses by default.'),
+  clusters: entries.describe('API servers, by name.'),
+  users: entries.describe('Credentials, by name.'),
+  contexts: entries.describe('Pairs of a cluster and a user, by name.'),
+})
+
+export const k3sKubeconfigModule = defineControl({
+  name: 'k3s_kubeconfig',
+  doc: {
+    summary: 'Add a cluster to a kubeconfig',
+    description: 'Returns the merged data as `kubeconfig`, and writes no file. Use it with `no_log`.',
+    examples: [
+      '- k3s_kubeconfig: { name: shop, server: "https://192.0.2.1:6443", admin: "<%= admin %>" }\n  no_log: true\n  register: merged',
+    ],
+  },
+  args: z.strictObject({
+    name: text.describe('Name of the new cluster, user and context.'),
+    server: text.describe('URL of the API server.'),
+    admin: kubeconfig.describe('The kubeconfig of a server (/etc/rancher/k3s/k3s.yaml).'),
+    present: kubeconfig.default({}).describe('The existing kubeconfig.'),
+    use: bool.default(false).describe('Make it the current context.'),
+  }),
+  readOnly: true,
+  run: ({ present, ...access }) => ({ fields: { kubeconfig: addCluster(present, access) } }),
+})

@@ -1,0 +1,53 @@
+import { pure } from 'tsplay'
+import type { Hosts, HostVars } from 'tsplay/roles/k3s_cluster/lib/types.js'
+
+const keeps = ['logs', 'password', 'releases', 'user', 'firewall', 'host']
+const extras = [
+  ...['settings', 'forwarding', 'boot', 'runtime', 'kubelet', 'cni'],
+  ...['calico', 'cilium', 'kube-router', 'weave'],
+]
+
+/** Unknown values in k3s_reset_keep and k3s_reset_also. */
+export const k3sResetUnknown = pure(
+  (input: { k3s_reset_keep: readonly string[]; k3s_reset_also: readonly string[] }) => [
+    ...input.k3s_reset_keep.filter((word) => !keeps.includes(word)),
+    ...input.k3s_reset_also.filter((word) => !extras.includes(word)),
+  ],
+)
+
+/** Services of k3s by their units: installers have different names for them. */
+export const k3sResetServices = pure(({ k3s_reset_ours: lines }: { k3s_reset_ours: readonly string[] }) => {
+  const found = lines.flatMap(
+    (line) =>
+      /^(?:service |files .*\/init\.d\/)([^/]+)$/.exec(line)?.[1] ??
+      /^files .*\/([^/]+)\.service$/.exec(line)?.[1] ??
+      [],
+  )
+  return [...new Set(['k3s', 'k3s-agent', ...found])]
+})
+
+/** `files: /a, /b; mounts: /c` */
+export const k3sResetRest = pure(({ k3s_reset_left: lines }: { k3s_reset_left: readonly string[] }) => {
+  const groups = new Map<string, string[]>()
+  for (const line of lines) {
+    const kind = line.split(' ')[0]!
+    groups.set(kind, [...(groups.get(kind) ?? []), line.slice(kind.length + 1)])
+  }
+  return [...groups].map(([kind, names]) => `${kind}: ${names.join(', ')}`).join('; ')
+})
+
+/** The hosts of this run that are still nodes of the cluster. */
+export const k3sResetMembers = pure(
+  (input: {
+    ansible_play_hosts_all: Hosts
+    k3s_reset_nodes: readonly (readonly string[])[]
+    k3s_addresses: Readonly<Record<string, string>>
+    hostvars: HostVars<{ ansible_host?: string }>
+  }) =>
+    input.ansible_play_hosts_all.filter((host) => {
+      const names = [host.toLowerCase(), input.k3s_addresses[host], input.hostvars[host]!.ansible_host]
+      return input.k3s_reset_nodes.some((node) =>
+        names.some((name) => name !== undefined && node.includes(name)),
+      )
+    }),
+)

@@ -1,0 +1,255 @@
+import { pure } from 'tsplay'
+import type { Settings } from 'tsplay/roles/k3s_cluster/lib/flags.js'
+import { isOlder } from 'tsplay/roles/k3s_cluster/lib/releases.js'
+import type { HostFacts, Hosts, HostVars, TaskResult, Text } from 'tsplay/roles/k3s_cluster/lib/types.js'
+
+const textOf = (result: { text?: string } | undefined): string | undefined => result?.text?.trim()
+
+/** Why a restore cannot begin with these arguments. */
+export const k3sRestoreProblem = pure(
+  (input: {
+    k3s_external_database: boolean
+    backup: Text
+    from: Text
+    snapshot: Text
+    k3s_servers: Hosts
+  }) => {
+    if (input.k3s_external_database)
+      return (
+        'this cluster stores its data in an external database: run stop.yaml, restore the database with its own tools, ' +
+        'move server/cred of the data directory aside on each server, set the token of that time in the inventory, and run cluster.yaml'
+      )
+    if ([input.backup, input.from, input.snapshot].filter((source) => source !== null).length !== 1)
+      return 'add one of -e backup=DIRECTORY, -e snapshot=NAME (or latest), and -e from=SERVER if too few servers remain'
+    return `from and lost must be different servers of the inventory (${input.k3s_servers.join(', ')})`
+  },
+)
+
+/** Why a backup cannot be restored here. */
+export const k3sBackupProblem = pure(
+  ({
+    k3s_restore_manifest: manifest,
+    cluster_context: name,
+    k3s_backup_damaged: damaged,
+  }: {
+    k3s_restore_manifest: { cluster: string } | null
+    cluster_context: string
+    k3s_backup_damaged: readonly string[]
+  }) => {
+    if (manifest?.cluster !== name)
+      return `the backup belongs to the cluster ${manifest?.cluster}, but this cluster is ${name}`
+    if (damaged.length > 0) return `damaged or missing in the backup: ${damaged.join(', ')}`
+    return 'a backup of SQLite can only be restored to a cluster of one server'
+  },
+)
+
+/** The snapshots on the disks of the servers, for the module k3s_snapshots. */
+export const k3sSnapshotServers = pure(
+  (input: {
+    k3s_restore_servers: Hosts
+    hostvars: HostVars<{
+      k3s_snapshot_files?: { files: readonly unknown[] }
+      k3s_restore_state?: TaskResult
+      k3s_kept_files?: { files: readonly unknown[] }
+    }>
+    k3s_snapshot_dir: string
+  }) =>
+    input.k3s_restore_servers.flatMap((host) => {
+      const {
+        k3s_snapshot_files: found,
+        k3s_restore_state: state,
+        k3s_kept_files: kept,
+      } = input.hostvars[host]!
+      if (found === undefined) return []
+      return [
+        {
+          host,
+          directory: input.k3s_snapshot_dir,
+          files: [...found.files, ...(kept?.files ?? [])],
+          state: state?.text ?? '',
+        },
+      ]
+    }),
+)
+
+const s3 = 'etcd-s3-'
+
+/** Settings of S3 without `etcd-s3-`: those of the configuration, and the given ones. */
+export const k3sS3Settings = pure((input: { k3s_server_settings: Settings; snapshot_s3: Settings }) => {
+  const configured = Object.entries(input.k3s_server_settings)
+    .filter(([key]) => key.startsWith(s3))
+    .map(([key, value]) => [key.slice(s3.length), value] as const)
+  return { ...Object.fromEntries(configured), ...input.snapshot_s3 }
+})
+
+/** The token of the restored data, which the nodes need from now on. */
+export const k3sRestoreToken = pure(
+  ({
+    k3s_given_token: given,
+    hostvars,
+    k3s_restore_server: server,
+  }: {
+    k3s_given_token: Text
+    hostvars: HostVars<{
+      k3s_backup_token?: TaskResult
+      k3s_snapshot_token?: TaskResult
+      k3s_next_token?: TaskResult
+    }>
+    k3s_restore_server: string
+  }) => {
+    const host = hostvars[server]!
+    return (
+      given ??
+      textOf(host.k3s_backup_token) ??
+      textOf(host.k3s_snapshot_token) ??
+      textOf(host.k3s_next_token) ??
+      null
+    )
+  },
+)
+
+/** The token of a snapshot, as the user gives it: if it lacks the hash of the CA, the present one is taken, and corrected later. */
+export const k3sGivenToken = pure(
+  ({
+    hostvars,
+    k3s_restore_server: server,
+    k3s_present_token: present,
+  }: {
+    hostvars: HostVars<{ k3s_snapshot_token_given?: TaskResult }>
+    k3s_restore_server: string
+    k3s_present_token: Text
+  }) => {
+    const given = textOf(hostvars[server]!.k3s_snapshot_token_given)
+    if (given === undefined || given.startsWith('K10')) return given ?? null
+    return `${(present ?? 'K10').split('::')[0]}::server:${given}`
+  },
+)
+
+/** The token that the nodes had when the restore began. After an interruption, some have the new one. */
+export const k3sPresentToken = pure(
+  ({
+    k3s_restore_resumes: resumes,
+    hostvars,
+    k3s_restore_server: server,
+    k3s_servers: servers,
+  }: {
+    k3s_restore_resumes: boolean
+    hostvars: HostVars<{ k3s_kept_token_file?: TaskResult; k3s_present_token_file?: TaskResult }>
+    k3s_restore_server: string
+    k3s_servers: Hosts
+  }) => {
+    const kept = resumes ? textOf(hostvars[server]!.k3s_kept_token_file)?.split('\n')[0] : undefined
+    const present = [server, ...servers].map((host) => textOf(hostvars[host]!.k3s_present_token_file))
+    return kept ?? present.find((text) => text !== undefined && text !== '') ?? null
+  },
+)
+
+/** All tokens that nodes may have, the present one first. They differ after an interrupted token change or restore. */
+export const k3sReplacedTokens = pure(
+  (input: {
+    k3s_present_token: Text
+    k3s_servers: Hosts
+    hostvars: HostVars<{
+      k3s_kept_token_file?: TaskResult
+      k3s_present_token_file?: TaskResult
+      k3s_previous_token_file?: TaskResult
+    }>
+  }) => {
+    const others = input.k3s_servers.flatMap((name) => {
+      const host = input.hostvars[name]!
+      const files = [host.k3s_kept_token_file, host.k3s_present_token_file, host.k3s_previous_token_file]
+      return files.flatMap((file) => textOf(file)?.split('\n') ?? [])
+    })
+    return [...new Set([input.k3s_present_token ?? '', ...others])].filter((token) => token !== '')
+  },
+)
+
+/** The replacements for the files of the nodes: the password, and the part with the hash of the CA. */
+export const k3sTokenChanges = pure(
+  (input: {
+    k3s_restore_token: Text
+    k3s_present_token: Text
+    k3s_servers: Hosts
+    hostvars: HostVars<{
+      k3s_kept_token_file?: TaskResult
+      k3s_present_token_file?: TaskResult
+      k3s_previous_token_file?: TaskResult
+    }>
+  }): (readonly [string, string])[] => {
+    const { k3s_restore_token: next } = input
+    if (next === null) return []
+    const passwordOf = (token: string) => token.replace(/^K10[0-9a-f]*::[^:]*:/, '')
+    const hashOf = (token: string) => token.replace(/::.*$/, '')
+    return [passwordOf, hashOf]
+      .flatMap((part) =>
+        [...new Set(k3sReplacedTokens(input).map(part))].map((old) => [old, part(next)] as const),
+      )
+      .filter(([old, now]) => old !== now && old !== '')
+  },
+)
+
+/** Whether this node changes to the release of the data. An agent may stay older than its servers. */
+export const k3sRestoreSwitches = pure(
+  (input: { k3s_restore_release: Text; k3s_is_server: boolean; facts: HostFacts }) => {
+    const [release, { installed }] = [input.k3s_restore_release, input.facts.k3s]
+    if (release === null || installed === null) return false
+    return input.k3s_is_server ? release !== installed : isOlder(release, installed)
+  },
+)
+
+/** Why the servers that are not lost cannot take the data or serve it; `null` if they can. */
+export const k3sRestoreRolesProblem = pure(
+  (input: {
+    k3s_restore_server: string
+    k3s_restore_api_host: Text
+    k3s_restore_kind: string
+    k3s_servers: Hosts
+    hostvars: HostVars<{ k3s_server_role: string }>
+  }) => {
+    const { k3s_restore_server: server } = input
+    if (input.k3s_restore_kind === 'sqlite' && input.k3s_servers.length > 1)
+      return 'a copy of SQLite can only be restored to a cluster of one server'
+    if (input.hostvars[server]!.k3s_server_role === 'control-plane')
+      return `${server} runs no etcd: restore on a server that does. If the snapshot is on ${server}, move it to that server first`
+    return input.k3s_restore_api_host === null
+      ? 'all servers with an API are lost: build the cluster again with cluster.yaml, and restore a backup there'
+      : null
+  },
+)
+
+/** The final message of a restore, with the remaining steps. */
+export const k3sRestoreReport = pure(
+  (input: {
+    from: Text
+    k3s_restore_time: Text
+    k3s_stale_nodes: readonly string[]
+    delete_stale: boolean
+    k3s_restore_token: Text
+    k3s_token_given: boolean
+    token: unknown
+    k3s_server_data_dir: string
+    k3s_restore_server: string
+    k3s_restore_release: Text
+    k3s_version: Text
+  }) => {
+    const { from, k3s_stale_nodes: stale, k3s_restore_token: restored, k3s_restore_release: release } = input
+    const isOtherToken = restored !== null && input.k3s_token_given && !restored.endsWith(`:${input.token}`)
+    return [
+      `the cluster is restored ${from === null ? `to its state at ${input.k3s_restore_time}` : `with the data of ${from}`}`,
+      ...(stale.length > 0 && !input.delete_stale
+        ? [`nodes without a host: ${stale.join(', ')}. To delete them, use kubectl delete node`]
+        : []),
+      ...(release && release !== input.k3s_version
+        ? [
+            `the servers run ${release}. To stay on it, set it in the inventory (k3s_version) before you run cluster.yaml`,
+          ]
+        : []),
+      ...(isOtherToken
+        ? [
+            'the cluster has the token of the restored data again. Set it in the inventory (token) before you run cluster.yaml: see ' +
+              `${input.k3s_server_data_dir}/server/token on ${input.k3s_restore_server}`,
+          ]
+        : []),
+    ]
+  },
+)

@@ -1,0 +1,76 @@
+import { pure } from 'tsplay'
+import type { HostFacts, Hosts, Text } from 'tsplay/roles/k3s_cluster/lib/types.js'
+
+/** Why k3s cannot run without root on a host. */
+export const k3sRootlessProblems = pure(
+  (input: {
+    k3s_rootless_uid: Text
+    k3s_rootless_user: string
+    inventory_hostname: string
+    k3s_nodes: Hosts
+    facts: HostFacts
+    k3s_rootless_seen: readonly (readonly string[])[]
+    k3s_rootless_args: string
+  }) => {
+    const { inventory_hostname: host, facts, k3s_nodes: nodes } = input
+    const hasNoNamespaces = input.k3s_rootless_seen.some(
+      ([kind, count]) => kind === 'userns' && count === '0',
+    )
+    const checks: readonly (readonly [boolean, string])[] = [
+      [input.k3s_rootless_uid === null, `the user ${input.k3s_rootless_user} does not exist on ${host}`],
+      [input.k3s_rootless_uid === '0', 'k3s_rootless_user must not be root: for root, use k3s_server'],
+      [nodes.length !== 1, `k3s without root supports one node only, but the inventory has ${nodes.length}`],
+      [
+        facts.init !== 'systemd',
+        `k3s without root needs systemd, but the init of this host is ${facts.init}`,
+      ],
+      [
+        facts.k3s.role !== null,
+        `another k3s, which runs as root, is installed on ${host} and uses the same ports: reset it first`,
+      ],
+      [
+        facts.cgroup.version !== 2,
+        `${host} uses cgroup v1, but k3s without root needs cgroup v2: boot with ` +
+          'systemd.unified_cgroup_hierarchy=1',
+      ],
+      [hasNoNamespaces, 'the kernel allows no user namespaces: raise user.max_user_namespaces'],
+      [
+        /--(agent-)?token[ =]/.test(input.k3s_rootless_args),
+        'every user of the host could read a token in k3s_rootless_args: set it in server_config_yaml',
+      ],
+    ]
+    return checks.flatMap(([isProblem, text]) => (isProblem ? [text] : []))
+  },
+)
+
+const packages: Readonly<Record<string, readonly string[]>> = {
+  debian: ['uidmap', 'libpam-systemd', 'dbus-user-session'],
+}
+
+/** The packages for newuidmap, the systemd user instance and its bus. */
+export const k3sRootlessPackages = pure(({ facts }: { facts: HostFacts }) =>
+  facts.os.family === 'redhat' ? ['shadow-utils'] : (packages[facts.os.family] ?? ['shadow']),
+)
+
+/** The ranges of user and group IDs that the user lacks, after all ranges of others. */
+export const k3sRootlessRanges = pure(
+  ({ k3s_rootless_seen: seen }: { k3s_rootless_seen: readonly (readonly string[])[] }) =>
+    ['subuid', 'subgid']
+      .filter((kind) => !seen.some(([found, , count]) => found === kind && Number(count) >= 65536))
+      .map((kind) => {
+        const ends = seen
+          .filter((words) => words.includes(kind))
+          .map((words) => Number(words.at(-2)) + Number(words.at(-1)))
+        return { kind, first: Math.max(100000, ...ends) }
+      }),
+)
+
+/** Settings of the kernel. Only Debian's has one for user namespaces. */
+export const k3sRootlessSysctls = pure(
+  ({ k3s_rootless_seen: seen }: { k3s_rootless_seen: readonly (readonly string[])[] }) => [
+    { name: 'net.ipv4.ip_forward', value: '1' },
+    ...(seen.some(([kind]) => kind === 'clone')
+      ? [{ name: 'kernel.unprivileged_userns_clone', value: '1' }]
+      : []),
+  ],
+)

@@ -1,0 +1,48 @@
+import { pure } from 'tsplay'
+import type { HostVars, NodeObject, TaskResult } from 'tsplay/roles/k3s_cluster/lib/types.js'
+
+/** Whether the step was made by an earlier run: k3s does not expect a second `enable` where it has a configuration without a key. */
+export const k3sEncryptionStepDone = pure(
+  (input: {
+    k3s_encryption_step: { command: readonly string[] }
+    k3s_encryption_on: boolean
+    k3s_encryption: { stdout: string }
+  }) =>
+    input.k3s_encryption_step.command[0] === 'enable' &&
+    (input.k3s_encryption_on ||
+      !/no configuration file found|AES-CBC|XSalsa20/.test(input.k3s_encryption.stdout)),
+)
+
+/** The hash of the encryption's configuration that each node has loaded. */
+export const k3sEncryptionHashes = pure(
+  ({ k3s_encryption_nodes: nodes }: { k3s_encryption_nodes: { stdout: string } }) => {
+    const { items } = JSON.parse(nodes.stdout) as { items: readonly NodeObject[] }
+    return Object.fromEntries(
+      items.map(({ metadata }) => [
+        metadata.name,
+        metadata.annotations?.['k3s.io/encryption-config-hash'] ?? '',
+      ]),
+    )
+  },
+)
+
+/** Whether this server restarts to load the result of a step. */
+export const k3sEncryptionRestarts = pure(
+  (input: {
+    hostvars: HostVars<{ k3s_encryption_done?: TaskResult }>
+    k3s_encryption_first: string
+    k3s_encryption_hashes: Readonly<Record<string, string>>
+    k3s_node_name: string
+    k3s_encryption_first_hash: string
+    inventory_hostname: string
+  }) => {
+    const {
+      k3s_encryption_first: first,
+      k3s_encryption_hashes: hashes,
+      k3s_encryption_first_hash: wanted,
+    } = input
+    if (input.hostvars[first]!.k3s_encryption_done?.changed === true) return true
+    if (hashes[input.k3s_node_name] !== wanted) return true
+    return input.inventory_hostname === first && Object.values(hashes).some((hash) => hash !== wanted)
+  },
+)

@@ -1,0 +1,130 @@
+import { hasChange, type Release } from 'tsplay/roles/k3s_cluster/lib/releases.js'
+
+/** The first releases that can turn encryption on in a cluster that was made without it. */
+const enablesLater: readonly Release[] = ['v1.33.7+k3s3', 'v1.34.3+k3s3', 'v1.35.0+k3s3']
+
+/** Since these, one command changes the key: `rotate-keys`. */
+const rotatesKeys: readonly Release[] = ['v1.30.5+k3s1', 'v1.31.1+k3s1']
+
+export const canEnableLater = (release: Release): boolean => hasChange(release, enablesLater)
+
+export const hasRotateKeys = (release: Release): boolean => hasChange(release, rotatesKeys)
+
+/** The encryption configuration of a server: missing, disabled, or with an active key. */
+export type EncryptionState = 'none' | 'off' | 'on'
+
+interface Switch {
+  /** Whether the running servers have `secrets-encryption`. */
+  readonly running: boolean
+  /** Whether the inventory sets it. */
+  readonly wanted: boolean
+  readonly state: EncryptionState
+  readonly release: Release | null
+}
+
+/** Why a change of `secrets-encryption` would make Secrets unreadable; undefined: it would not. */
+export function switchProblem({ running, wanted, state, release }: Switch): string | undefined {
+  if (!running && wanted && state === 'none') return switchOnProblem(release)
+  if (running && !wanted && state === 'on')
+    return (
+      'Secrets are encrypted in the datastore, and without secrets-encryption the servers cannot read them: ' +
+      'keep secrets-encryption: true in server_config_yaml'
+    )
+  return undefined
+}
+
+/** The refusal to set `secrets-encryption` if the servers run without it. */
+function switchOnProblem(release: Release | null): string {
+  const reason =
+    'the servers run without secrets-encryption. If only this setting changed, each server would create its own key, and ' +
+    'Secrets could no longer be read'
+  if (release !== null && canEnableLater(release))
+    return `${reason}. Run secrets-encryption.yaml -e enable=true, which turns it on in all servers`
+  return (
+    `${reason}. ${release ?? 'This release'} cannot turn it on later; v1.33.7+k3s3, v1.34.3+k3s3, v1.35.0+k3s3 and later can. ` +
+    'Remove secrets-encryption from server_config_yaml, upgrade, then run secrets-encryption.yaml -e enable=true'
+  )
+}
+
+/** The parsed output of `k3s secrets-encrypt status`. */
+export interface EncryptionStatus {
+  readonly on: boolean
+  /** The servers have a configuration of encryption, be it without a key. */
+  readonly configured: boolean
+  readonly hasKeys: boolean
+}
+
+export function parseEncryptionStatus(output: string): EncryptionStatus {
+  return {
+    on: /^Encryption Status: Enabled/m.test(output),
+    configured: !output.includes('no configuration file found'),
+    hasKeys: /AES-CBC|XSalsa20/.test(output),
+  }
+}
+
+/** A command on one server, after which all servers restart, one at a time. */
+export interface EncryptionStep {
+  readonly command: readonly string[]
+  /** The stages of k3s that it can begin in. */
+  readonly from: readonly string[]
+  /** The servers also get the configuration of the inventory. */
+  readonly configure: boolean
+}
+
+export interface EncryptionRequest {
+  readonly status: EncryptionStatus
+  readonly release: Release
+  readonly enable: boolean
+  readonly rotate: boolean
+  /** A run that turned encryption on was interrupted. */
+  readonly interrupted: boolean
+  /** The inventory sets `secrets-encryption`. */
+  readonly wanted: boolean
+}
+
+const atRest = ['start', 'reencrypt_finished']
+const step = (command: string[], from = atRest, configure = false): EncryptionStep => ({
+  command,
+  from,
+  configure,
+})
+
+/** The steps of a request, or why it cannot be. https://docs.k3s.io/cli/secrets-encrypt */
+export function planEncryption(
+  request: EncryptionRequest,
+): { steps: EncryptionStep[] } | { problem: string } {
+  const { status, release, enable, rotate, interrupted, wanted } = request
+  if (enable && rotate)
+    return { problem: 'enable and rotate cannot be used together: enable also creates a new key' }
+  const newKey = hasRotateKeys(release)
+    ? [step(['rotate-keys'])]
+    : [step(['prepare']), step(['rotate'], ['prepare']), step(['reencrypt'], ['rotate'])]
+  if (rotate && interrupted)
+    return {
+      problem:
+        'an earlier run was interrupted while it turned encryption on: finish it first, with -e enable=true',
+    }
+  if (rotate && !status.on)
+    return {
+      problem: 'Secrets are not encrypted, so there is no key to change: -e enable=true turns encryption on',
+    }
+  if (rotate) return { steps: newKey }
+  if (!enable || (status.on && !interrupted)) return { steps: [] }
+  if (status.hasKeys)
+    return {
+      steps: [
+        step(['enable']),
+        ...(hasRotateKeys(release) ? newKey : [step(['reencrypt', '--force', '--skip'])]),
+      ],
+    }
+  if (!canEnableLater(release))
+    return {
+      problem: `the servers were started without secrets-encryption, and ${release} cannot turn it on later; v1.33.7+k3s3, v1.34.3+k3s3, v1.35.0+k3s3 and later can: upgrade first`,
+    }
+  if (!wanted)
+    return {
+      problem:
+        'the servers were started without secrets-encryption, and need it from now on: add secrets-encryption: true to server_config_yaml in the inventory, then run this again',
+    }
+  return { steps: [step(['enable'], atRest, true), ...newKey] }
+}

@@ -1,0 +1,185 @@
+import { pure } from 'tsplay'
+import type { Settings } from 'tsplay/roles/k3s_cluster/lib/flags.js'
+import type {
+  HostFacts,
+  Hosts,
+  HostVars,
+  LoopResult,
+  ServiceFile,
+  TaskResult,
+  Text,
+} from 'tsplay/roles/k3s_cluster/lib/types.js'
+
+/** The variables that the installer of k3s would keep, and extra_service_envs. Of two lines for a name, the last counts. */
+export const k3sEnvironmentGiven = pure(
+  (input: {
+    extra_install_envs: Readonly<Record<string, unknown>>
+    extra_service_envs: readonly string[]
+  }) => [
+    ...Object.entries(input.extra_install_envs)
+      .filter(([name]) => /^(K3S|CONTAINERD|KINE)_/.test(name) || /^(https?|no)_proxy$/i.test(name))
+      .map(([name, value]) => `${name}=${value}`),
+    ...input.extra_service_envs,
+  ],
+)
+
+/** The addresses of the cluster, which need no proxy. */
+export const k3sUnproxied = pure(
+  (input: {
+    k3s_nodes: Hosts
+    hostvars: HostVars<{ k3s_node_ip: Text; ansible_host?: string }>
+    api_endpoint: string
+    k3s_cluster_cidrs: readonly string[]
+    k3s_service_cidrs: readonly string[]
+    k3s_server_settings: Settings
+  }) => {
+    const nodes = input.k3s_nodes.flatMap((host) => {
+      const { k3s_node_ip: nodeIp, ansible_host: address } = input.hostvars[host]!
+      return [...(nodeIp ?? '').split(','), address ?? host]
+    })
+    const domain = input.k3s_server_settings['cluster-domain'] ?? 'cluster.local'
+    const all = [
+      ...['localhost', '127.0.0.0/8', '::1'],
+      ...nodes,
+      input.api_endpoint,
+      ...input.k3s_cluster_cidrs,
+      ...input.k3s_service_cidrs,
+      ...['.svc', `.${domain}`],
+    ]
+    return [...new Set(all.map((entry) => entry.trim()).filter((entry) => entry !== ''))]
+  },
+)
+
+/** Whether k3s must restart: something that it reads at its start has changed since, or in this run. */
+export const k3sRestart = pure(
+  (input: {
+    k3s_loaded?: TaskResult
+    k3s_started_early?: boolean
+    node_prep_written?: LoopResult<{ path: string }>
+    node_prep_gone?: LoopResult<string>
+    k3s_config_file?: TaskResult
+    k3s_copied?: LoopResult
+    k3s_fetched?: TaskResult
+    k3s_runtime_files?: TaskResult
+    k3s_runtime_gone?: TaskResult
+    k3s_unit_files?: LoopResult<ServiceFile>
+    k3s_nvidia?: TaskResult
+  }) => {
+    const [wanted, loaded] = input.k3s_loaded!.stdout_lines!
+    if (input.k3s_started_early) return wanted !== loaded
+    const hostFiles = [
+      ...(input.node_prep_written?.results ?? []).map(({ changed, item }) => ({ changed, path: item.path })),
+      ...(input.node_prep_gone?.results ?? []).map(({ changed, item }) => ({ changed, path: item })),
+    ]
+    return (
+      wanted !== loaded ||
+      [
+        input.k3s_config_file,
+        input.k3s_copied?.results?.[0],
+        input.k3s_fetched,
+        input.k3s_runtime_files,
+        input.k3s_runtime_gone,
+      ].some((result) => result?.changed === true) ||
+      (input.k3s_unit_files?.results ?? []).some(({ changed, item }) => changed && item.read) ||
+      input.k3s_nvidia?.stdout === 'unseen' ||
+      hostFiles.some(({ changed, path }) => changed && /\/config\.yaml\.d\/|\.service\.d\//.test(path))
+    )
+  },
+)
+
+/** k3s keeps its own containerd and kubelet in step, unless the user overrides one. */
+export const k3sDriversMayDiffer = pure(
+  (input: {
+    container_runtime: string
+    cgroup_driver: string
+    k3s_kubelet_driver: Text
+    containerd_config_template?: Text
+    containerd_config_extra?: Text
+  }) =>
+    input.container_runtime !== 'k3s' ||
+    input.cgroup_driver !== 'auto' ||
+    input.k3s_kubelet_driver !== null ||
+    (input.containerd_config_template ?? input.containerd_config_extra ?? null) !== null,
+)
+
+/** A node that runs one release, or ran it until an upgrade was interrupted, and is to run another. */
+export const k3sChangesRelease = pure(
+  (input: { k3s_from_release: Text; k3s_left_release: Text; k3s_release: Text; facts: HostFacts }) => {
+    const { k3s_from_release: from, k3s_release: to } = input
+    const runs = input.facts.k3s.service === 'active' || input.k3s_left_release !== null
+    return from !== null && runs && to !== null && from !== to
+  },
+)
+
+const minorOf = (release: string | null) => (release ?? '').split('.').slice(0, 2).join('.')
+
+/** Whether pods leave the node before k3s restarts. */
+export const k3sDrains = pure(
+  (input: {
+    k3s_is_node: boolean
+    k3s_members: Hosts
+    k3s_changes_release: boolean
+    facts: HostFacts
+    k3s_upgrade_drain: string
+    k3s_from_release: Text
+    k3s_release: Text
+    k3s_left_before?: boolean
+  }) => {
+    if (!input.k3s_is_node || input.k3s_members.length < 2) return false
+    // An interrupted upgrade had drained it.
+    if (input.k3s_left_before === true) return true
+    if (!input.k3s_changes_release || input.facts.k3s.service !== 'active') return false
+    const { k3s_upgrade_drain: drain } = input
+    return (
+      drain === 'always' ||
+      (drain === 'auto' && minorOf(input.k3s_from_release) !== minorOf(input.k3s_release))
+    )
+  },
+)
+
+/** Whether a server can be asked about this node: the first servers of a cluster may have no API yet. */
+export const k3sCanAsk = pure(
+  (input: {
+    k3s_is_node: boolean
+    k3s_kubectl_host: string
+    inventory_hostname: string
+    k3s_is_server: boolean
+    hostvars: HostVars<{ k3s_own_facts: HostFacts | null }>
+  }) => {
+    if (input.k3s_kubectl_host === input.inventory_hostname) return true
+    if (!input.k3s_is_node) return false
+    return (
+      !input.k3s_is_server || input.hostvars[input.k3s_kubectl_host]!.k3s_own_facts?.k3s.service === 'active'
+    )
+  },
+)
+
+/** The message for a failed start, with its remedy. */
+export const k3sFailure = pure(
+  (input: {
+    k3s_unit: string
+    k3s_from_release: Text
+    ansible_failed_result?: { msg?: string; stderr?: string }
+    k3s_said?: { text?: readonly string[] }
+    k3s_rolled_back?: TaskResult
+  }) => {
+    const { msg, stderr } = input.ansible_failed_result ?? {}
+    // k3s was not touched, and the message names the pods.
+    if (msg?.startsWith('could not drain')) return msg
+    const last = (stderr ?? '').trim().split('\n').at(-1)!
+    return [
+      `${(msg ?? `${input.k3s_unit} does not run`).split('\n')[0]}${last === '' ? '' : `: ${last}`}`,
+      ...(input.k3s_said?.text ?? []),
+      ...(input.k3s_rolled_back?.changed === true ? [`k3s ${input.k3s_from_release} runs again`] : []),
+      'Nothing else was changed. Once this is repaired, the same command continues from here.',
+    ].join('\n  ')
+  },
+)
+
+const secrets = /token|secret|password|access-key|datastore-endpoint|vpn-auth(?!-file)|s3-proxy/
+
+/** Whether the text of config.yaml is hidden: a secret that the user has put there has no variable to be known by. */
+export const k3sConfigSecret = pure(
+  (input: { k3s_token_given: boolean; k3s_user_config: Settings }) =>
+    !input.k3s_token_given || Object.keys(input.k3s_user_config).some((key) => secrets.test(key)),
+)

@@ -1,0 +1,154 @@
+/** A known failure of k3s, with its remedy. */
+interface KnownFailure {
+  /** An extended regular expression (grep -E) for a line of the log. */
+  readonly says: string
+  readonly means: string
+  /** k3s ends, and it helps to start it again: always, or maybe. */
+  readonly passes?: true | 'maybe'
+}
+
+/** The first that fits is named. */
+const knownFailures: readonly KnownFailure[] = [
+  {
+    says: 'critical configuration( value)? mismatch',
+    means:
+      'the settings of this server differ from the settings of the other servers: use the same server_config_yaml and variables for all servers',
+  },
+  {
+    says: 'newer than datastore',
+    means:
+      'some files of this server are newer than the data of the cluster, for example after a restore: delete the files that the message names; k3s gets them from the cluster',
+  },
+  {
+    says: 'Node password rejected',
+    means:
+      'the cluster already has another node with this name, for example this host before it was reinstalled: remove the old node (remove-node.yaml -e node=NAME), or set another node-name for this host',
+  },
+  {
+    says: 'token CA hash does not match',
+    means:
+      'the token belongs to another cluster: check the token, and which cluster answers at the address in the message',
+  },
+  {
+    says: 'different token|encrypted with|token is not valid|invalid token|Unauthorized|not authorized|403 Forbidden',
+    means: 'the cluster rejects the token: check that it is the token of this cluster',
+  },
+  {
+    says: 'no bootstrap data found in datastore',
+    means:
+      'the first start of this server was interrupted before it stored the keys of the cluster: if the cluster is new, run reset.yaml and cluster.yaml again; otherwise check the token',
+  },
+  {
+    says: 'duplicate node name found',
+    means:
+      'etcd has a member of another server with this name: remove the old node (remove-node.yaml -e node=NAME), or set another node-name for this host',
+  },
+  {
+    says: 'not a member of the etcd cluster|tombstone file has been detected',
+    means:
+      'this server was removed from the cluster: reset its host (reset.yaml --limit HOST), then run scale.yaml, and it joins again',
+  },
+  {
+    says: 'containerd exited',
+    passes: 'maybe',
+    means: 'containerd stopped: see agent/containerd/containerd.log in the data directory of k3s',
+  },
+  {
+    says: 'flag provided but not defined|Incorrect Usage|unknown flag',
+    means:
+      'this k3s release does not support one of its arguments: check extra_server_args, extra_agent_args and the settings in config.yaml',
+  },
+  {
+    says: 'unknown flannel backend',
+    means: 'flannel-backend has a value that this k3s release does not support: check server_config_yaml',
+  },
+  {
+    says: 'unable to create new content in namespace|identity transformer tried to read encrypted data',
+    means:
+      'Secrets were encrypted with a key that this server does not have: set secrets-encryption as it was, or restore a backup',
+  },
+  {
+    says: 'configured to not run on a host using cgroup v1',
+    means: 'this release needs cgroup v2: boot the host with it, or set kubelet-arg: [fail-cgroupv1=false]',
+  },
+  {
+    says: 'address already in use',
+    passes: 'maybe',
+    means: 'another program holds a port that k3s needs: stop it',
+  },
+  { says: 'no space left', means: 'a disk is full' },
+  {
+    says: 'memory cgroup|cgroup.*memory|failed to find memory',
+    means:
+      'the kernel has no memory controller; on a Raspberry Pi add cgroup_memory=1 cgroup_enable=memory to cmdline.txt and reboot',
+  },
+  { says: '[Ee]xec format error', means: 'the binary is for another CPU architecture' },
+  {
+    says: 'too many learner|unhealthy cluster|etcd cluster',
+    means: 'another server is joining or down: wait for it, or repair it first',
+    passes: true,
+  },
+  {
+    says: 'connection refused|connection reset|socket disconnected|socket hang up|unexpected EOF|: EOF|ECONNRESET|i/o timeout|no route to host|deadline exceeded|ECONNREFUSED|EHOSTUNREACH|ETIMEDOUT',
+    passes: 'maybe',
+    means:
+      'no server answers at the address of the cluster: check that a server runs, and that no firewall blocks this host',
+  },
+]
+
+const knownBy = (passes: KnownFailure['passes']): string =>
+  knownFailures
+    .filter((failure) => failure.passes === passes)
+    .map(({ says }) => says)
+    .join('|')
+
+/** Extended regular expressions for lines of the log that report an error. */
+export const logPatterns = {
+  /**
+   * By level, in the forms of k3s, Kubernetes and etcd; what says why an agent keeps waiting has the level info, and which setting
+   * differs, warning.
+   */
+  errors:
+    'level=(error|fatal|panic)|^[EF][0-9]{4} |"level":"(error|fatal|panic)"|server is not ready:|critical configuration mismatched|Incorrect Usage|Failed to execute|^(panic|fatal error):',
+  /** An agent tries these again for ever, and it will not help. */
+  final:
+    '(Failed to validate connection to cluster|server is not ready:).*(Node password rejected|CA hash does not match|not authorized|Unauthorized|invalid token)',
+  /** k3s ends with one of these however often it is started. */
+  lasting: knownBy(undefined),
+  /** k3s ends with one of these until another server is ready. */
+  passing: knownBy(true),
+} as const
+
+/** The diagnosis from the log of k3s. */
+export interface Explanation {
+  /** The cause and its remedy, if known. */
+  readonly cause: string | null
+  /** The last errors, each once, without their time. */
+  readonly errors: readonly string[]
+}
+
+/** An error for display: without its timestamp, and only the message of etcd's JSON. */
+function readable(line: string): string {
+  const [, json] = /^(\{.*\})$/.exec(line.trim()) ?? []
+  if (json === undefined) return line.replace(/^time="[^"]*" /, '').trim()
+  const [level, message, error] = ['level', 'msg', 'error'].map(
+    (key) => new RegExp(`"${key}":"((?:[^"\\\\]|\\\\.)*)"`).exec(json)?.[1],
+  )
+  return `etcd ${level}: ${[message, error].filter((text) => text !== undefined).join(': ')}`
+}
+
+/** Errors that follow from a shutdown, and do not explain it. */
+const isConsequence = (line: string): boolean => /context canceled|server is stopping/.test(line)
+
+/** Explains why k3s failed, by the lines of its log that report an error, in their order. */
+export function explainFailure(lines: readonly string[]): Explanation {
+  const errors = lines.filter((line) => new RegExp(logPatterns.errors).test(line))
+  const known = (some: readonly string[]) =>
+    knownFailures.find(({ says }) => some.some((line) => new RegExp(says).test(line)))
+  // The fatal line names the cause; earlier errors may be unrelated, or caused by the shutdown.
+  const fatal = errors.findLast((line) => /level=fatal|"level":"fatal"|Shutdown request received/.test(line))
+  const cause = (fatal === undefined ? undefined : known([fatal])) ?? known(errors)
+  const causes = errors.filter((line) => !isConsequence(line))
+  const shown = [...new Set((causes.length > 0 ? causes : errors).map(readable))]
+  return { cause: cause?.means ?? null, errors: shown.slice(-5) }
+}

@@ -1,0 +1,127 @@
+import { defineModule, ModuleFailure, z } from 'tsplay'
+import { bool, outputText, seconds, service, shellScript } from 'tsplay/kit'
+import { logPatterns } from '../lib/failures.js'
+import { logFunctions, logValues, readLog, unit } from '../lib/log.js'
+
+const args = z.strictObject({
+  unit,
+  restart: bool.default(false).describe('Restart the service if it is running.'),
+  timeout: seconds.default(300).describe('Time limit of the start, in seconds.'),
+})
+
+type Args = z.output<typeof args>
+
+/** The same as a task of `service`, which plans it. */
+const asService = ({ unit: name, restart, timeout }: Args) =>
+  service.args.parse({ name, state: restart ? 'restarted' : 'started', enabled: true, timeout })
+
+// The start runs in the background while the log is checked for fatal errors. Only repeated errors count.
+// k3s ends whenever one of its parts does, which a busy machine or another server that restarts can cause: systemd starts it again
+// then, and so does this, unless the cause is certain to stay.
+const script = shellScript(
+  'k3s-start',
+  'apply',
+  ['unit', 'verb', 'limit', 'errors', 'final', 'lasting', 'passing'],
+  `${logFunctions}find_init
+say() { echo "$1"; log_errors; exit 0; }
+start() {
+  exec >/dev/null 2>&1 </dev/null
+  if [ "$init" = systemd ]; then exec systemctl "$verb" -- "$unit"; else exec rc-service "$unit" "$verb"; fi
+}
+hopeless() { [ "$(log_since | grep -E -e "$errors" | grep -cE -e "$final")" -ge 3 ]; }
+end=$(($(date +%s) + limit))
+late() { [ "$(date +%s)" -ge "$end" ]; }
+if [ "$init" = systemd ]; then
+  # A reload reads the files of all units again: do it once, and only if needed.
+  asked=LoadState,NeedDaemonReload,UnitFileState
+  ready='LoadState=loaded|NeedDaemonReload=no|UnitFileState=enabled'
+  if [ "$(systemctl show -p "$asked" -- "$unit" | grep -cxE "$ready")" -lt 3 ]; then
+    systemctl enable --no-reload -- "$unit" >&2 && systemctl daemon-reload || exit 1
+  fi
+elif [ ! -e "/etc/runlevels/default/$unit" ]; then rc-update add "$unit" default >&2 || exit 1
+fi
+# The line that k3s ends with; without one, the last errors.
+last_words() {
+  found=$(log_since | grep -E -e "$errors")
+  printf '%s\\n' "$found" | grep -E 'level=fatal|Shutdown request received: ' | tail -n 1 | grep . || printf '%s\\n' "$found" | tail -n 3
+}
+mark=$(log_mark)
+began=$(date +%s)
+ends=0
+while :; do
+  start & job=$!
+  count=0
+  while kill -0 "$job" 2>/dev/null; do
+    count=$((count + 1))
+    if late; then kill "$job"; say late; fi
+    if [ $((count % 10)) -eq 0 ] && hopeless; then kill "$job"; say hopeless; fi
+    sleep 0.3
+  done
+  if wait "$job"; then break; fi
+  late && say late
+  # The last lines of k3s reach the journal with a delay.
+  sleep 1
+  said=$(last_words)
+  if printf '%s' "$said" | grep -qE -e "$lasting"; then say ended; fi
+  if ! printf '%s' "$said" | grep -qE -e "$passing"; then ends=$((ends + 1)); fi
+  [ "$ends" -lt 3 ] || say ended
+  sleep 5
+  verb=start
+done
+# OpenRC does not wait until k3s is up.
+if [ "$init" = openrc ] && [ -f "$log" ]; then
+  until log_since | grep -q 'is up and running' || late; do
+    hopeless && say hopeless
+    sleep 1
+  done
+fi
+echo started
+echo "$began"`,
+)
+
+const endings: Readonly<Record<string, (timeout: number) => string>> = {
+  late: (timeout) => `in ${timeout} s`,
+  hopeless: () => 'because it keeps logging the same error',
+  ended: () => 'because it ended',
+}
+
+/** Starts k3s. */
+export const k3sStart = defineModule({
+  name: 'k3s_start',
+  doc: {
+    summary: 'Start k3s, and wait until it runs or its log shows that it cannot start',
+    description:
+      'It also starts at boot. k3s itself tries for ever where the cluster refuses it; this ends as soon as that is certain. If k3s ends for ' +
+      'another reason, it is started up to three times. `began` of the result is the time of the start, as `since` of `k8s_wait` takes it. ' +
+      'A failure has the fields of `k3s_log`.',
+    examples: ['- name: Restart the agent\n  k3s_start: { unit: k3s-agent, restart: true }'],
+  },
+  args,
+  probe: (host, args: Args) => service.probe(host, asService(args)),
+  diff(args, state) {
+    const change = service.diff(asService(args), state)
+    // A start that waits for ever is still under way: only a restart reads the files anew.
+    const isDown =
+      state.kind === 'systemd'
+        ? ['inactive', 'failed'].includes(state.unit.status.ActiveState ?? '')
+        : state.service.status === 'stopped'
+    return change && { ...change, data: args.restart && !isDown ? 'restart' : 'start' }
+  },
+  async apply(host, { unit, timeout }, { data: verb }) {
+    const { final, lasting, passing } = logPatterns
+    const values = { unit, verb, limit: `${Math.ceil(timeout)}`, final, lasting, passing }
+    const completed = await host.run(
+      script({ ...values, ...logValues }, { timeoutMs: (timeout + 60) * 1000 }),
+    )
+    const [outcome = '', ...log] = outputText(completed.stdout).split('\n')
+    if (outcome === 'started') return { began: Number(log[0]) }
+    const found = readLog(log.join('\n'))
+    const how = endings[outcome]?.(timeout) ?? outputText(completed.stderr)
+    // The role prints the whole log: it also reports nodes that start and do not become Ready.
+    const last = [...found.errors, ...found.last].at(-1)
+    const why = found.cause === null ? last : `likely: ${found.cause}`
+    const message = `could not ${verb} ${unit}.service ${how}`
+    throw new ModuleFailure(why === undefined ? message : `${message}\n  ${why}`, { ...found })
+  },
+  result: (args, state) => service.result!(asService(args), state),
+})

@@ -1,0 +1,69 @@
+import { pure } from 'tsplay'
+import type { Hosts, HostVars, LoopResult, TaskResult, Text } from 'tsplay/roles/k3s_cluster/lib/types.js'
+
+/** The server that changes the token: the one of an interrupted run, else one that answers. */
+export const k3sTokenServer = pure(
+  (input: {
+    k3s_servers: Hosts
+    hostvars: HostVars<{ k3s_token_made_on?: string }>
+    k3s_token_keepers: Hosts
+    k3s_token_told: Hosts
+    k3s_answering: Hosts
+  }) => {
+    const { k3s_token_keepers: keepers, k3s_token_told: told } = input
+    const made = input.k3s_servers.map((host) => input.hostvars[host]!.k3s_token_made_on)
+    return (
+      made.find((host) => host !== undefined) ??
+      keepers.find((host) => told.includes(host)) ??
+      keepers[0] ??
+      told[0] ??
+      input.k3s_answering[0]
+    )
+  },
+)
+
+/** The final message of a token change. */
+export const k3sTokenReport = pure(
+  (input: {
+    k3s_token_given: boolean
+    token: unknown
+    k3s_token_new: string
+    k3s_server_data_dir: string
+    k3s_token_server: string
+    save_token: Text
+  }) => {
+    if (!input.k3s_token_given)
+      return 'the cluster has a new token. The inventory has none, so it needs no change'
+    if (String(input.token) === input.k3s_token_new) return 'the cluster has the token of the inventory'
+    return (
+      'set the new token in the inventory (token) before you run cluster.yaml. It is the part after the last colon in ' +
+      `${input.k3s_server_data_dir}/server/token on ${input.k3s_token_server}` +
+      (input.save_token === null ? '' : `, and in ${input.save_token}`)
+    )
+  },
+)
+
+/** The new token in its short form: K10<hash of the CA>::server:<password> without all that comes before the password. */
+export const k3sTokenNew = pure(
+  (input: {
+    ansible_check_mode: boolean
+    k3s_token_under_way: boolean
+    hostvars: HostVars<{ k3s_token_now?: TaskResult }>
+    k3s_token_server: string
+  }) =>
+    input.ansible_check_mode && !input.k3s_token_under_way
+      ? 'the-one-that-would-be-made'
+      : input.hostvars[input.k3s_token_server]!.k3s_token_now!.text!.trim().replace(
+          /^K10[0-9a-f]*::[^:]*:/,
+          '',
+        ),
+)
+
+/** The problem with a server's answers to the old and the new token; `null` if it refuses only the old one. */
+export const k3sRotationProblem = pure((input: { k3s_token_tried?: LoopResult }) => {
+  const [old, next] = input.k3s_token_tried?.results ?? []
+  const isRefusal = (stderr = '') => /not authorized|Unauthorized/.test(stderr)
+  if (old?.rc === 0) return 'still accepts the old token'
+  if (!isRefusal(old?.stderr)) return 'gave no answer to the old token, which may still be valid'
+  return isRefusal(next?.stderr) ? 'refuses the new token' : null
+})

@@ -1,0 +1,70 @@
+import type { Release } from 'tsplay/roles/k3s_cluster/lib/releases.js'
+import {
+  type EncryptionState,
+  switchProblem,
+} from 'tsplay/roles/k3s_secrets_encryption/lib/secrets-encryption.js'
+import { changesEtcd, etcdProblem } from './etcd.js'
+import { encryptsSecrets, type SettingsCheck, settingsProblems } from './matching-settings.js'
+import { notesOn, type Upgrade } from './notes.js'
+import { type Place, placeProblems } from './place.js'
+import { type NodeRelease, skewProblems } from './version-skew.js'
+
+export interface NodeChange extends Omit<Upgrade, 'to'> {
+  readonly name: string
+  readonly server: boolean
+  /** It stores data of etcd. */
+  readonly etcd: boolean
+  /** null: k3s stays as it is. */
+  readonly to: Release | null
+}
+
+export interface ChangeRequest {
+  readonly node: NodeChange
+  readonly place?: Omit<Place, 'name' | 'server'> | undefined
+  /** All servers, with their releases after the change. */
+  readonly servers: readonly NodeRelease[]
+  /** For a server: its configuration, and those of the others. */
+  readonly settings?: Omit<SettingsCheck, 'name'> | undefined
+  /** The encryption state of the running server. */
+  readonly encryption: EncryptionState
+}
+
+/** The problems that block the change of a node, and warnings about the new release. */
+export function checkChange({ node, place, servers, settings, encryption }: ChangeRequest): {
+  problems: string[]
+  warnings: string[]
+} {
+  const { name, server, from, to } = node
+  const problems = [
+    ...(place === undefined ? [] : placeProblems({ name, server, ...place })),
+    ...(settings === undefined ? [] : settingsProblems({ name, ...settings })),
+  ]
+  if (settings?.running !== undefined) {
+    const { running, wanted } = settings
+    const problem = switchProblem({
+      running: encryptsSecrets(running.config),
+      wanted: encryptsSecrets(wanted),
+      state: encryption,
+      release: from,
+    })
+    if (problem !== undefined) problems.push(problem)
+  }
+  if (to === null) return { problems, warnings: [] }
+  const notes = notesOn({ ...node, to })
+  return {
+    problems: [
+      ...problems,
+      ...skewProblems({ name, from, to, server }, servers),
+      ...etcdProblems(node, servers),
+      ...notes.problems.map((problem) => `${name}: ${problem}`),
+    ],
+    warnings: notes.warnings,
+  }
+}
+
+/** An upgrade that has reached the new etcd on one server must go on: the others cannot stay behind. */
+function etcdProblems({ etcd, from, to }: NodeChange, servers: readonly NodeRelease[]): string[] {
+  if (!etcd || from === null || to === null) return []
+  const begun = servers.some((server) => server.from !== null && !changesEtcd(server.from, to))
+  return begun ? [] : [etcdProblem(from, to)].filter((problem) => problem !== undefined)
+}

@@ -1,0 +1,85 @@
+/** The configuration of a server: config.yaml and its arguments. */
+export type ServerConfig = Readonly<Record<string, unknown>>
+
+/** Settings that all servers of a cluster need alike, with k3s's defaults: pkg/daemons/config, CriticalControlArgs. */
+const alike: Readonly<Record<string, string>> = {
+  'agent-token': '',
+  'cluster-cidr': '10.42.0.0/16',
+  'cluster-dns': '',
+  'cluster-domain': 'cluster.local',
+  'disable-cloud-controller': 'false',
+  'disable-helm-controller': 'false',
+  'disable-kube-proxy': 'false',
+  'disable-network-policy': 'false',
+  'egress-selector-mode': 'agent',
+  'embedded-registry': 'false',
+  'flannel-backend': 'vxlan',
+  'flannel-external-ip': 'false',
+  'flannel-ipv6-masq': 'false',
+  'secrets-encryption': 'false',
+  'secrets-encryption-provider': 'aescbc',
+  'service-cidr': '10.43.0.0/16',
+  'supervisor-metrics': 'false',
+}
+
+/** Settings that cannot change after the cluster is created. */
+const permanent = ['cluster-cidr', 'service-cidr', 'cluster-domain']
+
+/** Its name in the messages of k3s. */
+const serviceLb = 'servicelb in disable'
+
+const listed = (value: unknown): string[] =>
+  [value ?? []].flat().flatMap((part) =>
+    String(part)
+      .split(',')
+      .map((each) => each.trim()),
+  )
+
+const isServiceLbDisabled = (config: ServerConfig): boolean => listed(config.disable).includes('servicelb')
+
+function settingOf(config: ServerConfig, name: string): string {
+  if (name === serviceLb) return String(isServiceLbDisabled(config))
+  const value = config[name]
+  return value === undefined || value === null ? alike[name]! : listed(value).join(',')
+}
+
+/** The settings in which two servers differ although they must not. */
+export const differences = (a: ServerConfig, b: ServerConfig): string[] =>
+  [...Object.keys(alike), serviceLb].filter((name) => settingOf(a, name) !== settingOf(b, name))
+
+export interface SettingsCheck {
+  readonly name: string
+  /** The desired configuration of this server. */
+  readonly wanted: ServerConfig
+  /** Another server of this run, with its desired configuration. */
+  readonly other?: { readonly name: string; readonly wanted: ServerConfig } | undefined
+  /** A running server, with its actual configuration. `changes`: this run reconfigures it. */
+  readonly running?:
+    | { readonly name: string; readonly config: ServerConfig; readonly changes: boolean }
+    | undefined
+}
+
+/** Why k3s would not start, or the cluster would not work, with the settings of a server. */
+export function settingsProblems({ name, wanted, other, running }: SettingsCheck): string[] {
+  const problems = (other === undefined ? [] : differences(wanted, other.wanted)).map(
+    (key) =>
+      `${name} and ${other!.name} have different values of ${key}, but all servers of a cluster need the same value`,
+  )
+  if (running === undefined) return problems
+  for (const key of differences(wanted, running.config)) {
+    if (permanent.includes(key))
+      problems.push(
+        `${key} of the cluster is ${settingOf(running.config, key)}, and k3s cannot change it to ${settingOf(wanted, key)} in an existing cluster`,
+      )
+    else if (!running.changes)
+      problems.push(
+        `${name} would get another value of ${key} than ${running.name}, but all servers of a cluster need the same value; ` +
+          'to change it on all servers, run cluster.yaml without --limit',
+      )
+  }
+  return problems
+}
+
+/** Whether a configuration turns the encryption of Secrets on. */
+export const encryptsSecrets = (config: ServerConfig): boolean =>
+  settingOf(config, 'secrets-encryption') === 'true'

@@ -1,0 +1,64 @@
+import { refusesCgroupV1 } from 'tsplay/roles/k3s_cluster/lib/cgroups.js'
+import { isOlder, type Release } from 'tsplay/roles/k3s_cluster/lib/releases.js'
+
+/** The properties of a node that release notes depend on. */
+export interface Upgrade {
+  /** The release that runs there; null: none. */
+  readonly from: Release | null
+  readonly to: Release
+  /** Control groups of the host, as fact `cgroup.version`. */
+  readonly cgroup: 1 | 2 | null
+  /** It runs pods. */
+  readonly agent: boolean
+  readonly kubeletArgs: readonly string[]
+  /** Components of k3s that `disable` turns off. */
+  readonly disabled: readonly string[]
+}
+
+interface Note {
+  readonly since: Release
+  /** Without a repair, k3s does not start. */
+  readonly blocks: boolean
+  readonly concerns: (upgrade: Upgrade) => boolean
+  readonly text: string
+}
+
+/** Notes to read before an upgrade to a release. */
+const notes: readonly Note[] = [
+  {
+    since: 'v1.35.0+k3s1',
+    blocks: true,
+    concerns: ({ agent, cgroup, kubeletArgs, to }) =>
+      agent && cgroup === 1 && refusesCgroupV1(to, kubeletArgs),
+    text:
+      'kubelet does not start on a host with cgroup v1: boot with systemd.unified_cgroup_hierarchy=1, ' +
+      "or add 'fail-cgroupv1=false' to kubelet-arg of server_config_yaml and agent_config_yaml",
+  },
+  {
+    since: 'v1.36.2+k3s1',
+    blocks: false,
+    concerns: ({ disabled }) => !disabled.includes('traefik'),
+    text:
+      'Traefik comes with chart v40, which renames the provider kubernetesIngressNginx to kubernetesIngressNGINX: ' +
+      'change it in your HelmChartConfig',
+  },
+  {
+    since: 'v1.37.0+k3s1',
+    blocks: false,
+    concerns: ({ disabled }) => !disabled.includes('traefik'),
+    text:
+      'k3s installs the CRDs of the Gateway API with its chart gateway-api-crd, and takes over existing ones: ' +
+      'stop other tools from managing them',
+  },
+]
+
+/** The problems and warnings of a node for a release. A blocking note also holds for a node that runs it. */
+export function notesOn(upgrade: Upgrade): { problems: string[]; warnings: string[] } {
+  const reached = notes.filter((note) => !isOlder(upgrade.to, note.since) && note.concerns(upgrade))
+  const crossed = reached.filter(({ since }) => upgrade.from !== null && isOlder(upgrade.from, since))
+  const line = ({ since, text }: Note) => `from ${since} on, ${text}`
+  return {
+    problems: reached.filter(({ blocks }) => blocks).map(line),
+    warnings: crossed.filter(({ blocks }) => !blocks).map(line),
+  }
+}

@@ -1,0 +1,44 @@
+import { isOlder, minorOf, type Release } from 'tsplay/roles/k3s_cluster/lib/releases.js'
+
+/** A node, with its releases before and after the change. */
+export interface NodeRelease {
+  readonly name: string
+  /** null: it runs no k3s yet. */
+  readonly from: Release | null
+  readonly to: Release
+}
+
+/** Why a node cannot run a release beside the servers: https://docs.k3s.io/upgrades#version-skew-policy */
+export function skewProblems(
+  node: NodeRelease & { readonly server: boolean },
+  servers: readonly NodeRelease[],
+): string[] {
+  const { name, from, to, server } = node
+  const others = servers.filter((other) => other.name !== name)
+  const problems: string[] = []
+  if (from !== null && isOlder(to, from))
+    problems.push(
+      `${name} runs ${from} and cannot go back to ${to}: restore a backup of the old release (restore.yaml)`,
+    )
+  if (server && from !== null && minorOf(to) - minorOf(from) > 1)
+    problems.push(
+      `${name} runs ${from} and would skip a minor release on its way to ${to}: upgrade to v1.${minorOf(from) + 1} first`,
+    )
+  if (server)
+    for (const other of others.filter((each) => Math.abs(minorOf(to) - minorOf(each.to)) > 1))
+      problems.push(
+        `${name} would run ${to} and ${other.name} ${other.to}: servers must not differ by more than one minor release`,
+      )
+  else
+    for (const other of others) {
+      if (isOlder(other.to, to))
+        problems.push(
+          `${name} would run ${to}, newer than ${other.to} of server ${other.name}: upgrade the servers first`,
+        )
+      if (minorOf(other.to) - minorOf(to) > 3)
+        problems.push(
+          `${name} would run ${to}, more than three minor releases older than ${other.to} of server ${other.name}`,
+        )
+    }
+  return problems
+}

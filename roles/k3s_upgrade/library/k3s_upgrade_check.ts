@@ -1,0 +1,113 @@
+import { defineControl, ModuleFailure, z } from 'tsplay'
+import { bool, name, text } from 'tsplay/kit'
+import { checkChange } from '../lib/check.js'
+import { runningConfig } from '../lib/running-config.js'
+
+const release = text.nullable().describe('A k3s release; null if k3s is not installed, or does not change.')
+const config = z
+  .record(z.string(), z.unknown())
+  .describe('The settings of config.yaml and of the command line.')
+
+const args = z.strictObject({
+  node: z
+    .strictObject({
+      name: name.describe('Name of the host.'),
+      server: bool.describe('Whether the node is a server.'),
+      etcd: bool.describe('Whether the node is an etcd member.'),
+      agent: bool.describe('Whether the node runs pods.'),
+      from: release,
+      to: release,
+      cgroup: z
+        .union([z.literal(1), z.literal(2)])
+        .nullable()
+        .default(null)
+        .describe('The cgroup version of the host.'),
+      kubelet_args: z.array(text).default([]).describe('`kubelet-arg`'),
+      disabled: z.array(text).default([]).describe('Components in the setting `disable`.'),
+    })
+    .describe('The node to check.'),
+  place: z
+    .strictObject({
+      installed: z.enum(['server', 'agent']).nullable().describe('What is installed; null if k3s is not.'),
+      running: bool.describe('Whether k3s runs.'),
+      first: bool.describe('Whether it is the first server of the inventory.'),
+      running_servers: z.array(name).describe('Other running servers.'),
+      cluster_nodes: z.array(name).describe('Names of the existing nodes.'),
+      node: name.nullable().describe('Name of the node; null if the host runs no agent.'),
+      node_id: bool.default(false).describe('`with-node-id`'),
+    })
+    .optional()
+    .describe('The current state of the host, and its role in the cluster.'),
+  servers: z
+    .array(z.strictObject({ name, from: release, to: text }))
+    .describe('All servers of the cluster, with their releases before and after the change.'),
+  settings: z
+    .strictObject({
+      wanted: config,
+      other: z
+        .strictObject({ name: name.describe('Name of the host.'), wanted: config })
+        .optional()
+        .describe('Another server in this run.'),
+      running: z
+        .strictObject({
+          name: name.describe('Name of the host.'),
+          files: z
+            .strictObject({
+              config: text.describe('The content of config.yaml.'),
+              unit: text.default('').describe('The content of the systemd unit.'),
+              script: text.default('').describe('The content of the OpenRC script.'),
+            })
+            .describe('The files with its configuration.'),
+          changes: bool.describe('Whether this run also changes that server.'),
+        })
+        .optional()
+        .describe('A running server of the cluster.'),
+    })
+    .optional()
+    .describe(
+      'For servers: the new configuration of this server, of another server in this run, and the current one of a running server.',
+    ),
+  encryption: z
+    .enum(['none', 'off', 'on'])
+    .default('none')
+    .describe('The encryption status of Secrets on the running server.'),
+  problems: z.array(text).default([]).describe('Problems that earlier tasks have found.'),
+})
+
+const placeOf = ({
+  running_servers: runningServers,
+  cluster_nodes: clusterNodes,
+  node_id: nodeId,
+  ...place
+}: NonNullable<z.output<typeof args>['place']>) => ({ ...place, runningServers, clusterNodes, nodeId })
+
+const settingsOf = ({ running, ...settings }: NonNullable<z.output<typeof args>['settings']>) => ({
+  ...settings,
+  running: running && { ...running, config: runningConfig(running.files) },
+})
+
+export const k3sUpgradeCheckModule = defineControl({
+  name: 'k3s_upgrade_check',
+  doc: {
+    summary: 'Check whether a node can change to another release or configuration of k3s',
+    description:
+      'Fails with a list of all problems: version skew, the upgrade path of etcd, cgroup v1, settings that must be the same on ' +
+      'all servers, and the encryption of Secrets. Returns `warnings` about the new release. Changes nothing.',
+    examples: [
+      '- k3s_upgrade_check:\n    node: { name: s1, server: true, etcd: true, agent: true, from: v1.33.10+k3s1, to: v1.34.8+k3s1 }\n    servers: []\n  register: check',
+    ],
+  },
+  args,
+  readOnly: true,
+  run({ node: { kubelet_args: kubeletArgs, ...node }, place, settings, problems, ...rest }) {
+    const found = checkChange({
+      ...rest,
+      node: { ...node, kubeletArgs },
+      place: place && placeOf(place),
+      settings: settings && settingsOf(settings),
+    })
+    const all = [...new Set([...problems, ...found.problems])]
+    if (all.length > 0) throw new ModuleFailure(`${all.join('; ')}; no host was touched`, { problems: all })
+    return { fields: { warnings: found.warnings } }
+  },
+})

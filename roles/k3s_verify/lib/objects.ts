@@ -1,0 +1,120 @@
+/** The checks that run on every node. */
+export const verifyChecks = ['pods', 'services', 'names', 'node-ports'] as const
+export type VerifyCheck = (typeof verifyChecks)[number]
+
+/** A request of a test pod: its check, target node and URL. */
+export interface Probe {
+  readonly check: VerifyCheck
+  /** null: any node may answer. */
+  readonly node: string | null
+  readonly url: string
+}
+
+export interface VerifySetup {
+  readonly namespace: string
+  /** With a shell, `wget` and `httpd`: busybox. */
+  readonly image: string
+}
+
+const port = 8080
+/** The Service in front of all server pods. */
+export const serviceName = 'server'
+
+/** Answers with the name of its node. */
+const serve =
+  'mkdir -p /tmp/www && printf %s "$NODE" >/tmp/www/index.html && exec httpd -f -p 8080 -h /tmp/www'
+
+/**
+ * Makes all requests at once, a failed one again, and writes the failed ones into the termination message, which the API shows
+ * even where the node's kubelet cannot be reached. A message holds 4096 bytes.
+ */
+const probe = `
+try() { # LINE URL EXPECTED
+  for pause in 1 2 4 0; do
+    answer=$(timeout 5 wget -q -O - "$2" 2>/dev/null)
+    if [ -n "$answer" ] && { [ "$3" = - ] || [ "$answer" = "$3" ]; }; then return; fi
+    sleep $pause
+  done
+  echo "$1" >>/tmp/failed
+}
+line=0
+for probe in $PROBES; do
+  try "$line" "\${probe#*,}" "\${probe%%,*}" &
+  line=$((line + 1))
+  [ $((line % 50)) -ne 0 ] || wait
+done
+wait
+if [ -s /tmp/failed ]; then sort -n /tmp/failed | head -c 4000 >/dev/termination-log; exit 1; fi
+echo passed >/dev/termination-log`
+
+/** The namespace with a server pod on each node, and the Service in front of them. */
+export function serverObjects(setup: VerifySetup, nodes: readonly string[]): readonly object[] {
+  const metadata = { name: serviceName, namespace: setup.namespace, labels: { app: serviceName } }
+  const account = { name: 'verify', namespace: setup.namespace }
+  return [
+    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: setup.namespace } },
+    {
+      apiVersion: 'v1',
+      kind: 'ServiceAccount',
+      metadata: account,
+      automountServiceAccountToken: false,
+    },
+    {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata,
+      spec: { type: 'NodePort', selector: { app: serviceName }, ports: [{ port, targetPort: port }] },
+    },
+    ...nodes.map((node, at) => pod(setup, `${serviceName}-${at}`, node, serve, [])),
+  ]
+}
+
+/** A pod on each node that makes the requests of the node. */
+export function clientObjects(
+  setup: VerifySetup,
+  probes: ReadonlyMap<string, readonly Probe[]>,
+): readonly object[] {
+  return [...probes].map(([node, own], at) => {
+    const words = own.map(({ check, node: target, url }) => `${check === 'pods' ? target : '-'},${url}`)
+    return pod(setup, `client-${at}`, node, probe, [{ name: 'PROBES', value: words.join(' ') }])
+  })
+}
+
+/** Placed without the scheduler, so that cordoned and tainted nodes are tested, too. It meets the strictest pod security. */
+function pod(
+  { namespace, image }: VerifySetup,
+  name: string,
+  node: string,
+  script: string,
+  env: readonly object[],
+): object {
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name, namespace, labels: { app: name.replace(/-\d+$/, '') } },
+    spec: {
+      nodeName: node,
+      serviceAccountName: 'verify',
+      restartPolicy: 'Never',
+      terminationGracePeriodSeconds: 0,
+      enableServiceLinks: false,
+      tolerations: [{ operator: 'Exists' }],
+      securityContext: {
+        runAsNonRoot: true,
+        runAsUser: 65534,
+        runAsGroup: 65534,
+        seccompProfile: { type: 'RuntimeDefault' },
+      },
+      containers: [
+        {
+          name: 'verify',
+          image,
+          imagePullPolicy: 'IfNotPresent',
+          command: ['sh', '-c', script],
+          env: [{ name: 'NODE', value: node }, ...env],
+          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
+        },
+      ],
+    },
+  }
+}

@@ -1,0 +1,69 @@
+import type { Probe, VerifyCheck } from './objects.js'
+import type { PodObject } from './probes.js'
+
+/** The description of each check, as part of a sentence. */
+const meanings: Readonly<Record<VerifyCheck, string>> = {
+  pods: 'connections between pods',
+  services: 'connections to services',
+  names: 'names of services',
+  'node-ports': 'node ports',
+}
+
+const containerState = ({ status }: PodObject) => status.containerStatuses?.[0]?.state
+
+/** Why no requests can be made to the pods of a check, by node. */
+export function startProblems(pods: readonly PodObject[]): readonly string[] {
+  const problems = pods.flatMap((pod) => {
+    const node = pod.spec.nodeName
+    if (pod.status.phase === 'Running')
+      return pod.status.podIP === undefined ? [`pods on ${node} get no IP address`] : []
+    const { waiting, terminated } = containerState(pod) ?? {}
+    const why = waiting?.message ?? waiting?.reason ?? terminated?.message
+    return [`${node} does not start pods${why ? `: ${why.trim()}` : ''}`]
+  })
+  return problems.sort()
+}
+
+/** Whether a pod has made its requests. */
+export const hasEnded = (pod: PodObject): boolean => containerState(pod)?.terminated !== undefined
+
+/** The checks that stay untested if no pod could make a request. */
+export const unproven = (checks: readonly VerifyCheck[]): string =>
+  `not checked: ${checks.map((check) => meanings[check]).join(', ')}`
+
+/** The requests that failed, as the client pods report them: one sentence for each pair of nodes. */
+export function probeProblems(
+  clients: readonly PodObject[],
+  probes: ReadonlyMap<string, readonly Probe[]>,
+  /** The ports that carry pod traffic between nodes. */
+  ports: readonly string[],
+): readonly string[] {
+  return clients.flatMap((client) => {
+    const node = client.spec.nodeName ?? ''
+    const ended = containerState(client)?.terminated
+    if (ended === undefined) return [`the check on ${node} has not finished in time`]
+    if (ended.exitCode === 0) return []
+    const own = probes.get(node) ?? []
+    const failed = (ended.message ?? '').split('\n').flatMap((line) => (line && own[Number(line)]) || [])
+    if (failed.length === 0)
+      return [`the check on ${node} failed: ${ended.message ?? `exit code ${ended.exitCode}`}`]
+    return failed.map((probe) => describe(node, probe, ports))
+  })
+}
+
+function describe(from: string, { check, node, url }: Probe, ports: readonly string[]): string {
+  const address = url.replace(/^http:\/\/|\/$/g, '')
+  switch (check) {
+    case 'pods': {
+      if (node === from) return `pods on ${from} cannot reach pods on the same node (${address})`
+      const hint = ports.length === 0 ? 'routes' : `${ports.join(', ')}`
+      return `pods on ${from} cannot reach pods on ${node} (${address}): check ${hint} between these nodes`
+    }
+    case 'services':
+      return `pods on ${from} cannot reach services (${address}): check kube-proxy on ${from}`
+    case 'names':
+      return `pods on ${from} cannot resolve ${address.replace(/:\d+$/, '')}: check CoreDNS`
+    case 'node-ports':
+      return `pods on ${from} cannot reach the node port ${address} of ${node}`
+  }
+}

@@ -1,0 +1,88 @@
+#!/bin/sh
+# What of a host's kernel and system speaks for or against k3s; a fact a line.
+# probe.sh MODULES FILES KEY=VALUE...; MODULES and FILES are words with spaces
+PATH=$PATH:/usr/sbin:/sbin
+modules=$1 files=$2 told=
+shift 2
+
+# A feature that is built in has no module, and none has to be loaded.
+works() {
+  case $1 in
+    overlay) grep -qw overlay /proc/filesystems ;;
+    br_netfilter) [ -e /proc/sys/net/bridge/bridge-nf-call-iptables ] ;;
+    *) [ -e "/sys/module/$1" ] || grep -qs "/$1\.ko" "/lib/modules/$(uname -r)/modules.builtin" ;;
+  esac
+}
+
+for module in $modules; do
+  works "$module" || echo "missing $module"
+  case $(modinfo -n "$module" 2>/dev/null) in
+    /*) echo "loadable $module" ;;
+  esac
+done
+# With forwarding, an interface keeps the routes of router advertisements only if accept_ra is 2, so that is set first.
+case " $* " in
+  *' net.ipv6.conf.all.forwarding=1 '*)
+    for folder in /proc/sys/net/ipv6/conf/*; do
+      case ${folder##*/} in all | default | lo | cni* | flannel* | veth* | cali* | cilium* | lxc* | kube-* | docker*) continue ;; esac
+      accepts=$(cat "$folder/accept_ra" 2>/dev/null) forwards=$(cat "$folder/forwarding" 2>/dev/null)
+      case $accepts$forwards in 10 | 2?) ;; *) continue ;; esac
+      key=net.ipv6.conf.$(echo "${folder##*/}" | tr . /).accept_ra
+      echo "advertised $key"
+      case "$accepts $* " in 2* | *" $key="*) ;; *) echo "sysctl $key $accepts" ;; esac
+    done
+    ;;
+esac
+tab=$(printf '\t')
+for pair; do
+  path=${pair%%=*}
+  while :; do
+    case $path in
+      *.*) path=${path%%.*}/${path#*.} ;;
+      *) break ;;
+    esac
+  done
+  # In a key, a slash is a dot in the name of an interface.
+  case ${pair%%=*} in net.*/*) path=$(echo "${pair%%=*}" | tr ./ /.) ;; esac
+  now=
+  { IFS= read -r now <"/proc/sys/$path"; } 2>/dev/null
+  while :; do
+    case $now in
+      *"$tab"*) now="${now%%"$tab"*} ${now#*"$tab"}" ;;
+      *) break ;;
+    esac
+  done
+  [ "$now" = "${pair#*=}" ] || echo "sysctl ${pair%%=*} $now"
+done
+# Files of the role, by their first line; what stands there without it is somebody's own.
+for file in $files; do
+  first=
+  [ ! -f "$file" ] || read -r first <"$file"
+  case $first in '# Kept by tsplay'*) echo "ours $file" ;; esac
+done
+# shellcheck disable=SC2046 # its words are wanted: iptables v1.8.9 (nf_tables)
+set -- $(iptables --version 2>/dev/null)
+case ${2-} in v[0-9]*) echo "iptables ${2%%[!v0-9.]*}" ;; esac
+# Of those that are not there, systemd need not be asked.
+there=
+for folder in /etc/systemd/system /run/systemd/system /usr/lib/systemd/system /lib/systemd/system; do
+  for unit in "$folder/NetworkManager.service" "$folder"/nm-cloud-setup.*; do [ ! -e "$unit" ] || there=yes; done
+done
+if [ -n "$there" ] && command -v systemctl >/dev/null 2>&1; then
+  # One question for all of them: systemd tells the properties in this order.
+  systemctl show -p Id,ActiveState,UnitFileState NetworkManager.service nm-cloud-setup.service nm-cloud-setup.timer 2>/dev/null |
+    while IFS='=' read -r key value; do
+      case $key=$value in
+        Id=NetworkManager.service) unit=NetworkManager ;;
+        Id=*) unit=$value ;;
+        ActiveState=active | ActiveState=reloading | UnitFileState=enabled* | UnitFileState=static | UnitFileState=alias | \
+          UnitFileState=indirect | UnitFileState=generated)
+          if [ "$unit" != "$told" ]; then
+            echo "unit $unit"
+            told=$unit
+          fi
+          ;;
+      esac
+    done
+fi
+exit 0

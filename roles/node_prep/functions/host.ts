@@ -1,0 +1,113 @@
+import { pure } from 'tsplay'
+import { combine, versionCompare } from 'tsplay/kit'
+import type { Settings } from 'tsplay/roles/k3s_cluster/lib/flags.js'
+import type { HostFacts, Text } from 'tsplay/roles/k3s_cluster/lib/types.js'
+
+/** Settings of the kernel. accept_ra comes before IPv6 forwarding, which would delete the advertised routes. */
+export const k3sKernelSettings = pure(
+  (input: {
+    node_prep_modules: readonly string[]
+    node_prep_has_ipv6: boolean
+    node_prep_advertised: readonly string[]
+    node_prep_cis: boolean
+    node_prep_sysctls: Settings
+  }) => {
+    const hasBridge = input.node_prep_modules.includes('br_netfilter')
+    return combine(
+      { 'net.ipv4.ip_forward': 1 },
+      hasBridge ? { 'net.bridge.bridge-nf-call-iptables': 1, 'net.bridge.bridge-nf-call-ip6tables': 1 } : {},
+      Object.fromEntries(input.node_prep_advertised.map((key) => [key, 2])),
+      input.node_prep_has_ipv6 ? { 'net.ipv6.conf.all.forwarding': 1 } : {},
+      input.node_prep_cis
+        ? {
+            'vm.panic_on_oom': 0,
+            'vm.overcommit_memory': 1,
+            'kernel.panic': 10,
+            'kernel.panic_on_oops': 1,
+          }
+        : {},
+      input.node_prep_sysctls,
+    )
+  },
+)
+
+/** Settings of k3s that follow from the host. Those that the user gives elsewhere are left out. */
+export const k3sHostSettings = pure(
+  (input: {
+    node_prep_old_iptables: boolean
+    node_prep_cis: boolean
+    node_prep_is_selinux: boolean
+    k3s_user_config: Settings
+  }) => {
+    const all = {
+      'prefer-bundled-bin': input.node_prep_old_iptables,
+      'protect-kernel-defaults': input.node_prep_cis,
+      selinux: input.node_prep_is_selinux,
+    }
+    return Object.fromEntries(
+      Object.entries(all).filter(([key, value]) => value && input.k3s_user_config[key] === undefined),
+    )
+  },
+)
+
+/** Required packages that a default installation lacks: https://docs.k3s.io/installation/requirements */
+export const k3sHostPackages = pure(
+  (input: {
+    node_prep_is_pi: boolean
+    node_prep_os: HostFacts['os']
+    node_prep_version: string
+    node_prep_major: number
+    facts: HostFacts
+    node_prep_is_selinux: boolean
+    node_prep_skips_selinux: boolean
+    node_prep_packages: readonly string[]
+  }) => {
+    const { node_prep_os: os, node_prep_version: version, node_prep_major: major } = input
+    const { apparmor } = input.facts
+    const isUbuntuPi =
+      input.node_prep_is_pi &&
+      os.id === 'ubuntu' &&
+      versionCompare(version, '20.10') >= 0 &&
+      versionCompare(version, '24') < 0
+    const choices: readonly (readonly [boolean, ...string[]])[] = [
+      [isUbuntuPi, 'linux-modules-extra-raspi'],
+      [
+        os.family === 'redhat' && major === 10,
+        os.id === 'ol' ? 'kernel-uek-modules-extra' : 'kernel-modules-extra',
+      ],
+      [apparmor && os.family === 'suse' && major < 16, 'apparmor-parser'],
+      [apparmor && os.id === 'debian' && major === 11, 'apparmor'],
+      [os.family === 'arch', 'iptables-nft'],
+      [input.node_prep_is_selinux && !input.node_prep_skips_selinux, 'container-selinux', 'k3s-selinux'],
+    ]
+    const needed = choices.flatMap(([isNeeded, ...packages]) => (isNeeded ? packages : []))
+    return [...new Set([...needed, ...input.node_prep_packages])]
+  },
+)
+
+/**
+ * Files that may hold the kernel's command line on a Raspberry Pi; the first that exists counts. On Debian 12 and later,
+ * /boot/cmdline.txt only says that it has moved.
+ */
+export const k3sBootFiles = pure(
+  ({
+    node_prep_boot_file: given,
+    node_prep_os: os,
+    node_prep_major: major,
+  }: {
+    node_prep_boot_file: Text
+    node_prep_os: HostFacts['os']
+    node_prep_major: number
+  }) => {
+    if (given !== null) return [given]
+    if (os.family === 'alpine')
+      return ['/boot', '/media/mmcblk0p1', '/media/sda1', '/media/usb'].map((dir) => `${dir}/cmdline.txt`)
+    if (os.family === 'arch') return ['/boot/boot.txt', '/boot/cmdline.txt']
+    if (os.family !== 'debian') return ['/boot/cmdline.txt', '/boot/efi/cmdline.txt']
+    if (os.id === 'ubuntu')
+      return ['current/cmdline.txt', 'cmdline.txt', 'nobtcmd.txt'].map((name) => `/boot/firmware/${name}`)
+    return major >= 12 || major === 0
+      ? ['/boot/firmware/cmdline.txt', '/boot/cmdline.txt']
+      : ['/boot/cmdline.txt']
+  },
+)

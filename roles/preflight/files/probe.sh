@@ -1,0 +1,108 @@
+#!/bin/sh
+# Reads what the facts do not contain, before anything is changed. Prints a finding on each line.
+# probe.sh DATA_DIR SECONDS PORTS PEERS ENDPOINT NAME MODULE BIN_DIR
+#   PORTS: must be free, as 6443/tcp   PEERS: must be reachable within SECONDS, as 10.0.0.11/6443
+#   ENDPOINT: must accept connections, or empty   NAME: must resolve, or empty   MODULE: the kernel module of flannel, or empty
+#   BIN_DIR: must be writable, or empty
+data=$1 seconds=$2 ports=$3 peers=$4 endpoint=$5 name=$6 module=$7 bin=${8-}
+
+# From the kernel's own tables, so that no program is needed; ports on the loopback count, too.
+listening() {
+  for table in /proc/net/tcp /proc/net/tcp6 /proc/net/udp /proc/net/udp6; do
+    [ -r "$table" ] || continue
+    protocol=${table#/proc/net/} protocol=${protocol%6}
+    while read -r _ local _ state _; do
+      case $protocol$state in tcp0A | udp07) echo "${local##*:}/$protocol" ;; esac
+    done <"$table"
+  done
+}
+
+owner() { # PROTOCOL PORT: the program, where ss is there to tell
+  case $1 in tcp) kind=-t ;; *) kind=-u ;; esac
+  ss -Hlnp "$kind" "sport = :$2" 2>/dev/null | sed -n 's/.*users:(("\([^"]*\)".*/\1/p' | head -n 1
+}
+
+taken=$(listening)
+for port in $ports; do
+  case " $(echo "$taken" | tr '\n' ' ') " in
+    *" $(printf '%04X' "${port%/*}")/${port#*/} "*) program=$(owner "${port#*/}" "${port%/*}") ;;
+    *) continue ;;
+  esac
+  # The UDP sockets of flannel's tunnels belong to the kernel, and stay open while k3s is stopped.
+  if [ "${port#*/}" = udp ] && [ -z "$program" ] && grep -q '^ *flannel[.-]' /proc/net/dev; then continue; fi
+  echo "port $port $program"
+done
+
+# A refused connection has reached the host: nothing listens there yet. No answer means a packet filter, or no host.
+reach() { # ADDRESS PORT
+  if command -v bash >/dev/null 2>&1; then
+    # shellcheck disable=SC2016 # for bash to expand
+    said=$(LC_ALL=C timeout "$seconds" bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$1" "$2" 2>&1 </dev/null)
+    case $? in
+      0) return ;;
+      124 | 143) echo "silent $1 $2"; return ;;
+    esac
+    case $said in
+      *refused* | *reset*) echo "refused $1 $2" ;;
+      *route* | *nreachable* | *rohibited*) echo "unreachable $1 $2" ;;
+    esac
+  elif command -v nc >/dev/null 2>&1; then
+    begun=$(date +%s)
+    nc -w "$seconds" "$1" "$2" </dev/null >/dev/null 2>&1 && return
+    [ $(($(date +%s) - begun)) -lt "$seconds" ] || echo "silent $1 $2"
+  fi
+}
+
+running=0
+for peer in $peers; do
+  reach "${peer%/*}" "${peer##*/}" | grep -v '^refused ' &
+  running=$((running + 1))
+  [ $((running % 50)) -ne 0 ] || wait
+done
+wait
+
+[ -z "$endpoint" ] || reach "${endpoint%/*}" "${endpoint##*/}"
+
+if [ -n "$name" ] && command -v getent >/dev/null 2>&1; then
+  getent ahosts "$name" >/dev/null || echo "unresolved $name"
+fi
+
+# The file system of the data: that of the deepest directory that exists.
+folder=$data
+while [ ! -d "$folder" ]; do folder=$(dirname "$folder"); done
+df -P -k "$folder" | sed -n '2s/^.* \([0-9][0-9]*\)  *[0-9][0-9]*% .*$/\1/p' | while read -r free; do
+  echo "disk $((free / 1024)) $folder"
+done
+
+if [ -n "$bin" ]; then
+  folder=$bin
+  while [ ! -d "$folder" ]; do folder=$(dirname "$folder"); done
+  [ -w "$folder" ] || echo "readonly $bin"
+fi
+
+# Missing: neither built in nor loaded nor loadable.
+feature() { # MODULE FILE
+  [ -e "$2" ] || grep -qw "$1" /proc/filesystems || modprobe -n -q "$1" 2>/dev/null || {
+    [ -d "/lib/modules/$(uname -r)" ] && ! grep -qw "$1" "/lib/modules/$(uname -r)/modules.builtin" 2>/dev/null && echo "missing $1"
+  }
+}
+feature overlay /sys/module/overlay
+feature br_netfilter /proc/sys/net/bridge
+[ -z "$module" ] || feature "$module" "/sys/module/$module"
+
+# Data, certificates and pods of a cluster whose k3s is gone, and other kinds of Kubernetes. Not listed: what an interrupted
+# installation leaves, and custom CAs in server/tls.
+for place in "$data" /var/lib/rancher/k3s; do
+  for left in server/db/etcd server/db/state.db server/token server/cred server/tls/client-admin.crt \
+    agent/kubelet.kubeconfig agent/client-kubelet.crt; do
+    # A reset leaves the mount point of a disk, without content.
+    if grep -qF " $place/$left " /proc/mounts && [ -z "$(find "$place/$left" -type f)" ]; then continue; fi
+    [ ! -e "$place/$left" ] || echo "left $place/$left"
+  done
+done | sort -u
+for left in /etc/kubernetes/kubelet.conf /etc/kubernetes/manifests/*.yaml /var/lib/rancher/rke2 /var/snap/microk8s /var/lib/k0s \
+  /var/lib/kubelet/pods/* /var/lib/kubelet/config.yaml /sys/class/net/cni0 /sys/class/net/flannel.1 /sys/class/net/cilium_host \
+  /sys/class/net/vxlan.calico /sys/class/net/kube-bridge; do
+  [ ! -e "$left" ] || echo "left $left"
+done
+exit 0

@@ -1,0 +1,52 @@
+/** The context in which the findings of a host are judged. */
+export interface FindingContext {
+  /** k3s is about to start, so it holds its ports itself. */
+  readonly starting: boolean
+  /** k3s is installed: the data is its own. */
+  readonly installed: boolean
+  readonly disk_mb: number
+}
+
+/** The problems in the output of `probe.sh`: a kind and its values on each line. */
+export function findingProblems(lines: readonly string[], context: FindingContext): readonly string[] {
+  return lines.flatMap((line) => {
+    const [kind = '', first = '', second = ''] = line.split(' ')
+    return problemOf(kind, first, second, context) ?? []
+  })
+}
+
+function problemOf(
+  kind: string,
+  first: string,
+  second: string,
+  { starting, installed, disk_mb }: FindingContext,
+): string | undefined {
+  switch (kind) {
+    case 'port':
+      return starting
+        ? undefined
+        : `ports: k3s needs port ${first}, but ${second || 'another program'} uses it`
+    case 'silent':
+      return `reach: ${first} does not answer on port ${second}: check firewalls and routes`
+    case 'unreachable':
+      return `reach: there is no route to ${first} port ${second}`
+    case 'refused':
+      return `endpoint: api_endpoint ${first} refuses connections on port ${second}, although a server runs: it must forward them to the servers`
+    case 'unresolved':
+      return `endpoint: this host cannot resolve api_endpoint ${first}`
+    case 'disk':
+      return Number(first) >= disk_mb
+        ? undefined
+        : `disk: ${first} MiB are free on ${second}, but a node needs ${disk_mb} MiB`
+    case 'readonly':
+      return `disk: ${first} is read-only: set k3s_bin_dir to a writable directory, such as /opt/bin`
+    case 'missing':
+      return `kernel: the module ${first} is missing`
+    case 'left':
+      return installed
+        ? undefined
+        : `leftovers: ${first} belongs to another cluster: run reset.yaml, or move it away`
+    default:
+      return undefined
+  }
+}

@@ -1,0 +1,126 @@
+/** The facts that the checks read. */
+export interface PreflightFacts {
+  readonly machine: string
+  readonly arch: string
+  readonly init: string
+  readonly cgroup: { readonly version: number | null; readonly controllers: readonly string[] }
+  readonly cpu: { readonly count: number }
+  readonly memory: { readonly total_mb: number; readonly swap_mb: number }
+  readonly raspberry_pi: string | null
+  readonly k3s: { readonly role: string | null; readonly service: string | null }
+  readonly network: {
+    readonly interfaces: readonly {
+      readonly name: string
+      readonly ipv4: readonly string[]
+      readonly ipv6: readonly string[]
+    }[]
+    readonly default_ipv4: { readonly interface: string | null }
+    readonly default_ipv6: { readonly interface: string | null }
+  }
+}
+
+/** The identity of a host, for comparison with the others. */
+export interface HostIdentity {
+  readonly host: string
+  readonly node_name: string
+  readonly machine_id: string | null
+  /** Of the interface of the default route. */
+  readonly mac: string | null
+  /** How far its clock is ahead of the controller's, in milliseconds. */
+  readonly clock_ms: number
+}
+
+export interface HostLimits {
+  readonly memory_mb: number
+  readonly clock_skew_ms: number
+  readonly swap: boolean
+}
+
+/** Finds duplicate names and machine IDs, and clock skew. */
+export function identityProblems(
+  own: HostIdentity,
+  all: readonly HostIdentity[],
+  /** Names of nodes whose hosts this run does not see. */
+  taken: readonly string[],
+  { clock_skew_ms }: Pick<HostLimits, 'clock_skew_ms'>,
+): readonly string[] {
+  const { node_name: name, machine_id: id, mac } = own
+  const others = all.filter(({ host }) => host !== own.host)
+  const skew = own.clock_ms - median(all.map(({ clock_ms }) => clock_ms))
+  return [
+    ...(isNodeName(name)
+      ? []
+      : [`hostname: '${name}' is not valid for a node: use lower-case letters, digits, dots and hyphens`]),
+    ...(name === 'localhost' ? ['hostname: the host is called localhost: give it a unique name'] : []),
+    ...others
+      .filter((other) => other.node_name === name)
+      .map(({ host }) => `hostname: '${name}' is also the name of ${host}: nodes need unique names`),
+    ...(taken.includes(name)
+      ? [`hostname: the cluster already has a node '${name}': rename this host, or remove that node`]
+      : []),
+    ...others
+      .filter((other) => id !== null && other.machine_id === id)
+      .map(
+        ({ host }) =>
+          `identity: ${host} has the same machine-id, as clones do: remove /etc/machine-id, run systemd-machine-id-setup and reboot`,
+      ),
+    ...others
+      .filter((other) => mac !== null && other.mac === mac)
+      .map(({ host }) => `identity: ${host} has the same MAC address, ${mac}`),
+    ...(Math.abs(skew) <= clock_skew_ms
+      ? []
+      : [
+          `clock: ${Math.round(Math.abs(skew) / 1000)} s ${skew < 0 ? 'behind' : 'ahead of'} the other hosts: ` +
+            'certificates and etcd need synchronised clocks; run an NTP client',
+        ]),
+  ]
+}
+
+const isNodeName = (name: string): boolean =>
+  name.length <= 253 && /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/.test(name)
+
+const median = (values: readonly number[]): number =>
+  [...values].sort((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? 0
+
+/** Checks the requirements of k3s for the machine. */
+export function systemProblems(
+  facts: PreflightFacts,
+  { memory_mb, swap }: HostLimits,
+  kind: { readonly server: boolean },
+): readonly string[] {
+  const { memory, init, arch, cgroup, network } = facts
+  const routes = [network.default_ipv4.interface, network.default_ipv6.interface]
+  return [
+    ...(memory.total_mb >= memory_mb
+      ? []
+      : [
+          `memory: ${memory.total_mb} MiB, but ${kind.server ? 'a server' : 'an agent'} needs ${memory_mb} MiB`,
+        ]),
+    ...(swap || memory.swap_mb === 0
+      ? []
+      : [`swap: ${memory.swap_mb} MiB are in use: run swapoff -a and remove swap from /etc/fstab`]),
+    ...(['systemd', 'openrc'].includes(init)
+      ? []
+      : [`system: the init is ${init}, but k3s needs systemd or OpenRC`]),
+    ...(['amd64', 'arm64', 'arm', 's390x'].includes(arch)
+      ? []
+      : [`system: k3s has no release for ${facts.machine}`]),
+    // node_prep enables memory accounting on a Raspberry Pi.
+    ...requiredControllers(cgroup.version)
+      .filter((name) => !cgroup.controllers.includes(name))
+      .filter((name) => !(name === 'memory' && facts.raspberry_pi !== null))
+      .map(
+        (name) =>
+          `cgroup: the kernel has no ${name} controller (cgroup v${cgroup.version}), so k3s would not start: boot with cgroup_enable=${name}`,
+      ),
+    ...(routes.some((name) => name !== null)
+      ? []
+      : [
+          'route: no default route, which k3s needs to find its address; one over a dummy interface is enough',
+        ]),
+  ]
+}
+
+/** Without these, k3s exits at its start. */
+const requiredControllers = (version: number | null): readonly string[] =>
+  version === 2 ? ['cpu', 'cpuset', 'memory'] : ['memory']

@@ -1,0 +1,2 @@
+- import_tasks: new-ca.yaml
+- import_tasks: first.yaml

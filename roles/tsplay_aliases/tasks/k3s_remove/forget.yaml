@@ -1,0 +1,6 @@
+# The callers set run_once, but k3s must stop on each host that leaves.
+- import_tasks: remove-nodes.yaml
+  run_once: false
+
+- name: Set the former variables of the result
+  set_fact: { k3s_left: <%= k3s_removed_nodes %>, k3s_kept: <%= k3s_not_removed %> }

@@ -1,0 +1,105 @@
+import { parseArgs } from 'node:util'
+import type { RunEvent } from '../events.js'
+import { hasFailed } from '../exit-codes.js'
+import { joinWords } from '../modules/kit/shell-words.js'
+import { runName } from '../report/journal-files.js'
+import { readKeyValues } from './options/key-values.js'
+import { optionTable } from './options/options.js'
+
+type Ended = Extract<RunEvent, { type: 'run_finished' }>
+
+/**
+ * The command that does what a run has left, made from its own: on from where each host stood if that is recorded; else again, on the
+ * hosts that failed, or on all of them where the run ended before the others were done. Logs are read by others: what may be a secret is a placeholder such as `<args>`, which no shell
+ * takes for a value if the line is pasted.
+ */
+export function nextCommand(
+  argv: readonly string[],
+  { exitCode, complete, stats }: Ended,
+  canResume = false,
+): string | undefined {
+  if (exitCode === 0 || exitCode === 3) return undefined
+  if (canResume) return ['tsplay', ...shownWords(withoutLimit(withoutResume(argv))), '--resume'].join(' ')
+  const hosts = Object.values(stats)
+  const left = hosts.filter(hasFailed)
+  const isForAll = complete === false || left.length === 0 || left.length === hosts.length
+  const words = isForAll ? argv : [...withoutLimit(argv), '--limit', '@failed']
+  return ['tsplay', ...shownWords(words)].join(' ')
+}
+
+/** How the values of options are shown that are free text, with the option. */
+const freeText: Readonly<Record<string, (value: string) => string>> = {
+  args: () => '-a <args>',
+  'extra-vars': shownVars,
+  'ssh-common-args': () => '--ssh-common-args <args>',
+  'ssh-extra-args': () => '--ssh-extra-args <args>',
+}
+
+/** Those that only `tsplay adhoc` has: a value must not pass for a word of its own. */
+const adhocOptions = {
+  args: { type: 'string', short: 'a' },
+  'module-name': { type: 'string', short: 'm' },
+  background: { type: 'string', short: 'B' },
+  poll: { type: 'string', short: 'P' },
+} as const
+
+function shownWords(argv: readonly string[]): string[] {
+  const options = { ...optionTable, ...adhocOptions }
+  const read = { args: [...argv], options, strict: false, allowPositionals: true, tokens: true } as const
+  const shown: string[] = []
+  let flags = -1
+  for (const token of parseArgs(read).tokens) {
+    if (token.kind !== 'option') shown.push(token.kind === 'positional' ? shownWord(token.value) : '--')
+    else if (token.name in freeText) shown.push(freeText[token.name]!(token.value ?? ''))
+    else if (token.value === undefined && token.index === flags)
+      shown.push(`${shown.pop()}${token.rawName.slice(1)}`)
+    else if (token.value === undefined) shown.push(token.rawName)
+    else if (!token.inlineValue) shown.push(token.rawName, shownWord(token.value))
+    else shown.push(shownWord(`${token.rawName}${token.rawName.startsWith('--') ? '=' : ''}${token.value}`))
+    flags = token.kind === 'option' && token.value === undefined ? token.index : -1
+  }
+  return shown
+}
+
+/** Values that are not secret: true or false, and versions. */
+const harmless = /^(?:true|false|yes|no|v?\d+(?:\.\d+){1,2}(?:[-+.]?(?:alpha|beta|rc|k3s)\.?\d+)*)$/i
+
+/** Options of the shipped playbooks whose values are host names, paths or numbers. */
+const plainOptions =
+  /^(?:backup|backup_dir|batch|ca_dir|confirm|from|keep|lost|node|pool|replicas|snapshot|sqlite|k3s_channel)$/
+
+const isHarmless = (name: string, text: string): boolean =>
+  harmless.test(text) || (plainOptions.test(name) && /^[\w./,%+-]+$/.test(text))
+
+/** Variables by their names, files by their paths. */
+function shownVars(value: string): string {
+  if (value.startsWith('@')) return `-e ${quoted(value)}`
+  const pairs = /^\s*[{[]/.test(value) ? undefined : readKeyValues(value)
+  if (!pairs) return '-e <variables>'
+  return pairs
+    .map(
+      ([name, text]) =>
+        `-e ${quoted(name)}=${isHarmless(name, text) ? text : `<${name.replaceAll(/\W/g, '_')}>`}`,
+    )
+    .join(' ')
+}
+
+/** `name=value` and `"name": "value"` where the name is one of a secret, as in a list of hosts. */
+const secret =
+  /(^|[\s"',{=])(\w*(?:pass|secret|token|credential|private_?key|api_?key)\w*["']?\s*[=:]\s*)("(?:\\.|[^"\\])*"|'[^']*'|[^\s,}]+)/gi
+
+const shownWord = (word: string): string => quoted(word.replaceAll(secret, '$1$2***'))
+
+const quoted = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : joinWords([word]))
+
+/** The last run is always the one to continue. */
+function withoutResume(argv: readonly string[]): string[] {
+  return argv.filter(
+    (word, at) => !/^--resume(?:=|$)/.test(word) && !(argv[at - 1] === '--resume' && runName.test(word)),
+  )
+}
+
+function withoutLimit(argv: readonly string[]): string[] {
+  const isName = (word: string | undefined): boolean => word === '-l' || word === '--limit'
+  return argv.filter((word, at) => !isName(word) && !isName(argv[at - 1]) && !/^(?:-l.|--limit=)/.test(word))
+}

@@ -1,0 +1,86 @@
+import { statSync } from 'node:fs'
+import { homedir } from 'node:os'
+import { join, resolve } from 'node:path'
+import { type Diagnostic, InputError } from '../../errors.js'
+import type { SourceFile, Span } from '../../source.js'
+import { diskFiles } from '../../syntax/files.js'
+
+/** One line of an ansible.cfg, such as `forks = 20` under `[defaults]`. */
+export interface Setting {
+  readonly section: string
+  readonly key: string
+  readonly value: string
+  readonly span: Span
+}
+
+/**
+ * The one ansible.cfg that holds, found as Ansible finds it: `ANSIBLE_CONFIG`, that of the current folder, of the user, of the
+ * machine. One in a folder that anybody may write to is not read.
+ */
+export function findConfig(
+  env: NodeJS.ProcessEnv,
+  cwd: string,
+  report: (warning: Diagnostic) => void,
+): SourceFile | undefined {
+  const files = diskFiles()
+  const read = (path: string): SourceFile | undefined => {
+    if (files.isDirectory(path)) return undefined
+    try {
+      const file = files.read(path)
+      if (file?.text.includes('\0'))
+        throw new InputError([{ code: 'option', message: `${path} cannot be read: it is not UTF-8 text` }])
+      return file && { path, text: file.text.replace(/\r(?!\n)/g, '\n') }
+    } catch (error) {
+      // Like Ansible, skip only a file that this user may not read.
+      if (!(error instanceof InputError && error.message.includes('permission denied'))) throw error
+      report({ code: 'option', severity: 'warning', message: `${error.message}; it is ignored` })
+      return undefined
+    }
+  }
+  const { ANSIBLE_CONFIG: said } = env
+  const here = join(cwd, 'ansible.cfg')
+  const isOpen = modeOf(cwd) & 0o002
+  const named = said && resolve(cwd, said.replace(/^~(?=\/|$)/, homedir()))
+  const first = named && (read(named) ?? read(join(named, 'ansible.cfg')))
+  const own = first || isOpen ? undefined : read(here)
+  if (!first && isOpen && files.isFile(here))
+    report({
+      code: 'option',
+      severity: 'warning',
+      message: `${here} is ignored, because any user can write to its directory`,
+      hint: `run chmod o-w ${cwd}, or set ANSIBLE_CONFIG=${here}`,
+    })
+  return first || own || read(join(homedir(), '.ansible.cfg')) || read('/etc/ansible/ansible.cfg')
+}
+
+function modeOf(path: string): number {
+  return statSync(path, { throwIfNoEntry: false })?.mode ?? 0
+}
+
+/** The settings of the file, as Python's configparser reads them; of one that stands twice, the later. */
+export function readConfig(file: SourceFile): Setting[] {
+  const found = new Map<string, Setting>()
+  let section = ''
+  let last: string | undefined
+  let start = 0
+  for (const line of file.text.split('\n')) {
+    const span = { file, start: start + line.search(/\S|$/), end: start + line.trimEnd().length }
+    start += line.length + 1
+    const text = line.replace(/(^|\s);.*$/s, '').trimEnd()
+    if (text.trim() === '' || /^\s*#/.test(text)) continue
+    const before = last === undefined ? undefined : found.get(last)
+    const sign = text.search(/[=:]/)
+    const key = /^\s/.test(text) ? '' : text.slice(0, Math.max(0, sign)).trimEnd()
+    if (text.startsWith('[')) {
+      section = /^\[([^\]]+)\]/.exec(text)?.[1] ?? ''
+      last = undefined
+    } else if (/^\s/.test(text) && before)
+      found.set(last!, { ...before, value: `${before.value}\n${text.trim()}` })
+    else if (key !== '') {
+      last = `${section}.${key.toLowerCase()}`
+      const value = text.slice(sign + 1).trimStart()
+      found.set(last, { section, key: key.toLowerCase(), value, span })
+    }
+  }
+  return [...found.values()]
+}

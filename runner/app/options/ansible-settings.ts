@@ -1,0 +1,180 @@
+import { homedir } from 'node:os'
+import { dirname, resolve } from 'node:path'
+import { type Diagnostic, InputError } from '../../errors.js'
+import { booleanOf } from '../../expression/booleans.js'
+import { formatPosition } from '../../source.js'
+import { findConfig, readConfig, type Setting } from './ansible-config.js'
+
+/** What Ansible's own settings say, for the options that the command line leaves out. */
+export interface AnsibleSettings {
+  /** By the names of options (options.ts). */
+  readonly options: Readonly<Record<string, string | boolean | string[]>>
+  /** `host_key_checking = False`: a host's own variable wins over it. */
+  readonly checksHostKeys: boolean
+  /** `ssh_args`: used beside the options, as Ansible does. */
+  readonly sshArgs: string | undefined
+  readonly port: string | undefined
+  readonly rolePaths: readonly string[]
+  readonly collectionPaths: readonly string[]
+  readonly warnings: readonly Diagnostic[]
+  /** Where each of the options was set: a variable of the environment, or a line of ansible.cfg. */
+  readonly origins?: Readonly<Record<string, string>>
+}
+
+export const noSettings: AnsibleSettings = {
+  options: {},
+  checksHostKeys: true,
+  sshArgs: undefined,
+  port: undefined,
+  rolePaths: [],
+  collectionPaths: [],
+  warnings: [],
+}
+
+type Kind = 'text' | 'number' | 'flag' | 'path' | 'paths' | 'sources' | 'list'
+
+/** Settings by their names in ansible.cfg, with the option of this program that means the same, if there is one. */
+const used: Readonly<Record<string, { kind: Kind; option?: string; env?: string }>> = {
+  'defaults.inventory': { kind: 'sources', option: 'inventory' },
+  'defaults.roles_path': { kind: 'paths' },
+  'defaults.collections_path': { kind: 'paths' },
+  'defaults.remote_user': { kind: 'text', option: 'user' },
+  'defaults.private_key_file': { kind: 'path', option: 'private-key' },
+  'defaults.host_key_checking': { kind: 'flag' },
+  'defaults.remote_port': { kind: 'number' },
+  'defaults.forks': { kind: 'number', option: 'forks' },
+  'defaults.timeout': { kind: 'number', option: 'timeout' },
+  'defaults.transport': { kind: 'text', option: 'connection' },
+  'defaults.ask_pass': { kind: 'flag', option: 'ask-pass' },
+  'defaults.connection_password_file': { kind: 'path', option: 'connection-password-file' },
+  'defaults.become_password_file': { kind: 'path', option: 'become-password-file' },
+  'defaults.force_handlers': { kind: 'flag', option: 'force-handlers' },
+  'defaults.ask_vault_pass': { kind: 'flag', option: 'ask-vault-password' },
+  'defaults.vault_password_file': { kind: 'sources', option: 'vault-password-file' },
+  'defaults.vault_identity_list': { kind: 'list', option: 'vault-id' },
+  'defaults.vault_encrypt_identity': { kind: 'text', option: 'encrypt-vault-id' },
+  'privilege_escalation.become': { kind: 'flag', option: 'become' },
+  'privilege_escalation.become_user': { kind: 'text', option: 'become-user' },
+  'privilege_escalation.become_method': { kind: 'text', option: 'become-method' },
+  'privilege_escalation.become_ask_pass': { kind: 'flag', option: 'ask-become-pass' },
+  'ssh_connection.host_key_checking': { kind: 'flag', env: 'SSH_HOST_KEY_CHECKING' },
+  'ssh_connection.timeout': { kind: 'number', option: 'timeout', env: 'SSH_TIMEOUT' },
+  'ssh_connection.ssh_args': { kind: 'text' },
+  'ssh_connection.ssh_common_args': { kind: 'text', option: 'ssh-common-args' },
+  'ssh_connection.ssh_extra_args': { kind: 'text', option: 'ssh-extra-args' },
+  'diff.always': { kind: 'flag', option: 'diff', env: 'DIFF_ALWAYS' },
+  'tags.run': { kind: 'list', option: 'tags', env: 'RUN_TAGS' },
+  'tags.skip': { kind: 'list', option: 'skip-tags', env: 'SKIP_TAGS' },
+}
+
+/** Older names of some, which people's files still have. */
+const oldNames: Readonly<Record<string, string>> = {
+  'defaults.hostfile': 'defaults.inventory',
+  'defaults.collections_paths': 'defaults.collections_path',
+}
+
+/** Sections about speed, Python and the terminal, and such settings of others: a run is the same without them. */
+const sectionsWithoutEffect = new Set(
+  'colors galaxy persistent_connection paramiko_connection selinux inventory connection'.split(' '),
+)
+const withoutEffect = new Set(
+  `action_warnings agnostic_become_prompt allow_world_readable_tmpfiles ansible_managed any_unparsed_is_failed
+  bin_ansible_callbacks cache_plugins callback_enabled callback_plugins callback_result_format callback_whitelist
+  callbacks_enabled command_warnings context control_path control_path_dir cow_selection cowpath debug deprecation_warnings
+  devel_warning display_args_to_stdout display_failed_stderr display_ok_hosts display_skipped_hosts editor executable
+  fact_caching fact_caching_connection fact_caching_prefix fact_caching_timeout force_color force_valid_group_names gathering
+  home host_pattern_mismatch inject_facts_as_vars internal_poll_interval interpreter_python inventory_unparsed_warning
+  jinja2_native keep_remote_files library_path local_tmp localhost_warning log_path max_diff_size module_compression
+  no_target_syslog nocolor nocows pager pipelining poll_interval precedence profile_tasks reconnection_retries remote_tmp
+  result_format retries retry_files_enabled retry_files_save_path scp_if_ssh sftp_batch_mode show_custom_stats
+  show_task_path_on_failure stdout_callback strategy_plugins syslog_facility system_warnings transfer_method
+  use_persistent_connections usetty verbosity`.split(/\s+/),
+)
+
+/** Reads ansible.cfg and the variables `ANSIBLE_…`, which win over it. @throws InputError for a flag that is none */
+export function readAnsibleSettings(env: NodeJS.ProcessEnv, cwd: string): AnsibleSettings {
+  const warnings: Diagnostic[] = []
+  const file = findConfig(env, cwd, (warning) => warnings.push(warning))
+  const written = file ? readConfig(file) : []
+  const found = new Map(
+    written.map((one) => [plainName(one), { ...one, from: dirname(file!.path) }] as const),
+  )
+  const unused = written.filter((one) => !Object.hasOwn(used, plainName(one)) && !isWithoutEffect(one))
+  if (unused.length > 0)
+    warnings.push({
+      code: 'option',
+      severity: 'warning',
+      message: `tsplay ignores these settings of ${file!.path}: ${unused.map(({ key }) => key).join(', ')}`,
+      span: unused[0]!.span,
+    })
+  const options: Record<string, string | boolean | string[]> = {}
+  const values = new Map<string, string | boolean | string[]>()
+  const origins: Record<string, string> = {}
+  for (const [name, { kind, option, env: variable }] of Object.entries(used)) {
+    const variableName = `ANSIBLE_${variable ?? name.replace(/^.*\./, '').toUpperCase()}`
+    const said = env[variableName]
+    const setting = found.get(name)
+    if (said === undefined && !setting) continue
+    const value = settingValue(kind, said ?? setting!.value, said === undefined ? setting!.from : cwd, name)
+    if (value === undefined) continue
+    values.set(name, value)
+    if (option) options[option] = value
+    origins[option ?? name] = said === undefined ? formatPosition(setting!.span) : variableName
+  }
+  const listed = (name: string) => values.get(name) as string[] | undefined
+  const checks = ['defaults.host_key_checking', 'ssh_connection.host_key_checking']
+  return {
+    options,
+    checksHostKeys: !checks.some((name) => values.get(name) === false),
+    sshArgs: values.get('ssh_connection.ssh_args') as string | undefined,
+    port: values.get('defaults.remote_port') as string | undefined,
+    rolePaths: listed('defaults.roles_path') ?? usualFolders('roles'),
+    collectionPaths: listed('defaults.collections_path') ?? usualFolders('collections'),
+    warnings,
+    origins,
+  }
+}
+
+/** Where ansible-galaxy installs to. */
+const usualFolders = (kind: 'roles' | 'collections'): string[] => [
+  resolve(homedir(), '.ansible', kind),
+  `/usr/share/ansible/${kind}`,
+  ...(kind === 'roles' ? ['/etc/ansible/roles'] : []),
+]
+
+const plainName = ({ section, key }: Setting): string => oldNames[`${section}.${key}`] ?? `${section}.${key}`
+
+/** A setting that is used has no effect in another section: Ansible passes over it, too. */
+const isWithoutEffect = ({ section, key }: Setting): boolean =>
+  sectionsWithoutEffect.has(section) ||
+  withoutEffect.has(key) ||
+  Object.keys(used).some((name) => name.endsWith(`.${key}`))
+
+function settingValue(
+  kind: Kind,
+  text: string,
+  from: string,
+  name: string,
+): string | boolean | string[] | undefined {
+  const path = (word: string) => resolve(from, word.replace(/^~(?=\/|$)/, homedir()).replace('{{CWD}}', from))
+  const words = (mark: RegExp) =>
+    text
+      .split(mark)
+      .map((word) => word.trim())
+      .filter(Boolean)
+  if (text.trim() === '') return undefined
+  if (kind === 'list') return words(/,/)
+  if (kind === 'path') return path(text)
+  if (kind === 'paths') return words(/:/).map(path)
+  // A list of hosts ends in a comma.
+  if (kind === 'sources') return /,\s*$/.test(text) ? [text] : words(/,/).map(path)
+  if (kind === 'text') return text
+  // A number or a flag cannot contain `#`, so it starts a comment.
+  const bare = text.replace(/\s#.*/, '').trim()
+  if (kind === 'number') return bare
+  const flag = booleanOf(bare)
+  if (flag !== undefined) return flag
+  throw new InputError([
+    { code: 'option', message: `the Ansible setting ${name} must be True or False, not '${text}'` },
+  ])
+}

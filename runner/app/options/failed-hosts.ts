@@ -1,0 +1,26 @@
+import { InputError } from '../../errors.js'
+import { exitCodes, hasFailed } from '../../exit-codes.js'
+import { journalRuns, readJournal } from '../../report/journal-files.js'
+import { journalFolder } from './journal-folder.js'
+
+/**
+ * `--limit @failed`: the hosts that failed in the last run that is recorded, one a line.
+ * @throws InputError if no run is recorded, no host failed, or the last run was interrupted
+ */
+export function failedHosts(journal: string | undefined): string {
+  const folder = journal ?? journalFolder()
+  const [run] = folder === undefined || folder === 'none' ? [] : journalRuns(folder)
+  if (folder === undefined || run === undefined)
+    throw problem('no run is recorded', 'name the hosts: --limit host1,host2')
+  const end = readJournal(folder, run).find((event) => event.type === 'run_finished')
+  if (end?.type !== 'run_finished')
+    throw problem(`the last run (${run}) was interrupted`, 'run it again on all of its hosts')
+  const failed = Object.entries(end.stats).filter(([, host]) => hasFailed(host))
+  if (failed.length === 0)
+    throw problem(`no host failed in the last run (${run})`, 'no hosts are left to retry')
+  return failed.map(([name]) => name).join('\n')
+}
+
+function problem(why: string, hint: string): InputError {
+  return new InputError([{ code: 'pattern', message: `--limit @failed: ${why}`, hint }], exitCodes.noHosts)
+}

@@ -1,0 +1,74 @@
+import type { Diagnostic } from '../../errors.js'
+import { EvaluationError } from '../../expression/compiled.js'
+import { parseSshArgs } from '../../inventory/ssh-args.js'
+import type { ReportRequest } from '../../report/files/index.js'
+
+/** Makes the value of an option of what was given on the command line, and reports what is wrong with it. */
+export type Read<V = unknown, G = unknown> = (given: G, name: string, problems: Diagnostic[]) => V
+
+type ReadText<V> = Read<V, string | undefined>
+
+export function wholeNumber(otherwise: number): ReadText<number> {
+  return (given, name, problems) => positive(given, name, problems) ?? otherwise
+}
+
+/** Seconds as milliseconds. */
+export const seconds: ReadText<number | undefined> = (given, name, problems) => {
+  const value = positive(given, name, problems)
+  return value === undefined ? undefined : value * 1000
+}
+
+/** How long connections stay open after the run. `TSPLAY_KEEP_CONNECTIONS` says it for all runs. */
+export const keptSeconds: ReadText<number | undefined> = (given, name, problems) => {
+  const text = given ?? (process.env.TSPLAY_KEEP_CONNECTIONS || undefined)
+  if (text === undefined) return undefined
+  if (/^\d{1,5}$/.test(text)) return Number(text)
+  const source = given === undefined ? 'TSPLAY_KEEP_CONNECTIONS' : name
+  problems.push({ code: 'option', message: `${source} must be a number of seconds, not '${text}'` })
+  return undefined
+}
+
+const positive: ReadText<number | undefined> = (given, name, problems) => {
+  if (given === undefined) return undefined
+  if (/^[1-9]\d*$/.test(given)) return Number(given)
+  problems.push({ code: 'option', message: `${name} must be a whole number above zero, not '${given}'` })
+  return undefined
+}
+
+export function oneOf<const T extends string>(...known: readonly T[]): ReadText<T | undefined> {
+  return (given, name, problems) => {
+    const found = known.find((value) => value === given)
+    if (given !== undefined && !found)
+      problems.push({ code: 'option', message: `${name} must be one of ${known.join(', ')}, not '${given}'` })
+    return found
+  }
+}
+
+/** `-t a,b -t c` are three. */
+export const commaList = (given: readonly string[] = []): readonly string[] =>
+  given.flatMap((value) => value.split(',').map((word) => word.trim())).filter(Boolean)
+
+/** The text as it is: it is only checked here, before any host is contacted. */
+export const sshArguments: ReadText<string | undefined> = (given, name, problems) => {
+  try {
+    if (given !== undefined) parseSshArgs(given)
+  } catch (error) {
+    if (!(error instanceof EvaluationError)) throw error
+    problems.push({ code: 'option', message: `${name}: ${error.message}`, hint: error.hint })
+  }
+  return given
+}
+
+/** `html=run.html` */
+export const reportFiles: Read<readonly ReportRequest[], readonly string[] | undefined> = (
+  given = [],
+  name,
+  problems,
+) =>
+  given.flatMap((text) => {
+    const [, kind, path] = /^(html|junit|trace)=(.+)$/s.exec(text) ?? []
+    if (path !== undefined) return [{ kind: kind as ReportRequest['kind'], path }]
+    const message = `${name} must be html=FILE, junit=FILE or trace=FILE, not '${text}'`
+    problems.push({ code: 'option', message })
+    return []
+  })

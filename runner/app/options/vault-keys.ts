@@ -1,0 +1,121 @@
+import { execFileSync } from 'node:child_process'
+import { accessSync, constants, readFileSync } from 'node:fs'
+import { homedir } from 'node:os'
+import { basename } from 'node:path'
+import { InputError, Interrupted, usage } from '../../errors.js'
+import { Secret } from '../../secrets/secret.js'
+import { Keyring, type VaultKey } from '../../secrets/vault/keyring.js'
+import type { Ask } from '../../transport/transport.js'
+
+/** Options that give vault passwords, as ansible-playbook has them. */
+export const vaultOptions = {
+  'ask-vault-password': {
+    type: 'boolean',
+    short: 'J',
+    alias: 'ask-vault-pass',
+    help: 'ask for the vault password',
+  },
+  'vault-password-file': {
+    type: 'string',
+    alias: 'vault-pass-file',
+    multiple: true,
+    value: 'FILE',
+    help: 'read the vault password from a file or from the output of a program',
+  },
+  'vault-id': {
+    type: 'string',
+    multiple: true,
+    value: 'LABEL@SOURCE',
+    help: 'a vault password with its label; the source is a file, a program or prompt',
+  },
+} as const
+
+export interface VaultSources {
+  readonly 'ask-vault-password'?: boolean | undefined
+  readonly 'vault-password-file'?: readonly string[] | undefined
+  readonly 'vault-id'?: readonly string[] | undefined
+}
+
+/**
+ * The vault passwords of the command line, else that of ANSIBLE_VAULT_PASSWORD_FILE.
+ * @throws InputError for a source that gives none
+ */
+export async function readKeyring(sources: VaultSources, ask: Ask): Promise<Keyring> {
+  const keys = keysOfFiles(sources)
+  for (const { id, source } of sourcesOf(sources))
+    if (source === 'prompt') keys.push({ id, password: await asked(id, ask) })
+  if (sources['ask-vault-password']) keys.push({ id: undefined, password: await asked(undefined, ask) })
+  return new Keyring(keys)
+}
+
+/** Passwords to encrypt with: only those that are named. A typed one is asked for twice. @throws InputError */
+export async function readNewKeys(sources: VaultSources, ask: Ask): Promise<VaultKey[]> {
+  const twice: Ask = async (question, options) => {
+    const name = question.replace('Vault', 'vault')
+    const answer = await ask(`New ${name}`, options)
+    if (answer.trim() === '') throw usage('the vault password is empty', 'nothing was changed')
+    if (answer !== (await ask(`Confirm new ${name}`, options)))
+      throw usage('the passwords do not match', 'nothing was changed')
+    return answer
+  }
+  return (
+    await readKeyring({ ...sources, 'vault-password-file': sources['vault-password-file'] ?? [] }, twice)
+  ).keys
+}
+
+function sourcesOf(sources: VaultSources): { readonly id: string | undefined; readonly source: string }[] {
+  return (sources['vault-id'] ?? []).map((written) => {
+    const [, label, source = written] = /^([^@]*)@(.*)$/s.exec(written) ?? []
+    return { id: label || undefined, source }
+  })
+}
+
+/** Those that nobody is asked for. @throws InputError */
+export function keysOfFiles(sources: VaultSources): VaultKey[] {
+  const keys = sourcesOf(sources)
+    .filter(({ source }) => source !== 'prompt')
+    .map(({ id, source }): VaultKey => ({ id, password: fromFile(source, id) }))
+  const own = process.env.ANSIBLE_VAULT_PASSWORD_FILE
+  const files = sources['vault-password-file'] ?? (keys.length === 0 && own ? [own] : [])
+  for (const file of files) keys.push({ id: undefined, password: fromFile(file, undefined) })
+  return keys
+}
+
+async function asked(id: string | undefined, ask: Ask): Promise<Secret> {
+  const question = id === undefined ? 'Vault password' : `Vault password (${id})`
+  const answer = await ask(question, { private: true }).catch((error: Error) => {
+    if (error instanceof Interrupted || error instanceof InputError) throw error
+    throw usage(`the vault password: ${error.message}`, 'without a terminal, use --vault-password-file FILE')
+  })
+  return new Secret(answer)
+}
+
+/** A file's content, or what a program prints; a program named `…-client` is given the label (Ansible's rule). */
+function fromFile(written: string, id: string | undefined): Secret {
+  const path = expanded(written)
+  try {
+    const args = /-client(?:\.\w+)?$/.test(basename(path)) && id !== undefined ? ['--vault-id', id] : []
+    const text = isProgram(path)
+      ? execFileSync(path, args, { encoding: 'utf8', stdio: ['inherit', 'pipe', 'inherit'], timeout: 60_000 })
+      : readFileSync(path, 'utf8')
+    if (text.trim() === '') throw new Error('it contains no password')
+    return new Secret(text.trim())
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException
+    throw usage(
+      `the vault password file ${written} cannot be used: ${code === 'ENOENT' ? 'it does not exist' : message}`,
+      '',
+    )
+  }
+}
+
+const expanded = (path: string): string => path.replace(/^~(?=\/)/, homedir())
+
+function isProgram(path: string): boolean {
+  try {
+    accessSync(path, constants.X_OK)
+    return true
+  } catch {
+    return false
+  }
+}

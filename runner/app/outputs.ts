@@ -1,0 +1,71 @@
+import { randomBytes } from 'node:crypto'
+import { appendFileSync } from 'node:fs'
+import { resolve } from 'node:path'
+import type { Reporter } from '../events.js'
+import { type JournalFile, openJournal } from '../report/journal-files.js'
+import { createJsonlReporter } from '../report/jsonl.js'
+import { createPlainReporter } from '../report/plain.js'
+import type { AppOptions } from './options/options.js'
+import type { ProcessContext } from './process-context.js'
+
+/** A terminal is redrawn; pipes and CI get lines. listr2 is loaded only where it draws. */
+export async function createReporter(options: AppOptions, context: ProcessContext): Promise<Reporter> {
+  if (context.reporter) return context.reporter
+  const write = (text: string): void => {
+    context.stdout.write(text)
+  }
+  const { verbosity, showsResults } = options
+  const shared = { colour: context.colour, verbosity, showsResults, write }
+  const interactive = context.stdout.isTTY && process.env.TERM !== 'dumb' && !process.env.CI
+  if (options.output === 'jsonl') return createJsonlReporter(write)
+  if (options.output === 'plain' || (options.output === 'auto' && !interactive))
+    return process.env.GITHUB_ACTIONS === 'true'
+      ? inGithub(createPlainReporter(shared), write)
+      : createPlainReporter(shared)
+  const { createTtyReporter } = await import('../report/tty.js')
+  return createTtyReporter(shared)
+}
+
+/** Annotations and a summary, where GitHub runs the job. */
+async function inGithub(shown: Reporter, write: (text: string) => void): Promise<Reporter> {
+  const { createGithubReporter } = await import('../report/github.js')
+  const file = process.env.GITHUB_STEP_SUMMARY
+  const summarize = (text: string): void => {
+    try {
+      if (file) appendFileSync(file, text)
+    } catch {
+      // A job without a summary has still done its work.
+    }
+  }
+  return createGithubReporter(shown, { write, summarize, token: randomBytes(16).toString('hex') })
+}
+
+/** Loaded only where some are asked for. @throws InputError where one cannot be written */
+export async function openReports(
+  { reports = [] }: AppOptions,
+  context: ProcessContext,
+): Promise<Reporter[]> {
+  if (reports.length === 0) return []
+  const { openReport } = await import('../report/files/index.js')
+  return reports.map((request) => openReport(request, context.cwd, (text) => context.stderr.write(text)))
+}
+
+/** Where runs are recorded, unless they are not. */
+export function journalOf({ journal }: AppOptions, context: ProcessContext): string | undefined {
+  if (journal === 'none') return undefined
+  return journal === undefined ? context.journal : resolve(context.cwd, journal)
+}
+
+/** The file of this run in the journal. If it cannot be written, the run warns and continues. */
+export function openRecord(folder: string | undefined, context: ProcessContext): JournalFile | undefined {
+  if (folder === undefined) return undefined
+  const fail = (why: string): void => {
+    context.stderr.write(`warning: the journal of this run cannot be written: ${why}\n`)
+  }
+  try {
+    return openJournal(folder, fail)
+  } catch (error) {
+    fail((error as Error).message)
+    return undefined
+  }
+}

@@ -1,0 +1,186 @@
+import { setMaxListeners } from 'node:events'
+import { createConnections } from '../engine/host/connections.js'
+import { playHosts } from '../engine/play/play.js'
+import { executeRun } from '../engine/run.js'
+import { type Diagnostic, formatDiagnostic, InputError, usage } from '../errors.js'
+import type { Emit } from '../events.js'
+import { type ExitCode, exitCodes } from '../exit-codes.js'
+import { forgetPasswordHashes } from '../expression/jinja/library/password-hash.js'
+import { vaultedFiles } from '../expression/vault.js'
+import { shippedFolder } from '../library/shipped-folder.js'
+import { loadPlan } from '../plan/load.js'
+import type { Plan, Play } from '../plan/plays.js'
+import { listPlan } from '../plan/select/list.js'
+import { startAt } from '../plan/select/start-at.js'
+import { selectTags } from '../plan/select/tags.js'
+import { createJournal } from '../report/journal.js'
+import { createJsonlReporter, diagnosticEvent } from '../report/jsonl.js'
+import { createRedactingEmit } from '../report/redact-events.js'
+import { createRedactor } from '../secrets/redact.js'
+import type { Keyring } from '../secrets/vault/keyring.js'
+import { diskFiles, type Files } from '../syntax/files.js'
+import { createTransport } from '../transport/index.js'
+import { connectionsFor } from './connect.js'
+import { createRun } from './create-run.js'
+import { nextCommand } from './next-command.js'
+import { withExtraVars } from './options/extra-vars.js'
+import type { AppOptions } from './options/options.js'
+import { readKeyring } from './options/vault-keys.js'
+import { createReporter, journalOf, openRecord, openReports } from './outputs.js'
+import { readPasswords } from './passwords.js'
+import type { ProcessContext } from './process-context.js'
+import { askTerminal, askWithin } from './prompt.js'
+import { whatResumes } from './resume/find.js'
+import { prepareResume } from './resume/record.js'
+import { type WatchedFiles, watchFiles } from './resume/watch-files.js'
+
+export type { ProcessContext } from './process-context.js'
+
+/**
+ * Load, plan, execute, recap. The only place that wires implementations.
+ * @throws InputError for bad input, before any host is touched
+ */
+export async function runApp(options: AppOptions, context: ProcessContext): Promise<ExitCode> {
+  try {
+    return await loadAndRun(options, context)
+  } catch (error) {
+    if (error instanceof InputError) tellPrograms(error.diagnostics, options, context)
+    throw error
+  }
+}
+
+/** As events; people read them on stderr. */
+function tellPrograms(
+  found: readonly Diagnostic[],
+  { output }: AppOptions,
+  { stdout }: ProcessContext,
+): void {
+  if (output !== 'jsonl') return
+  const reporter = createJsonlReporter((text) => stdout.write(text))
+  for (const diagnostic of found) reporter.handle(diagnosticEvent(diagnostic))
+}
+
+async function loadAndRun(given: AppOptions, context: ProcessContext): Promise<ExitCode> {
+  if (given.playbooks.length === 0) throw usage('no playbook given', 'tsplay -i inventory.yaml cluster.yaml')
+  if (given.inventories.length === 0 && !given.syntaxCheck)
+    throw usage('no inventory given', `tsplay -i inventory.yaml ${given.playbooks.join(' ')}`)
+  // Every script that runs listens to them; there is no leak to warn of.
+  setMaxListeners(0, context.stop, context.abort)
+  const keyring = await readKeyring(given.vault ?? {}, context.ask ?? askTerminal)
+  const { files, watch } = watchFiles(vaultedFiles(context.files ?? diskFiles(), keyring))
+  const options = withExtraVars(given, files)
+  const { plan: whole, warnings } = loadPlan({
+    inventories: options.inventories,
+    playbooks: options.playbooks,
+    extraVars: options.extraVars,
+    files,
+    cwd: context.cwd,
+    rolePaths: options.ansible?.rolePaths ?? [],
+    collectionPaths: options.ansible?.collectionPaths ?? [],
+    defers: !looksAtAll(options),
+  })
+  const warn = context.warn ?? ((warning) => context.stderr.write(`${formatDiagnostic(warning)}\n`))
+  const allWarnings = [...options.warnings, ...warnings]
+  for (const warning of allWarnings) warn(warning)
+  tellPrograms(allWarnings, options, context)
+  const plan = select(whole, options)
+  if (options.syntaxCheck) return exitCodes.ok
+  if (options.listHosts || options.listTasks || options.listTags) {
+    context.stdout.write(listing(plan, options, context))
+    return exitCodes.ok
+  }
+  return execute(plan, { files, watch, keyring }, options, context)
+}
+
+/** Lists, checks and choices need every task. */
+function looksAtAll(options: AppOptions): boolean {
+  const { syntaxCheck, listHosts, listTasks, listTags, tags, skipTags, startAtTask } = options
+  const isChoice = tags.length > 0 || skipTags.length > 0 || startAtTask !== undefined
+  return syntaxCheck || listHosts || listTasks || listTags || isChoice
+}
+
+/** What the command line leaves of the plan. @throws InputError for a tag or a task that is not there */
+function select(plan: Plan, options: AppOptions): Plan {
+  const tagged = selectTags(plan, { only: options.tags, skip: options.skipTags })
+  return options.startAtTask === undefined ? tagged : startAt(tagged, options.startAtTask)
+}
+
+async function execute(
+  plan: Plan,
+  { files, watch, keyring }: WatchedFiles & { readonly keyring: Keyring },
+  options: AppOptions,
+  context: ProcessContext,
+): Promise<ExitCode> {
+  const folder = journalOf(options, context)
+  const { past, limit, record: recordIn } = prepareResume({ plan, options, cwd: context.cwd, folder, watch })
+  const reporter = await createReporter(options, context)
+  const reports = await openReports(options, context)
+  const ask = askWithin(context, reporter, context.ask ?? askTerminal)
+  const passwords = await readPasswords(options, ask)
+  if (
+    options.hostKeyPolicy === 'off' ||
+    (!options.hostKeyPolicy && options.ansible?.checksHostKeys === false)
+  )
+    context.stderr.write(
+      'warning: host key checking is off: any machine that answers is accepted as the host\n',
+    )
+  const { inventory } = plan
+  const redactor = createRedactor([...inventory.hosts.keys(), ...inventory.groups.keys()])
+  keyring.onReveal(({ values, isFile }) => (isFile ? redactor.addOutput(values) : redactor.add(values)))
+  const journal = openRecord(folder, context)
+  const record = recordIn(journal?.run)
+  const show = createRedactingEmit(redactor, [
+    reporter,
+    ...reports,
+    ...(journal ? [createJournal(journal.write)] : []),
+    ...(record ? [record] : []),
+  ])
+  const emit: Emit = (event) =>
+    show(
+      event.type === 'run_finished' && context.argv
+        ? {
+            ...event,
+            next: nextCommand(context.argv, event, record !== undefined && !isShipped(plan, files)),
+          }
+        : event,
+    )
+  const warn = (text: string): void => emit({ type: 'message', level: 'warning', text })
+  const connections = await connectionsFor(options, { ask, warn }, context.abort)
+  const run = createRun(plan, { ...options, limit }, context, {
+    ask,
+    redactor,
+    emit,
+    connections,
+    passwords,
+  })
+  if (past) emit({ type: 'message', ...whatResumes(past) })
+  try {
+    return await executeRun(record ? { ...run, progress: record.progress } : run, files)
+  } finally {
+    run.store.close()
+    forgetPasswordHashes()
+    await connections.close()
+    await reporter.close?.()
+    for (const report of reports) await report.close?.()
+    journal?.close()
+    record?.close?.()
+  }
+}
+
+/** The playbooks of tsplay read the state of the cluster first: they are run again, not resumed. */
+function isShipped({ plays }: Plan, files: Files): boolean {
+  const folder = shippedFolder('playbooks', files)
+  return plays.every(({ playbookDir }) => playbookDir === folder)
+}
+
+function listing(plan: Plan, options: AppOptions, context: ProcessContext): string {
+  const run = createRun(plan, options, context, {
+    ask: askTerminal,
+    redactor: createRedactor(),
+    emit: () => undefined,
+    connections: createConnections(createTransport(), context.abort),
+    passwords: { connection: undefined, become: undefined },
+  })
+  const hosts = options.listHosts ? (play: Play) => playHosts(run, play) : undefined
+  return listPlan(plan, { hosts, tasks: options.listTasks, tags: options.listTags })
+}

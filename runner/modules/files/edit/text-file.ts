@@ -1,0 +1,54 @@
+import type { ApplyHost, Change } from '../../kit/module.js'
+import { mustRun } from '../../kit/outcome.js'
+import { shellScript } from '../../kit/script.js'
+import { applyFile } from '../lib/apply.js'
+import type { WantedAttributes } from '../lib/attributes.js'
+import { expandHome, findPath, printState } from '../lib/fragments.js'
+import type { FileChanges } from '../lib/plan.js'
+import type { FileAnswer } from '../lib/probe.js'
+import { type Reader, readState } from '../lib/state.js'
+import { planText } from './edit.js'
+
+/** A text file of the system is written whole, or goes where nothing is left in it. */
+export type TextFileChanges = { readonly file: FileChanges } | { readonly remove: string }
+
+/** `fs_text PATH`, for probes that ask more than one file: what stands there, and the text of a regular file. */
+export const printText = `${expandHome}${findPath}${printState}fs_text() {
+  fs_expand "$1"
+  fs_state "$fs_path" yes yes
+  [ "$fs_file" != yes ] || cat <"$fs_path" || exit 1
+}
+`
+
+/** Reads what `fs_text` prints of a path. */
+export function readText(reader: Reader, path: string): FileAnswer {
+  const file = readState(reader)
+  return { path, file, ...(file.kind === 'file' ? { content: reader.take(file.size) } : {}) }
+}
+
+/** @param body the file's text after it; undefined: the file goes */
+export function planTextFile(
+  attributes: WantedAttributes,
+  answer: FileAnswer,
+  body: string | Buffer | undefined,
+): Change<TextFileChanges> | undefined {
+  const { path, file, content } = answer
+  if (body === undefined) {
+    if (file.kind === 'absent') return undefined
+    const before = content?.toString('utf8') ?? ''
+    return {
+      summary: [`remove ${path}`],
+      differences: [{ subject: path, before, after: '' }],
+      data: { remove: path },
+    }
+  }
+  const change = planText({ backup: false, ...attributes }, answer, body)
+  return change && { ...change, data: { file: change.data } }
+}
+
+const removeScript = shellScript('remove-text-file', 'apply', ['path'], `rm -f -- "$path"`)
+
+export async function applyTextFile(host: ApplyHost, work: TextFileChanges): Promise<void> {
+  if ('remove' in work) await mustRun(host, removeScript({ path: work.remove }), `remove ${work.remove}`)
+  else await applyFile(host, work.file)
+}

@@ -1,0 +1,91 @@
+import type { ProbeHost } from '../../kit/module.js'
+import { ModuleFailure } from '../../kit/module.js'
+import { shellScript } from '../../kit/script.js'
+import { expandHome, findPath, printState } from '../lib/fragments.js'
+import { type FileAnswer, type FileQuestion, fileProgram, fileValues, readFileAnswer } from '../lib/probe.js'
+import { type FileState, Reader, readState } from '../lib/state.js'
+import type { TreeState, WantedTree } from './tree.js'
+
+/** What a source on the host is: a file, or a folder with what stands where its content shall be. */
+export type RemoteSource =
+  | { readonly kind: 'file'; readonly answer: FileAnswer }
+  | { readonly kind: 'tree'; readonly wanted: WantedTree; readonly tree: TreeState }
+
+const script = shellScript(
+  'probe-remote-source',
+  'probe',
+  ['path', 'base', 'follow', 'limit', 'wanted', 'from', 'hash', 'policy', 'large'],
+  `${expandHome}${findPath}${printState}
+fs_expand "$from"
+fs_policy=$policy
+if [ ! -d "$fs_path" ]; then
+  echo file
+${fileProgram}
+  exit 0
+fi
+echo tree
+from=\${fs_path%/}
+[ -n "$from" ] || { echo 'the whole of / cannot be copied' >&2; exit 1; }
+fs_expand "$path"
+path=\${fs_path%/}
+printf '%s\\n' "\${HOME-}"
+fs_state "\${path:-/}" yes no
+path=$path\${base:+/$base}
+CDPATH='' cd -- "$from" || exit 1
+odd=$(find . -name '*
+*') || exit 1
+[ -z "$odd" ] || { printf '%s\\n' "a file name with a line break cannot be copied: $odd" >&2; exit 1; }
+case $(readlink -f -- "$path") in
+  "$(pwd -P)" | "$(pwd -P)"/*) printf '%s\\n' "a directory cannot be copied into itself: $path" >&2; exit 1 ;;
+esac
+entries=$(find . | sort) || exit 1
+printf '%s\\n' "$entries" | while IFS= read -r entry; do
+  printf '%s\\n' "$entry"
+  fs_state "$entry" no yes
+  if [ "$fs_file" = yes ]; then through=$follow; else through=no; fi
+  fs_state "$path/\${entry#.}" "$through" yes
+done`,
+)
+
+/**
+ * One round trip. Links below the directory are copied as links, and modes with the files (Ansible's rules).
+ * @param question its `from` is the source; its `base` the name that a folder keeps at the destination, '' for what is in it
+ */
+export async function probeRemote(host: ProbeHost, question: FileQuestion): Promise<RemoteSource> {
+  const { stdout } = await host.query(script(fileValues(question)))
+  const reader = new Reader(stdout)
+  if (reader.must('kind of the source') === 'file')
+    return { kind: 'file', answer: readFileAnswer(reader, question) }
+  const home = reader.must('home')
+  const { path, base = '', from = '' } = question
+  const place = (path.startsWith('~') ? home + path.slice(1) : path).replace(/\/$/, '')
+  const source = (from.startsWith('~') ? home + from.slice(1) : from).replace(/\/+$/, '')
+  return readTree(reader, { place, base, source })
+}
+
+function readTree(reader: Reader, at: { place: string; base: string; source: string }): RemoteSource {
+  const root = readState(reader)
+  // What keeps its name stands in a directory that may be new, too.
+  const folders: [WantedTree['folders'][number], FileState][] = at.base === '' ? [] : [[{ path: '.' }, root]]
+  const files: [WantedTree['files'][number], FileState][] = []
+  const links: [WantedTree['links'][number], FileState][] = []
+  for (let entry = reader.line(); entry !== undefined; entry = reader.line()) {
+    const below = entry === '.' ? '' : entry.slice(2)
+    const [source, now] = [readState(reader), readState(reader)]
+    const path = [at.base, below].filter((part) => part !== '').join('/') || '.'
+    const { kind, mode, size, sha256 = '', target = '' } = source
+    if (kind === 'directory') folders.push([{ path, mode }, now])
+    else if (kind === 'link') links.push([{ path, target }, now])
+    else if (kind === 'file') {
+      const content = { from: `${at.source}/${below}`, sha256, size }
+      files.push([{ path, content, mode, keepMode: true }, now])
+    } else throw new ModuleFailure(`${at.source}/${below} is a ${kind}, which cannot be copied`)
+  }
+  const wanted = <T>(pairs: readonly [T, FileState][]): T[] => pairs.map(([one]) => one)
+  const found = (pairs: readonly [unknown, FileState][]): FileState[] => pairs.map(([, now]) => now)
+  return {
+    kind: 'tree',
+    wanted: { folders: wanted(folders), files: wanted(files), links: wanted(links) },
+    tree: { root: at.place, folders: found(folders), files: found(files), links: found(links) },
+  }
+}

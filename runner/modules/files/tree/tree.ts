@@ -1,0 +1,242 @@
+import { readdir, readlink, realpath, stat } from 'node:fs/promises'
+import { basename, join } from 'node:path'
+import {
+  type ApplyHost,
+  type Change,
+  type Controller,
+  ModuleFailure,
+  type ProbeHost,
+  type ResultFields,
+} from '../../kit/module.js'
+import { mustRun } from '../../kit/outcome.js'
+import { shellScript } from '../../kit/script.js'
+import { applyFile } from '../lib/apply.js'
+import { attributesOf, folderMode, type WantedAttributes } from '../lib/attributes.js'
+import { type Content, contentOfFile } from '../lib/content.js'
+import { expandHome, findPath, printState } from '../lib/fragments.js'
+import { modeAfter, newMode } from '../lib/mode.js'
+import { applyPath, type PathChanges } from '../lib/path-apply.js'
+import { pathDefaults, planPath } from '../lib/path-plan.js'
+import { makeParents } from '../lib/path-scripts.js'
+import { type FileChanges, planFile, type WantedFile } from '../lib/plan.js'
+import { keepContext, plannedContext, setContext } from '../lib/selinux-context.js'
+import { type FileState, Reader, readState } from '../lib/state.js'
+import { validatorOf } from '../lib/validate.js'
+
+/** A directory of the controller or the host. Paths are relative to its place on the host; '.' is that place itself. */
+export interface WantedTree {
+  readonly folders: readonly {
+    readonly path: string
+    /** Of a new one; undefined: the usual. */
+    readonly mode?: string
+  }[]
+  readonly files: readonly {
+    readonly path: string
+    readonly content: WantedFile['content']
+    /** Of the source, for `preserve`. */
+    readonly mode: string
+    /** What is written gets the mode of the source, unless the task says another. */
+    readonly keepMode?: boolean
+  }[]
+  /** Only of a host: links of the controller stand for what they lead to. */
+  readonly links: readonly { readonly path: string; readonly target: string }[]
+}
+
+/** What is there, in the order of the tree's folders, files and links. */
+export interface TreeState {
+  readonly root: string
+  readonly folders: readonly FileState[]
+  readonly files: readonly FileState[]
+  readonly links: readonly FileState[]
+}
+
+/** Directories to be made, outermost first, files to be written, and links to be made. */
+export interface TreeChanges {
+  readonly root: string
+  readonly folders: readonly { readonly path: string; readonly mode: string }[]
+  readonly owner: string
+  readonly group: string
+  /** As `plannedContext` gives it. */
+  readonly label: string
+  readonly files: readonly FileChanges[]
+  readonly links: readonly PathChanges[]
+}
+
+/** Reads a folder of the controller. Without a final slash in `src` the folder itself is copied, as rsync does. */
+export async function readTree(
+  controller: Controller,
+  root: string,
+  contentsOnly: boolean,
+): Promise<WantedTree> {
+  const prefix = contentsOnly ? '' : basename(root)
+  const folders = [{ path: '.' }, ...(prefix === '' ? [] : [{ path: prefix }])]
+  const files: { path: string; content: Content; mode: string }[] = []
+  const links: { path: string; target: string }[] = []
+  const walk = async (directory: string, relative: string, parents: readonly string[]): Promise<void> => {
+    const visited = [...parents, await realpath(directory)]
+    for (const name of (await readdir(directory)).sort()) {
+      const [local, path] = [join(directory, name), join(relative, name)]
+      if (name.includes('\n'))
+        throw new ModuleFailure(`a file name with a line break cannot be copied: ${path}`)
+      const found = await stat(local).catch(() => undefined)
+      // A dangling or circular link cannot be followed, so it stays a link.
+      if (!found || (found.isDirectory() && (await isCircular(local, visited))))
+        links.push({ path, target: await readlink(local) })
+      else if (found.isDirectory()) {
+        folders.push({ path })
+        await walk(local, path, visited)
+      } else if (found.isFile()) {
+        const mode = (found.mode & 0o7777).toString(8).padStart(4, '0')
+        files.push({ path, content: await contentOfFile(controller, local), mode })
+      } else throw new ModuleFailure(`${local} is not a file, directory or link, and cannot be copied`)
+    }
+  }
+  await walk(root, prefix, [])
+  return { folders, files, links }
+}
+
+async function isCircular(directory: string, visited: readonly string[]): Promise<boolean> {
+  const real = join(await realpath(directory), '/')
+  return visited.some((parent) => `${parent}/`.startsWith(real))
+}
+
+const probeScript = shellScript(
+  'probe-tree',
+  'probe',
+  ['root', 'entries', 'policy'],
+  `${expandHome}${findPath}${printState}
+fs_policy=$policy
+fs_expand "$root"
+root=\${fs_path%/}
+printf '%s\\n' "\${HOME-}"
+printf '%s\\n' "$entries" | while IFS= read -r entry; do
+  [ -z "$entry" ] || fs_state "$root/\${entry#* }" "\${entry%% *}" yes || exit 1
+done`,
+)
+
+/**
+ * One round trip for the whole tree.
+ * @param policy with the SELinux context that the host's policy has for each path
+ */
+export async function probeTree(
+  host: ProbeHost,
+  root: string,
+  tree: WantedTree,
+  policy: boolean,
+  follow: boolean,
+): Promise<TreeState> {
+  const entries = [...tree.folders, ...tree.files, ...tree.links]
+    .map((entry) => `${follow && 'content' in entry ? 'yes' : 'no'} ${entry.path}`)
+    .join('\n')
+  const { stdout } = await host.query(probeScript({ root, entries, policy: policy ? 'yes' : 'no' }))
+  const reader = new Reader(stdout)
+  const home = reader.must('home')
+  const place = (root.startsWith('~') ? home + root.slice(1) : root).replace(/\/$/, '')
+  const states = (count: number) => Array.from({ length: count }, () => readState(reader))
+  return {
+    root: place,
+    folders: states(tree.folders.length),
+    files: states(tree.files.length),
+    links: states(tree.links.length),
+  }
+}
+
+interface TreeArgs extends WantedAttributes {
+  readonly directory_mode?: string | undefined
+  readonly backup: boolean
+  readonly force: boolean
+  readonly follow: boolean
+  readonly validate?: string | undefined
+}
+
+/** What copying the tree would change. Directories that are there keep their owner and mode. */
+export function planTree(
+  args: TreeArgs,
+  tree: WantedTree,
+  state: TreeState,
+): Change<TreeChanges> | undefined {
+  const { owner = '', group = '' } = args
+  const missing = tree.folders.filter(({ path }, at) => isMissing(path, state.folders[at]!))
+  const files = planFiles(args, tree, state)
+  const links = planLinks(args, tree, state)
+  if (missing.length === 0 && files.length === 0 && links.length === 0) return undefined
+  const folders = missing.map(({ path, mode }) => ({
+    path: path === '.' ? state.root : `${state.root}/${path}`,
+    mode: folderMode(modeAfter(args.directory_mode ?? mode ?? newMode(true), mode, true)),
+  }))
+  const changes = [...files, ...links]
+  return {
+    summary: [...folders.map(({ path }) => `create ${path}/`), ...changes.flatMap(({ summary }) => summary)],
+    differences: changes.flatMap(({ differences = [] }) => differences),
+    provides: [
+      ...folders.map(({ path }) => `file:${path}`),
+      ...changes.flatMap(({ provides = [] }) => provides),
+    ],
+    data: {
+      root: state.root,
+      folders,
+      owner,
+      group,
+      label: plannedContext(args, { kind: 'absent' }).label,
+      files: files.map(({ data }) => data),
+      links: links.map(({ data }) => data),
+    },
+  }
+}
+
+function planFiles(args: TreeArgs, tree: WantedTree, state: TreeState): Change<FileChanges>[] {
+  const { backup, force, follow } = args
+  const validate = validatorOf(args.validate)
+  return tree.files.flatMap(({ path, content, mode: own, keepMode }, at) => {
+    const file = state.files[at]!
+    const isWritten = file.kind !== 'file' || file.sha256 !== content.sha256
+    const isKept = args.mode === 'preserve' || (keepMode && isWritten && args.mode === undefined)
+    const attributes = { ...attributesOf(args), mode: isKept ? own : args.mode }
+    return (
+      planFile(
+        { attributes, content, backup, force, follow, validate },
+        { path: `${state.root}/${path}`, file },
+      ) ?? []
+    )
+  })
+}
+
+function planLinks(args: TreeArgs, tree: WantedTree, state: TreeState): Change<PathChanges>[] {
+  const { owner, group } = args
+  return tree.links.flatMap(({ path, target }, at) => {
+    const file = state.links[at]!
+    if (file.kind !== 'absent' && !args.force) return []
+    const spec = { ...pathDefaults, owner, group, state: 'link', src: target, force: true } as const
+    const place = `${state.root}/${path}`
+    return (
+      planPath({ ...spec, path: place }, { path: place, file, followed: file, below: [], isFull: false }) ??
+      []
+    )
+  })
+}
+
+function isMissing(path: string, state: FileState): boolean {
+  if (state.kind === 'absent') return true
+  if (state.kind === 'directory' || state.toDirectory) return false
+  throw new ModuleFailure(`${path} is a ${state.kind} on the host, but a directory on the controller`)
+}
+
+const foldersScript = shellScript(
+  'make-folders',
+  'apply',
+  ['folders', 'owner', 'group', 'label'],
+  `${keepContext}${setContext}${makeParents}printf '%s\\n' "$folders" | while read -r mode folder; do
+  [ -z "$folder" ] || make "$folder"
+done`,
+)
+
+/** One round trip for the directories that are missing, and one for each file and link that differs. */
+export async function applyTree(host: ApplyHost, work: TreeChanges): Promise<ResultFields> {
+  const { root, owner, group, label } = work
+  const folders = work.folders.map(({ path, mode }) => `${mode} ${path}`).join('\n')
+  if (folders !== '')
+    await mustRun(host, foldersScript({ folders, owner, group, label }), `create the directories of ${root}`)
+  for (const file of work.files) await applyFile(host, file)
+  for (const link of work.links) await applyPath(host, link)
+  return { dest: root, path: root, state: 'directory' }
+}

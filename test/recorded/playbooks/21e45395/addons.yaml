@@ -1,0 +1,25 @@
+# Applies the add-ons of the inventory: manifests, charts, values of Traefik, namespaces with their limits, labels and
+# taints of nodes, etcdctl and the log of network policies. Objects of earlier runs that the inventory no longer
+# contains are deleted. cluster.yaml does the same at its end, if the inventory has add-ons.
+# yaml-language-server: $schema=.schemas/playbook.schema.json
+- name: Query the servers
+  hosts: <%= vars.server_group ?? 'server' %>
+  become: true
+  gather_facts: true
+  roles: [k3s_health]
+  tasks:
+    - name: Check that a server answers
+      assert:
+        that: k3s_answering.length > 0
+        fail_msg: "no server answers: run status.yaml"
+      run_once: true
+
+- name: Apply the addons
+  hosts: <%= [vars.server_group ?? 'server', ...groups[vars.agent_group ?? 'agent'] ?? []] %>
+  become: true
+  gather_facts: true
+  roles: [k3s_cluster]
+  tasks:
+    - include_role: { name: k3s_upgrade, tasks_from: nodes }
+
+    - include_role: { name: k3s_addons }

@@ -1,0 +1,12 @@
+# Checks whether the hosts of an inventory can form a cluster. Changes nothing.
+# yaml-language-server: $schema=.schemas/playbook.schema.json
+- name: Check the hosts
+  hosts: <%= [vars.server_group ?? 'server', ...groups[vars.agent_group ?? 'agent'] ?? []] %>
+  become: true
+  gather_facts: true
+  vars: { preflight_check_config: true }
+  roles: [preflight, k3s_upgrade]
+  post_tasks:
+    - name: Report success
+      debug: { msg: "<%= ansible_play_hosts.length %> hosts can be nodes of <%= cluster_context %>" }
+      run_once: true

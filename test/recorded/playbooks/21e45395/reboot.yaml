@@ -1,0 +1,33 @@
+# Reboots the servers one at a time, while all other etcd members work, then the agents in batches (-e batch=N, or 25%).
+# -e drain=true drains each node first. --limit HOST reboots one host. After a failure or an interrupt, the same command continues with
+# the remaining hosts. -e min_uptime=3600 skips hosts that have booted in the last hour.
+# yaml-language-server: $schema=.schemas/playbook.schema.json
+- name: Check that the cluster works
+  hosts: <%= vars.server_group ?? 'server' %>
+  become: true
+  gather_facts: true
+  roles: [k3s_health]
+
+- name: Reboot the servers, one at a time
+  hosts: <%= vars.server_group ?? 'server' %>
+  become: true
+  serial: 1
+  any_errors_fatal: true
+  roles: [{ role: k3s_power, power: rebooted }]
+
+- name: Reboot the agents
+  hosts: <%= k3s_agents %>
+  become: true
+  gather_facts: true
+  serial: <%= vars.batch ?? '25%' %>
+  any_errors_fatal: true
+  roles: [{ role: k3s_power, power: rebooted }]
+
+- name: Finish
+  hosts: <%= [vars.server_group ?? 'server', ...groups[vars.agent_group ?? 'agent'] ?? []] %>
+  become: true
+  any_errors_fatal: true
+  roles: [k3s_health]
+  tasks:
+    - name: Remove the records of this run
+      include_role: { name: k3s_power, tasks_from: rebooted-all.yaml }

@@ -1,0 +1,42 @@
+# Removes the cluster from its hosts, including its data. On a terminal it asks for the name of the cluster (cluster_context);
+# in a script, add -e confirm=yes. With --limit, only hosts that are no longer nodes: run remove-node.yaml first.
+# yaml-language-server: $schema=.schemas/playbook.schema.json
+- name: Confirm the removal
+  hosts: <%= [vars.server_group ?? 'server', ...groups[vars.agent_group ?? 'agent'] ?? []] %>
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  vars_prompt:
+    - name: typed_name
+      prompt: >-
+        This removes the cluster and all its data. To continue, type the name of the cluster (cluster_context). In scripts, add
+        -e confirm=yes
+      private: false
+      when: vars.confirm === undefined
+  vars:
+    name_of_cluster: <%= vars.cluster_context ?? 'k3s-ansible' %>
+  tasks:
+    - name: Check the name of the cluster
+      assert:
+        that: "['yes', true, name_of_cluster].includes(vars.confirm) || vars.typed_name === name_of_cluster"
+        fail_msg: the answer is not the name of the cluster. Nothing was changed
+      run_once: true
+
+    - import_role: { name: k3s_reset, tasks_from: guard }
+      vars: { k3s_reset_force: "<%= vars.force ?? false %>" }
+      run_once: true
+
+- name: Remove k3s from the agents
+  hosts: <%= k3s_agents %>
+  become: true
+  roles: [k3s_reset]
+
+- name: Remove k3s from the other servers
+  hosts: <%= vars.server_group ?? 'server' %>:!<%= vars.server_group ?? 'server' %>[0]
+  become: true
+  roles: [k3s_reset]
+
+- name: Remove k3s from the first server
+  hosts: <%= vars.server_group ?? 'server' %>[0]
+  become: true
+  roles: [k3s_reset]

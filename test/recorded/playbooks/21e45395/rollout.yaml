@@ -1,0 +1,26 @@
+# The second part of cluster.yaml and upgrade.yaml. A node is restarted only if its configuration or binary has changed.
+# yaml-language-server: $schema=.schemas/playbook.schema.json
+- name: Install the servers, one at a time
+  hosts: <%= k3s_servers %>
+  become: true
+  serial: 1
+  any_errors_fatal: true
+  pre_tasks:
+    - include_role: { name: k3s_upgrade, tasks_from: save }
+  roles: [k3s_server]
+
+- name: Install the agents in batches
+  hosts: <%= k3s_agents_by_zone %>
+  become: true
+  serial: <%= k3s_agent_batches %>
+  any_errors_fatal: true
+  roles: [k3s_agent]
+
+- name: Update labels, taints and addons
+  hosts: <%= [vars.server_group ?? 'server', ...groups[vars.agent_group ?? 'agent'] ?? []] %>
+  become: true
+  roles: [k3s_cluster]
+  tasks:
+    - include_role: { name: k3s_upgrade, tasks_from: nodes }
+
+    - include_role: { name: k3s_addons, tasks_from: asked }

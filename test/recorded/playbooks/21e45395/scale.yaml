@@ -1,0 +1,131 @@
+# Adds and removes nodes to match the inventory, or resizes one pool of agents. Existing nodes are not restarted.
+#   tsplay -i inventory.yaml scale.yaml                              adds new hosts of the inventory
+#   tsplay -i inventory.yaml scale.yaml -e pool=gpu -e replicas=5    resizes a pool (a group of agents); the last hosts leave first
+#   tsplay -i inventory.yaml scale.yaml -e prune=true                also removes nodes that are not in the inventory
+# -e force=true continues if draining takes too long.
+# yaml-language-server: $schema=.schemas/playbook.schema.json
+- name: Plan the change
+  hosts: &cluster <%= [vars.server_group ?? 'server', ...groups[vars.agent_group ?? 'agent'] ?? []] %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  vars: &request
+    k3s_scale_pool: <%= vars.pool ?? null %>
+    k3s_scale_replicas: <%= vars.replicas ?? null %>
+    k3s_scale_prune: <%= vars.prune ?? false %>
+    k3s_remove_force: <%= toBool(vars.force ?? false) %>
+  tasks:
+    - import_role: { name: k3s_scale, tasks_from: check-pool }
+    - import_role: { name: k3s_remove, tasks_from: query-nodes }
+    - import_role: { name: k3s_scale }
+
+    - import_role: { name: k3s_remove, tasks_from: plan }
+      vars: { k3s_remove_names: <%= k3s_scale_removals %> }
+
+# From here on, a play is for the hosts of some groups: k3s_join, k3s_leave, k3s_stay or k3s_idle.
+- name: Gather facts of the joining hosts and of the nodes beside them
+  hosts: &nodes "<%= groups.k3s_join === undefined ? [] : [...groups.k3s_join, ...groups.k3s_stay ?? []] %>"
+  become: true
+  gather_facts: true
+
+- name: Check the joining hosts
+  hosts: *nodes
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  pre_tasks:
+    - meta: end_host
+      when: "!groups.k3s_join.includes(inventory_hostname)"
+  roles:
+    # Beside each other and the nodes that answered; of the others, their names are known.
+    - role: preflight
+      vars:
+        k3s_nodes: "<%= [...groups.k3s_join, ...groups.k3s_stay ?? []] %>"
+        preflight_new_cluster: false
+        preflight_count: <%= k3s_nodes.length + k3s_scale.unlisted.length %>
+        preflight_taken: <%= k3s_removal.nodes.filter(node => !ansible_play_hosts.includes(node.host)).map(node => node.name) %>
+    - role: k3s_upgrade
+      vars:
+        k3s_first_server: <%= k3s_scale.api_host %>
+        k3s_api_host: <%= k3s_scale.api_host %>
+        k3s_upgrade_hosts: <%= groups.k3s_join.filter(host => ansible_play_hosts.includes(host)) %>
+
+- name: Prepare the joining hosts
+  hosts: <%= groups.k3s_join ?? [] %>
+  become: true
+  gather_facts: false
+  roles: [node_prep, container_runtime, cgroup_driver]
+
+- name: Check the hosts that leave, and look for k3s on hosts that are not nodes
+  hosts: <%= [...groups.k3s_leave ?? [], ...groups.k3s_idle ?? []] %>
+  become: true
+  gather_facts: false
+  vars: *request
+  tasks:
+    - import_role: { name: k3s_remove, tasks_from: check-host }
+      when: k3s_scale.leave.includes(inventory_hostname)
+
+    - name: Check whether an interrupted run has left k3s there
+      stat: { path: /etc/rancher/k3s }
+      ignore_unreachable: true
+      when: k3s_scale.idle.includes(inventory_hostname)
+      register: k3s_idle_files
+
+- name: Remove the leaving nodes from the cluster
+  hosts: *cluster
+  become: true
+  gather_facts: false
+  vars: *request
+  tasks:
+    - meta: end_play
+      when: k3s_removal.leave.length === 0
+
+    - import_role: { name: k3s_remove, tasks_from: update-server-url }
+      when: k3s_removal.leave.some(node => node.server) && k3s_scale.stay.includes(inventory_hostname)
+
+    - import_role: { name: k3s_remove, tasks_from: remove-nodes }
+
+- name: Update the firewalls of the nodes
+  hosts: "<%= [...groups.k3s_join ?? [], ...groups.k3s_stay ?? []] %>"
+  become: true
+  gather_facts: false
+  tasks:
+    - import_role: { name: k3s_scale, tasks_from: update-firewall }
+
+- name: Uninstall k3s from hosts that are not nodes any more
+  hosts: <%= [...groups.k3s_leave ?? [], ...groups.k3s_idle ?? []] %>
+  become: true
+  gather_facts: false
+  tasks:
+    - import_role: { name: k3s_scale, tasks_from: uninstall }
+
+- name: Join servers, one at a time
+  hosts: <%= (groups.k3s_join ?? []).filter(host => groups[vars.server_group ?? 'server'].includes(host)) %>
+  become: true
+  gather_facts: false
+  serial: 1
+  any_errors_fatal: true
+  roles:
+    - role: k3s_server
+      vars: &join
+        k3s_first_server: <%= k3s_scale.api_host %>
+        k3s_join_address: <%= k3s_scale.join_address %>
+
+- name: Join agents
+  hosts: <%= (groups.k3s_join ?? []).filter(host => !groups[vars.server_group ?? 'server'].includes(host)) %>
+  become: true
+  gather_facts: false
+  serial: 50
+  roles:
+    - role: k3s_agent
+      vars: *join
+
+- name: Show the result
+  hosts: *cluster
+  become: true
+  gather_facts: false
+  vars: *request
+  tasks:
+    - import_role: { name: k3s_remove, tasks_from: query-nodes }
+    - import_role: { name: k3s_scale, tasks_from: report }
+    - import_role: { name: k3s_remove, tasks_from: check-removed }

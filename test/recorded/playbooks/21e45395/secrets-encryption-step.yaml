@@ -1,0 +1,23 @@
+# Part of secrets-encryption.yaml: runs one step, then restarts every server.
+# yaml-language-server: $schema=.schemas/playbook.schema.json
+- name: Run the step on one server
+  hosts: <%= vars.server_group ?? 'server' %>
+  become: true
+  any_errors_fatal: true
+  pre_tasks:
+    - &planned
+      meta: end_play
+      when: (vars.k3s_encryption_plan?.steps.length ?? 0) < k3s_encryption_pass
+  roles: [k3s_health]
+  tasks:
+    - include_role: { name: k3s_secrets_encryption, tasks_from: begin }
+
+- name: Restart the servers, one at a time
+  hosts: <%= vars.server_group ?? 'server' %>
+  become: true
+  serial: 1
+  any_errors_fatal: true
+  pre_tasks: [*planned]
+  roles: [k3s_health]
+  tasks:
+    - include_role: { name: k3s_secrets_encryption, tasks_from: reread }

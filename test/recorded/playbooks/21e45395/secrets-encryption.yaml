@@ -1,0 +1,29 @@
+# Shows whether Secrets are encrypted in the datastore, enables encryption, or rotates the key:
+#   tsplay -i inventory.yaml secrets-encryption.yaml
+#   tsplay -i inventory.yaml secrets-encryption.yaml -e enable=true
+#   tsplay -i inventory.yaml secrets-encryption.yaml -e rotate=true
+# enable and rotate encrypt all Secrets again and restart the servers one at a time. After an interruption, the same command continues.
+# yaml-language-server: $schema=.schemas/playbook.schema.json
+- name: Plan the steps
+  hosts: <%= vars.server_group ?? 'server' %>
+  become: true
+  gather_facts: true
+  any_errors_fatal: true
+  roles: [k3s_secrets_encryption]
+
+# One to three steps. After each of them, every server loads its result.
+- import_playbook: secrets-encryption-step.yaml
+  vars: { k3s_encryption_pass: 1 }
+
+- import_playbook: secrets-encryption-step.yaml
+  vars: { k3s_encryption_pass: 2 }
+
+- import_playbook: secrets-encryption-step.yaml
+  vars: { k3s_encryption_pass: 3 }
+
+- name: Show the result
+  hosts: <%= vars.server_group ?? 'server' %>
+  become: true
+  roles: [k3s_health]
+  tasks:
+    - include_role: { name: k3s_secrets_encryption, tasks_from: show }

@@ -1,0 +1,18 @@
+# Starts k3s on all servers at the same time, because etcd needs a majority of its members, then on agents.
+# yaml-language-server: $schema=.schemas/playbook.schema.json
+- name: Start the servers
+  hosts: <%= vars.server_group ?? 'server' %>
+  become: true
+  gather_facts: true
+  roles: [{ role: k3s_power, power: started }]
+
+- name: Check which servers answer
+  hosts: <%= vars.server_group ?? 'server' %>
+  become: true
+  roles: [k3s_health]
+
+- name: Start the agents
+  hosts: <%= k3s_agents %>
+  become: true
+  gather_facts: true
+  roles: [{ role: k3s_power, power: started }]

@@ -1,0 +1,13 @@
+# Stops k3s on agents, then on servers. Pods keep running; -e kill=true stops them, too. start.yaml starts k3s again.
+# yaml-language-server: $schema=.schemas/playbook.schema.json
+- name: Stop the agents
+  hosts: <%= k3s_agents %>
+  become: true
+  gather_facts: true
+  roles: [{ role: k3s_power, power: stopped }]
+
+- name: Stop the servers
+  hosts: <%= vars.server_group ?? 'server' %>
+  become: true
+  gather_facts: true
+  roles: [{ role: k3s_power, power: stopped }]

@@ -1,0 +1,11 @@
+# Releases the locks that dead runs have left on hosts. `tsplay unlock HOST...` runs this playbook.
+# -e unlock_force=true also releases locks of runs that may still be connected.
+# yaml-language-server: $schema=.schemas/playbook.schema.json
+- name: Unlock
+  hosts: all
+  become: true
+  gather_facts: false
+  tasks:
+    - name: Release the lock
+      host_lock:
+        force: <%= vars.unlock_force ?? false %>

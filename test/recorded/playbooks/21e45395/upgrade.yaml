@@ -1,0 +1,30 @@
+# Upgrades every node of a cluster to another release of k3s, and changes nothing else (cluster.yaml does both).
+#   tsplay -i inventory.yaml upgrade.yaml -e k3s_version=v1.34.8+k3s1
+# Servers first, one at a time; then agents in batches (k3s_agents_at_once). Everything is checked before the first change. After a
+# failure or an interruption, the same command continues. Before the first change, a snapshot and the token are saved in
+# server/tsplay of the data directory.
+# yaml-language-server: $schema=.schemas/playbook.schema.json
+- name: Check the inventory
+  hosts: <%= [vars.server_group ?? 'server', ...groups[vars.agent_group ?? 'agent'] ?? []] %>
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - import_role: { name: k3s_cluster, tasks_from: check-inventory }
+
+    - import_role: { name: k3s_binary, tasks_from: offered }
+      vars: { k3s_release_asked: <%= k3s_version %> }
+      when: airgap_dir !== null && k3s_version !== null
+
+- name: Check the upgrade and bring the release to every node
+  hosts: <%= [vars.server_group ?? 'server', ...groups[vars.agent_group ?? 'agent'] ?? []] %>
+  become: true
+  gather_facts: true
+  any_errors_fatal: true
+  pre_tasks:
+    - name: Check that a release is given
+      assert:
+        that: (vars.k3s_version ?? vars.k3s_channel ?? null) !== null
+        fail_msg: "k3s_version is not set: add -e k3s_version=v1.34.8+k3s1, or set k3s_channel in the inventory"
+  roles: [k3s_upgrade, k3s_binary]
+
+- import_playbook: rollout.yaml

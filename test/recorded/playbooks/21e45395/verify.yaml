@@ -1,0 +1,20 @@
+# Tests that the cluster works: pods on all nodes reach each other and services, names resolve, and node ports answer.
+#   tsplay -i inventory.yaml verify.yaml
+# Fails with exit code 2 and names the nodes with a problem. The test pods are always deleted.
+# yaml-language-server: $schema=.schemas/playbook.schema.json
+- name: Test the cluster
+  hosts: <%= vars.server_group ?? 'server' %>
+  become: true
+  gather_facts: true
+  gather_subset: [min]
+  roles: [k3s_health]
+  tasks:
+    - name: Check that a server answers
+      assert:
+        that: k3s_answering.length > 0
+        fail_msg: "no server answers, so the network cannot be tested: run status.yaml"
+      run_once: true
+
+    - name: Test the network
+      include_role: { name: k3s_verify }
+      when: inventory_hostname === k3s_answering[0]

@@ -1,0 +1,279 @@
+import { expect, it } from 'vitest'
+import {
+  k3sAllowsSsh,
+  k3sLoadBalancers,
+  k3sMissingRules,
+  k3sOutdatedRules,
+  k3sUnknownPeers,
+} from '../../../../roles/firewall/functions/firewall.js'
+import {
+  k3sCharts,
+  k3sManifestSources,
+  k3sUnclearManifests,
+} from '../../../../roles/k3s_addons/functions/addons.js'
+import { k3sMajorityStopped } from '../../../../roles/k3s_cluster/functions/cluster.js'
+import { k3sServerSwitches } from '../../../../roles/k3s_cluster/functions/server.js'
+import {
+  k3sAnswerErrors,
+  k3sAnswers,
+  k3sLeavingAddresses,
+  k3sNewServer,
+  k3sNodeHosts,
+  k3sOutsideServers,
+  k3sRemoveArguments,
+} from '../../../../roles/k3s_remove/functions/remove.js'
+import {
+  k3sResetRest,
+  k3sResetServices,
+  k3sResetUnknown,
+} from '../../../../roles/k3s_reset/functions/reset.js'
+import { k3sNotCleaned } from '../../../../roles/k3s_scale/functions/remove.js'
+import { k3sAdmission } from '../../../../roles/k3s_service/functions/server.js'
+import { k3sTokenReport, k3sTokenServer } from '../../../../roles/k3s_token/functions/token.js'
+import { k3sPodsAreDone } from '../../../../roles/k3s_verify/functions/verify.js'
+import { vars } from './given.js'
+
+it('a server has the switches of its inventory', () => {
+  const usual = {
+    agent_token: null,
+    k3s_datastore_endpoint: null,
+    k3s_network_policy: true,
+    k3s_cloud_controller: true,
+    k3s_helm_controller: true,
+    k3s_kube_proxy: true,
+    k3s_agentless: false,
+    k3s_servers: ['s1', 's2'],
+    k3s_server_role: 'all',
+    hostvars: { s1: {}, s2: {} },
+  }
+  const switches = (given: object) => k3sServerSwitches(vars({ ...usual, ...given }))
+  expect(switches({})).toEqual({})
+  expect(switches({ agent_token: 12, k3s_kube_proxy: false })).toEqual({
+    'agent-token': '12',
+    'disable-kube-proxy': true,
+  })
+  expect(switches({ k3s_server_role: 'control-plane' })).toEqual({ 'disable-etcd': true })
+  expect(Object.keys(switches({ k3s_server_role: 'etcd' }))).toHaveLength(3)
+  expect(switches({ hostvars: { s1: {}, s2: { k3s_agentless: true } } })).toEqual({
+    'egress-selector-mode': 'cluster',
+  })
+})
+
+it('the admission has a mode and a version for each level', () => {
+  const { defaults, exemptions } = k3sAdmission(vars({ k3s_pod_security: { enforce: 'baseline' } }))
+    .plugins[0]!.configuration
+  expect(defaults).toEqual({
+    enforce: 'baseline',
+    'enforce-version': 'latest',
+    audit: 'privileged',
+    'audit-version': 'latest',
+    warn: 'privileged',
+    'warn-version': 'latest',
+  })
+  expect(exemptions.namespaces).toEqual(['kube-system'])
+})
+
+it('servers outside the run are asked if none of it answers', () => {
+  const hostvars = { s1: { k3s_cluster_info: { answered: false, error: 'down' } }, s2: {} }
+  const given = { k3s_api_servers: ['s1', 's2'], hostvars, ansible_play_hosts_all: ['s1'] }
+  expect(k3sOutsideServers(vars(given))).toEqual(['s2'])
+  expect(k3sAnswerErrors(vars(given))).toEqual({ s1: 'down' })
+  const outside = { results: [{ item: 's2', answered: true }] }
+  expect(k3sAnswers(vars({ ...given, k3s_outside_info: outside }))).toEqual([
+    { item: 's2', answered: true, host: 's2' },
+  ])
+  const answers = { ...hostvars, s1: { k3s_cluster_info: { answered: true } } }
+  expect(k3sOutsideServers(vars({ ...given, hostvars: answers }))).toEqual([])
+})
+
+const leaving = {
+  name: 'n2',
+  host: 's2',
+  server: true,
+  addresses: ['10.0.0.2'],
+  member: { name: 'n2-1', address: '10.0.0.2' },
+}
+const removal = {
+  api_host: 's1',
+  answering: ['s1', 's2', 's3'],
+  nodes: [{ host: 's1' }, { host: 's3' }],
+  leave: [leaving],
+}
+
+it('a node that leaves', () => {
+  expect(k3sRemoveArguments(vars({ k3s_removal: removal, k3s_not_drained: [] }))).toEqual([
+    'n2=n2-1=10.0.0.2',
+  ])
+  expect(k3sRemoveArguments(vars({ k3s_removal: removal, k3s_not_drained: ['n2'] }))).toEqual([])
+  const given = { k3s_removal: removal, k3s_addresses: { s2: '10.0.0.2' }, hostvars: { s2: {} } }
+  expect(k3sLeavingAddresses(vars(given))).toEqual(['n2', '10.0.0.2', 's2'])
+})
+
+it.each([
+  ['s1', 's3'],
+  ['s3', 's1'],
+])('%s joins through %s from now on', (host, expected) => {
+  expect(k3sNewServer(vars({ k3s_removal: removal, inventory_hostname: host }))).toBe(expected)
+})
+
+it('the hosts of the cluster afterwards', () => {
+  const given = {
+    groups: { server: ['s1', 's2', 's3', 's4'], k3s_join: ['a1'] },
+    server_group: 'server',
+    k3s_agents: ['a1', 'a2'],
+    k3s_removed_nodes: [{ host: 's2' }],
+    hostvars: { s1: {}, s3: {}, s4: { k3s_agentless: true }, a1: {}, a2: {} },
+    k3s_removal: removal,
+  }
+  expect(k3sNodeHosts(vars(given))).toEqual(['s1', 's3', 's4', 'a1'])
+  const hostvars = { a1: { k3s_leaving_facts: { unreachable: true } }, a2: {} }
+  expect(k3sNotCleaned(vars({ k3s_scale: { leave: ['a1'], idle: ['a2'] }, hostvars }))).toEqual(['a1'])
+})
+
+it('rules of nftables are written once, but for the first', () => {
+  const close = [1, 2, 3].map((at) => ({ comment: `c${at}`, rule: `r${at}` }))
+  const present = { rules: [close[0]!, close[1]!, { comment: 'c3', rule: 'old' }] }
+  const plan = { nftables: { close } }
+  expect(k3sMissingRules(vars({ firewall_plan: plan, firewall_nft_now: present }))).toEqual([
+    close[0],
+    close[2],
+  ])
+  const written = { results: [{}, { rules: [...close, { comment: 'gone', rule: 'r' }] }] }
+  expect(k3sOutdatedRules(vars({ firewall_plan: plan, firewall_nft: written }))).toEqual(['gone'])
+})
+
+it.each([
+  [{ app: 'OpenSSH', port: '' }, true],
+  [{ app: '', port: '80,2222' }, true],
+  [{ app: '', port: '22' }, false],
+  [{ app: '', port: '2222', action: 'deny' }, false],
+  [{ app: '', port: '2222', direction: 'out' }, false],
+])('whether ufw lets SSH in on 2222: %j', (rule, expected) => {
+  const rules = [{ action: 'allow', direction: 'in', ...rule }]
+  expect(k3sAllowsSsh(vars({ firewall_now: { rules }, firewall_ssh_port: 2222 }))).toBe(expected)
+})
+
+it('load balancers and nodes are known by addresses', () => {
+  const given = {
+    firewall_balancer: 'lb.example',
+    firewall_balancer_name: 'lb.example',
+    firewall_resolved: { stdout_lines: ['10.0.0.9 STREAM lb', '10.0.0.9 DGRAM', '10.0.0.1 STREAM'] },
+    firewall_gone: [],
+    groups: { server: ['s1'] },
+    server_group: 'server',
+    hostvars: { s1: { ansible_host: '10.0.0.1' } },
+  }
+  expect(k3sLoadBalancers(vars(given))).toEqual(['10.0.0.9'])
+  const peers = [
+    { host: 'a', node_ips: [], address: 'a', facts: null },
+    { host: 'b', node_ips: ['fd00::1'], address: 'b', facts: null },
+  ]
+  expect(k3sUnknownPeers(vars({ firewall_peers: peers }))).toEqual(['a'])
+})
+
+it('a reset names what is left, and what it does not know', () => {
+  expect(k3sResetRest(vars({ k3s_reset_left: ['files /a', 'mounts /c', 'files /b'] }))).toBe(
+    'files: /a, /b; mounts: /c',
+  )
+  expect(k3sResetUnknown(vars({ k3s_reset_keep: ['logs', 'log'], k3s_reset_also: ['cni', 'all'] }))).toEqual([
+    'log',
+    'all',
+  ])
+  const lines = ['service k3s-node', 'files /etc/systemd/system/k3s-old.service', 'files /etc/init.d/k3s']
+  expect(k3sResetServices(vars({ k3s_reset_ours: lines }))).toEqual([
+    'k3s',
+    'k3s-agent',
+    'k3s-node',
+    'k3s-old',
+  ])
+})
+
+it('the server that changes the token is that of an interrupted run', () => {
+  const given = {
+    k3s_servers: ['s1', 's2'],
+    hostvars: { s1: {}, s2: {} },
+    k3s_token_keepers: [],
+    k3s_token_told: [],
+    k3s_answering: ['s1'],
+  }
+  expect(k3sTokenServer(vars(given))).toBe('s1')
+  expect(k3sTokenServer(vars({ ...given, k3s_token_told: ['s2'] }))).toBe('s2')
+  expect(k3sTokenServer(vars({ ...given, k3s_token_keepers: ['s1', 's2'], k3s_token_told: ['s2'] }))).toBe(
+    's2',
+  )
+  expect(k3sTokenServer(vars({ ...given, hostvars: { s1: {}, s2: { k3s_token_made_on: 's2' } } }))).toBe('s2')
+})
+
+it.each([
+  [{ k3s_token_given: false }, /needs no change/],
+  [{ token: 'new' }, /has the token of the inventory/],
+  [{}, /on s1$/],
+  [{ save_token: '/t' }, /, and in \/t$/],
+])('what is left to do after a change of the token: %j', (given, expected) => {
+  const usual = {
+    k3s_token_given: true,
+    token: 'old',
+    k3s_token_new: 'new',
+    k3s_server_data_dir: '/d',
+    k3s_token_server: 's1',
+    save_token: null,
+  }
+  expect(k3sTokenReport(vars({ ...usual, ...given }))).toMatch(expected)
+})
+
+it.each([
+  ['servers', 'server', 'Running', true],
+  ['servers', 'server', 'Pending', false],
+  ['clients', 'server', 'Running', true],
+  ['clients', 'client', 'Running', false],
+  ['clients', 'client', 'Succeeded', true],
+  ['clients', 'client', 'Failed', true],
+])('in the stage of %s, a %s that is %s is done: %s', (stage, app, phase, expected) => {
+  const pods = [{ status: { phase }, metadata: { labels: { app } } }]
+  expect(k3sPodsAreDone(vars({ k3s_verify_stage: stage, k3s_verify_pods: pods }))).toBe(expected)
+})
+
+it('a manifest is a file, a URL or objects', () => {
+  const object = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'a' } }
+  const sources = k3sManifestSources(
+    vars({ k3s_manifests: ['a.yaml', 'https://e/x', object, { file: 'a', url: 'b' }] }),
+  )
+  expect(sources.slice(0, 3)).toEqual([{ file: 'a.yaml' }, { url: 'https://e/x' }, { objects: [object] }])
+  expect(k3sUnclearManifests(vars({ k3s_addons_sources: sources }))).toEqual(['{"file":"a","url":"b"}'])
+  expect(k3sUnclearManifests(vars({ k3s_addons_sources: [{ file: 'a', state: 'gone' }] }))).toHaveLength(1)
+})
+
+it('a chart has its values as text', () => {
+  const [chart] = k3sCharts(vars({ k3s_charts: [{ name: 'c', values: { a: 1 }, spec: { timeout: '5m' } }] }))
+  expect(chart!.objects[0]!.spec).toEqual({
+    chart: 'c',
+    targetNamespace: 'default',
+    createNamespace: true,
+    valuesContent: 'a: 1',
+    timeout: '5m',
+  })
+})
+
+it('etcd has no majority while half of its servers are stopped, and new ones do not count', () => {
+  const host = (service: string | null, k3s_server_role = 'all') => ({
+    k3s_server_role,
+    facts: { k3s: { role: service === null ? null : 'server', service } },
+  })
+  const isStopped = (hostvars: object, k3s_has_etcd = true) =>
+    k3sMajorityStopped(
+      vars({
+        k3s_has_etcd,
+        hostvars,
+        k3s_servers: Object.keys(hostvars),
+        ansible_play_hosts: Object.keys(hostvars),
+      }),
+    )
+  const [up, down] = [host('active'), host('inactive')]
+  expect(isStopped({ a: down, b: down, c: down })).toBe(true)
+  expect(isStopped({ a: up, b: down })).toBe(true)
+  expect(isStopped({ a: up, b: up, c: down })).toBe(false)
+  expect(isStopped({ a: up, b: host(null), c: host(null) })).toBe(false)
+  expect(isStopped({ a: up, b: up, c: down, d: host('inactive', 'control-plane') })).toBe(false)
+  expect(isStopped({ a: down })).toBe(false)
+  expect(isStopped({ a: down, b: down }, false)).toBe(false)
+})

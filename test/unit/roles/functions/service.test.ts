@@ -1,0 +1,143 @@
+import { describe, expect, it } from 'vitest'
+import {
+  k3sCanAsk,
+  k3sChangesRelease,
+  k3sConfigSecret,
+  k3sDrains,
+  k3sDriversMayDiffer,
+  k3sFailure,
+  k3sRestart,
+} from '../../../../roles/k3s_service/functions/service.js'
+import { vars } from './given.js'
+
+describe('k3s restarts', () => {
+  const loaded = { k3s_loaded: { stdout_lines: ['a', 'a'] } }
+  const file = (read: boolean) => ({ results: [{ changed: true, item: { read } }] })
+
+  it.each([
+    ['for nothing', {}, false],
+    ['for what an interrupted run has changed', { k3s_loaded: { stdout_lines: ['a', 'b'] } }, true],
+    ['for config.yaml', { k3s_config_file: { changed: true } }, true],
+    ['for a file that it reads at its start', { k3s_unit_files: file(true) }, true],
+    ['not for one that it reads again', { k3s_unit_files: file(false) }, false],
+    ['for its new binary', { k3s_copied: { results: [{ changed: true }] } }, true],
+    ['not for images', { k3s_copied: { results: [{ changed: false }, { changed: true }] } }, false],
+    ['for the runtime of NVIDIA', { k3s_nvidia: { stdout: 'unseen' } }, true],
+    [
+      'for a setting of the host',
+      {
+        node_prep_written: {
+          results: [{ changed: true, item: { path: '/etc/rancher/k3s/config.yaml.d/05.yaml' } }],
+        },
+      },
+      true,
+    ],
+    [
+      'not for one of the kernel',
+      { node_prep_written: { results: [{ changed: true, item: { path: '/etc/sysctl.d/90.conf' } }] } },
+      false,
+    ],
+    [
+      'for a setting that is gone',
+      { node_prep_gone: { results: [{ changed: true, item: '/u/k3s.service.d/10.conf' }] } },
+      true,
+    ],
+  ])('%s', (_, given, expected) => {
+    expect(k3sRestart(vars({ ...loaded, ...given }))).toBe(expected)
+  })
+})
+
+describe('a change of the release', () => {
+  const running = { k3s: { service: 'active' } }
+  const change = {
+    k3s_from_release: 'v1.33.1+k3s1',
+    k3s_release: 'v1.34.1+k3s1',
+    k3s_left_release: null,
+    facts: running,
+  }
+
+  it.each([
+    ['is one on a node that runs', {}, true],
+    ['is none where the release stays', { k3s_release: 'v1.33.1+k3s1' }, false],
+    ['is none on a node that does not run', { facts: { k3s: { service: 'inactive' } } }, false],
+    [
+      'is one where an upgrade was interrupted',
+      { facts: { k3s: { service: 'inactive' } }, k3s_left_release: 'v1.33.1+k3s1' },
+      true,
+    ],
+    ['is none on a new node', { k3s_from_release: null }, false],
+  ])('%s', (_, given, expected) => {
+    expect(k3sChangesRelease(vars({ ...change, ...given }))).toBe(expected)
+  })
+
+  const node = {
+    ...change,
+    k3s_is_node: true,
+    k3s_members: ['a', 'b'],
+    k3s_changes_release: true,
+    k3s_upgrade_drain: 'auto',
+  }
+  it.each([
+    ['to another minor drains the node', {}, true],
+    ['of the patch does not', { k3s_release: 'v1.33.2+k3s1' }, false],
+    [
+      'of the patch does, if it always shall',
+      { k3s_release: 'v1.33.2+k3s1', k3s_upgrade_drain: 'always' },
+      true,
+    ],
+    ['drains never', { k3s_upgrade_drain: 'never' }, false],
+    ['does not drain the only node', { k3s_members: ['a'] }, false],
+    ['drains again after an interruption', { k3s_left_before: true, k3s_changes_release: false }, true],
+    ['does not drain a server without an agent', { k3s_is_node: false, k3s_left_before: true }, false],
+  ])('%s', (_, given, expected) => {
+    expect(k3sDrains(vars({ ...node, ...given }))).toBe(expected)
+  })
+})
+
+it.each([
+  [{ k3s_kubectl_host: 'a', k3s_is_server: true }, true],
+  [{ k3s_kubectl_host: 'b', k3s_is_server: false }, true],
+  [{ k3s_kubectl_host: 'b', k3s_is_server: true }, true],
+  [{ k3s_kubectl_host: 'c', k3s_is_server: true }, false],
+  [{ k3s_kubectl_host: 'b', k3s_is_server: true, k3s_is_node: false }, false],
+])('whether a server can be asked about a node: %j', (given, expected) => {
+  const hostvars = {
+    b: { k3s_own_facts: { k3s: { service: 'active' } } },
+    c: { k3s_own_facts: { k3s: { service: null } } },
+  }
+  expect(k3sCanAsk(vars({ inventory_hostname: 'a', k3s_is_node: true, hostvars, ...given }))).toBe(expected)
+})
+
+it.each([
+  [{}, false],
+  [{ container_runtime: 'docker' }, true],
+  [{ cgroup_driver: 'systemd' }, true],
+  [{ k3s_kubelet_driver: 'systemd' }, true],
+  [{ containerd_config_extra: '[a]' }, true],
+])('whether kubelet and the runtime may have different drivers: %j', (given, expected) => {
+  const usual = { container_runtime: 'k3s', cgroup_driver: 'auto', k3s_kubelet_driver: null }
+  expect(k3sDriversMayDiffer(vars({ ...usual, ...given }))).toBe(expected)
+})
+
+it('a failure has the reason first, and then what to do', () => {
+  const failed = { msg: 'k3s failed\nmore', stderr: 'a\nJob for k3s.service failed\n' }
+  const given = {
+    k3s_unit: 'k3s',
+    k3s_from_release: 'v1',
+    ansible_failed_result: failed,
+    k3s_said: { text: ['the port is in use'] },
+    k3s_rolled_back: { changed: true },
+  }
+  expect(k3sFailure(vars(given)).split('\n  ')).toEqual([
+    'k3s failed: Job for k3s.service failed',
+    'the port is in use',
+    'k3s v1 runs again',
+    'Nothing else was changed. Once this is repaired, the same command continues from here.',
+  ])
+  expect(k3sFailure(vars({ k3s_unit: 'k3s', k3s_from_release: null }))).toMatch(/^k3s does not run\n/)
+})
+
+it('config.yaml is hidden where the user has put a secret into it', () => {
+  const hidden = (config: object) => k3sConfigSecret(vars({ k3s_token_given: true, k3s_user_config: config }))
+  expect([hidden({ 'node-label': [] }), hidden({ 'agent-token': 'x' })]).toEqual([false, true])
+})

@@ -1,0 +1,132 @@
+import { describe, expect, it } from 'vitest'
+import {
+  k3sOtherReleases,
+  k3sServerReleases,
+  k3sTokenProblems,
+  k3sUpgradeApiHost,
+  k3sUpgradeSaves,
+  k3sUpgradeSettings,
+} from '../../../../roles/k3s_upgrade/functions/upgrade.js'
+import { vars } from './given.js'
+
+describe('the token of the inventory', () => {
+  const cluster = {
+    k3s_external_database: false,
+    k3s_token_given: true,
+    k3s_servers: ['s1', 's2'],
+    k3s_server_token_text: 'K10aa::server:secret',
+    token: 'secret',
+    k3s_api_host: 's1',
+  }
+  const problems = (given: object) => k3sTokenProblems(vars({ ...cluster, ...given }))
+
+  it.each([
+    ['in its short form', {}],
+    ['in its long form', { token: 'K10aa::server:secret' }],
+    ['that is a number', { k3s_server_token_text: 'K10aa::server:123', token: 123 }],
+    ['that nobody gives', { k3s_token_given: false }],
+    ['of a cluster that does not exist yet', { k3s_server_token_text: null }],
+  ])('may be one %s', (_, given) => {
+    expect(problems(given)).toEqual([])
+  })
+
+  it.each([{ token: 'other' }, { token: 'K10bb::server:secret' }])(
+    'is not that of the cluster: %j',
+    (given) => {
+      expect(problems(given)).toEqual([
+        expect.stringContaining('is not the token of the cluster, which is on s1'),
+      ])
+    },
+  )
+
+  it('is needed by several servers with an external database', () => {
+    const given = { k3s_external_database: true, k3s_token_given: false }
+    expect(problems(given)).toEqual([expect.stringContaining('set token')])
+    expect(problems({ ...given, k3s_servers: ['s1'] })).toEqual([])
+  })
+})
+
+const host = (service: string | null, role = 'server') => ({ facts: { k3s: { service, role } } })
+
+it.each([
+  ['the first that runs', { s1: host(null), s2: host('active') }, ['s1', 's2'], 's2'],
+  ['none in a new cluster', { s1: host(null), s2: host(null) }, ['s1', 's2'], null],
+  ['else one outside this run', { s1: host(null) }, ['s1'], 's2'],
+  ['no agent that becomes a server', { s1: host('active', 'agent'), s2: host(null) }, ['s1', 's2'], null],
+])('the server to ask is %s', (_, hostvars, own, expected) => {
+  const run = { ansible_play_hosts: own, ansible_play_hosts_all: own }
+  expect(k3sUpgradeApiHost(vars({ k3s_api_servers: ['s1', 's2'], hostvars, ...run }))).toBe(expected)
+})
+
+it('servers outside this run keep their releases', () => {
+  const node = (name: string, labels: object) => ({
+    metadata: { name, labels },
+    status: { nodeInfo: { kubeletVersion: 'v1' } },
+  })
+  const server = { 'node-role.kubernetes.io/control-plane': 'true' }
+  const hostvars = {
+    s1: { k3s_running: 'v1', k3s_release: 'v2', k3s_node_name: 'n1' },
+    s2: { k3s_running: null, k3s_release: null, k3s_node_name: 'n2' },
+  }
+  const own = k3sServerReleases(
+    vars({ k3s_servers: ['s1', 's2', 's3'], k3s_upgrade_hosts: ['s1', 's2'], hostvars }),
+  )
+  expect(own).toEqual([{ name: 's1', from: 'v1', to: 'v2' }])
+  const seen = { n1: node('n1', server), n3: node('n3', server), a1: node('a1', {}) }
+  expect(k3sOtherReleases(vars({ k3s_seen_nodes: seen, k3s_server_releases: own, hostvars }))).toEqual([
+    { name: 'n3', from: 'v1', to: 'v1' },
+  ])
+})
+
+it.each([
+  [
+    'before the first server',
+    [
+      ['v1', 'v2'],
+      ['v1', 'v2'],
+    ],
+    true,
+  ],
+  [
+    'not after it',
+    [
+      ['v2', 'v2'],
+      ['v1', 'v2'],
+    ],
+    false,
+  ],
+  ['not for a new cluster', [[null, 'v2']], false],
+  ['not where nothing changes', [['v2', 'v2']], false],
+])('a snapshot is saved %s', (_, releases, expected) => {
+  const servers = releases.map(([from, to], at) => ({ name: `s${at + 1}`, from, to }))
+  const hostvars = Object.fromEntries(
+    servers.map(({ name, from }) => [name, { facts: { k3s: { role: 'server', installed: from } } }]),
+  )
+  const given = { inventory_hostname: 's1', k3s_server_releases: servers, k3s_other_releases: [], hostvars }
+  expect(k3sUpgradeSaves(vars(given))).toBe(expected)
+  expect(k3sUpgradeSaves(vars({ ...given, inventory_hostname: 's2' }))).toBe(false)
+  expect(k3sUpgradeSaves(vars({ ...given, k3s_other_releases: [{ from: 'v2' }] }))).toBe(false)
+})
+
+it('settings are compared with another server, and with one that runs', () => {
+  const given = {
+    k3s_server_config: { a: 1 },
+    k3s_servers: ['s1', 's2'],
+    inventory_hostname: 's1',
+    ansible_play_hosts: ['s1', 's2'],
+    hostvars: { s2: { k3s_server_config: { a: 2 } } },
+    k3s_running_files: { config: null, unit: '', script: '' },
+    k3s_api_host: null,
+    k3s_upgrade_hosts: ['s1'],
+  }
+  expect(k3sUpgradeSettings(vars(given))).toEqual({
+    wanted: { a: 1 },
+    other: { name: 's2', wanted: { a: 2 } },
+  })
+  const files = { config: 'a: 3', unit: '', script: '' }
+  const alone = { ansible_play_hosts: ['s1'], k3s_running_files: files, k3s_api_host: 's2' }
+  expect(k3sUpgradeSettings(vars({ ...given, ...alone }))).toEqual({
+    wanted: { a: 1 },
+    running: { name: 's2', files, changes: false },
+  })
+})

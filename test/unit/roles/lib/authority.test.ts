@@ -1,0 +1,41 @@
+import { createPublicKey } from 'node:crypto'
+import { describe, expect, it } from 'vitest'
+import { continuesCa, withNewServiceKey } from '../../../../roles/k3s_certificates/lib/authority.js'
+import { issue, type Pair } from '../../../lab/k3s/src/pki/issue.js'
+
+const ca = (commonName: string, by?: Pair): Pair =>
+  issue({ commonName, days: 30, isCa: true, ...(by && { ca: by }) })
+const chain = (...all: Pair[]): string => all.map(({ cert }) => cert).join('')
+
+describe('a new CA continues the present one', () => {
+  const present = ca('present')
+  const other = ca('other')
+  const below = ca('below', present)
+  it.each([
+    ['signed by the present root', chain(below, present), present.cert, true],
+    ['the same as before, with its chain', chain(below, present), chain(below, present), true],
+    ['below another root', chain(ca('x', other), other), present.cert, false],
+    ['a single certificate, which k3s refuses', below.cert, present.cert, false],
+    ['another root that only stands beside the present one', chain(other, present), present.cert, false],
+    ['no certificate', '', present.cert, false],
+  ])('%s', (_, next, now, expected) => {
+    expect(continuesCa({ next, present: now })).toBe(expected)
+  })
+
+  it('through a root that the present one has signed, as the script of k3s makes them', () => {
+    // A key with two certificates: the new root, and the same root signed by the old one.
+    const fresh = ca('new root')
+    const crossSigned = issue({ commonName: 'new root', days: 30, isCa: true, ca: present, key: fresh.key })
+    const leaf = ca('leaf', fresh)
+    expect(continuesCa({ next: chain(leaf, fresh, crossSigned, present), present: present.cert })).toBe(true)
+    expect(continuesCa({ next: chain(leaf, fresh, present), present: present.cert })).toBe(false)
+  })
+})
+
+it('a new key for service accounts comes first, and the present ones stay', () => {
+  const first = withNewServiceKey('')
+  const second = withNewServiceKey(first)
+  expect(second.endsWith(first)).toBe(true)
+  expect(second.match(/BEGIN RSA PRIVATE KEY/g)).toHaveLength(2)
+  expect(createPublicKey(second).equals(createPublicKey(first))).toBe(false)
+})

@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest'
+import { expiredBackups } from '../../../../roles/k3s_backup/lib/backups.js'
+
+const at = (day: number) => `2026-03-0${day}T040000Z`
+
+it.each([
+  ['the oldest', [1, 2, 3, 4].map(at), 4, 2, [2, 1].map(at)],
+  ['none while there are few', [1, 2].map(at), 2, 7, []],
+  ['none where all are kept', [1, 2].map(at), 2, 0, []],
+  ['never the new one, though the clock of its server is behind', [1, 2, 3].map(at), 1, 1, [3, 2].map(at)],
+  ['the first of two that were made in one second', [at(1), at(2), `${at(2)}-2`], 3, 2, [at(2), at(1)]],
+  ['never one that a user has named', ['before-upgrade', 'zz', ...[1, 2].map(at)], 2, 1, [at(1)]],
+])('deletes %s', (_, names, newest, keep, expired) => {
+  expect(expiredBackups({ names, newest: at(newest), keep })).toEqual(expired)
+})

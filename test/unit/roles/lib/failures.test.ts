@@ -1,0 +1,102 @@
+import { expect, it } from 'vitest'
+import { explainFailure, logPatterns } from '../../../../roles/k3s_service/lib/failures.js'
+
+const line = (level: string, message: string) =>
+  `time="2026-12-18T03:40:47Z" level=${level} msg=${JSON.stringify(message)}`
+
+it.each([
+  ['a normal start is no failure', line('info', 'Managed etcd cluster not yet initialized'), null],
+  ['a removed server', line('error', 'etcd cluster is unavailable'), /another server is joining or down/],
+  [
+    'files from before a restore',
+    line(
+      'fatal',
+      '/var/lib/rancher/k3s/server/cred/passwd newer than datastore and could cause a cluster outage.',
+    ),
+    /delete the files that the message names/,
+  ],
+  [
+    'a machine under an old name',
+    line(
+      'info',
+      'Waiting to retrieve agent configuration; server is not ready: Node password rejected, duplicate hostname',
+    ),
+    /remove-node\.yaml/,
+  ],
+  [
+    'etcd in JSON',
+    '{"level":"fatal","msg":"listen tcp 10.0.0.1:2380: bind: address already in use"}',
+    /port/,
+  ],
+  [
+    'Kubernetes',
+    'E1218 03:40:47.123456    1234 run.go:74] "command failed" err="no space left on device"',
+    /disk is full/,
+  ],
+])('%s', (_, log, cause) => {
+  const explained = explainFailure([log])
+  if (cause === null) expect(explained).toEqual({ cause: null, errors: [] })
+  else expect(explained.cause).toMatch(cause)
+})
+
+it('takes the fatal line for the cause, whatever other errors there are, and tells the last errors once', () => {
+  const refused = line('error', 'dial tcp 10.0.0.1:6443: connect: connection refused')
+  const fatal = line('fatal', 'starting kubernetes: critical configuration value mismatch between servers')
+  const { cause, errors } = explainFailure([refused, refused, fatal, refused])
+  expect(cause).toMatch(/the same server_config_yaml/)
+  expect(errors).toHaveLength(2)
+  expect(errors[0]).toBe('level=error msg="dial tcp 10.0.0.1:6443: connect: connection refused"')
+})
+
+it('calls no failure final that passes by itself', () => {
+  for (const passing of ['connect: connection refused', 'too many learner members in cluster'])
+    expect(passing).not.toMatch(new RegExp(logPatterns.final))
+  expect('etcdserver: too many learner members in cluster').toMatch(new RegExp(logPatterns.passing))
+})
+
+it('tells an end of k3s that repeats from one that a busy machine or another server can cause', () => {
+  const lasting = new RegExp(logPatterns.lasting)
+  for (const message of [
+    'starting kubernetes: critical configuration value mismatch between servers',
+    'duplicate node name found, please use a unique name for this node',
+    "Cannot configure unknown flannel backend 'vxlam'",
+    'this server is not a member of the etcd cluster. Found [a=https://a:2380], expect: b=https://b:2380',
+  ])
+    expect(line('fatal', message)).toMatch(lasting)
+  for (const message of [
+    'leaderelection lost for k3s',
+    'starting kubernetes: preparing server: failed to get CA certs: connect: connection refused',
+    'Shutdown request received: "failed to save bootstrap data: etcdserver: leader changed"',
+  ])
+    expect(line('fatal', message)).not.toMatch(lasting)
+})
+
+it('gives up on an agent that is refused, not on a server whose parts are refused while it starts', () => {
+  const final = new RegExp(logPatterns.final)
+  const at = 'Failed to validate connection to cluster at https://a:6443: '
+  expect(line('error', `${at}token CA hash does not match the Cluster CA certificate hash`)).toMatch(final)
+  expect(
+    line(
+      'info',
+      'Waiting to retrieve agent configuration; server is not ready: /v1-k3s/config: 401 Unauthorized',
+    ),
+  ).toMatch(final)
+  expect(line('error', `${at}connect: connection refused`)).not.toMatch(final)
+  expect('E1218 03:40:47.1 1 reflector.go:1] Failed to watch *v1.Node: Unauthorized').not.toMatch(final)
+})
+
+it('tells of a server that ended what made it end, and not what ended with it', () => {
+  const etcd =
+    '{"level":"error","ts":"2026-12-18T06:00:58Z","msg":"setting up failed.","error":"server is stopping","stacktrace":"a\\nb"}'
+  const log = [
+    line('error', 'Shutdown request received: "containerd exited: exit status 2"'),
+    etcd,
+    line('error', 'etcd exited: server is stopping'),
+  ]
+  const { cause, errors } = explainFailure(log)
+  expect(cause).toMatch(/containerd\.log/)
+  expect(errors).toEqual([
+    'level=error msg="Shutdown request received: \\"containerd exited: exit status 2\\""',
+  ])
+  expect(explainFailure([etcd]).errors).toEqual(['etcd error: setting up failed.: server is stopping'])
+})

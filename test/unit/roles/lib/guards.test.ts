@@ -1,0 +1,81 @@
+import { expect, it } from 'vitest'
+import { k3sStartsEarly } from '../../../../roles/k3s_cluster/functions/cluster.js'
+import { type KnownNode, membersProblem } from '../../../../roles/k3s_cluster/lib/node-list.js'
+import { databaseCopies, withRelease } from '../../../../roles/k3s_restore/lib/saved-data.js'
+import { k3sRotationProblem } from '../../../../roles/k3s_token/functions/token.js'
+import { k3sOtherReleases, k3sUnknownReleases } from '../../../../roles/k3s_upgrade/functions/upgrade.js'
+import { vars } from '../functions/given.js'
+
+it.each([
+  ['Error from server (Forbidden): forbidden', false, true, true],
+  ['Error from server (InternalError): etcd not started', true, false, true],
+  ['', true, false, true],
+  ['Error from server (Forbidden): forbidden', true, false, false],
+  ['Error from server (BadRequest): etcd datastore disabled', false, true, false],
+  ['Error from server (NotFound)', false, false, false],
+])('members are unknown after %j (etcd nodes: %s, agentless: %s): %s', (info, etcd, agentless, unknown) => {
+  expect(membersProblem(info, [{ etcd } as KnownNode], agentless) !== undefined).toBe(unknown)
+})
+
+const refused = { rc: 1, stderr: 'see server log for details: not authorized' }
+
+it.each([
+  [refused, { rc: 0 }, null],
+  [{ rc: 0 }, refused, 'still accepts the old token'],
+  [refused, refused, 'refuses the new token'],
+  [{ rc: 1, stderr: 'connection refused' }, { rc: 0 }, expect.stringContaining('may still be valid')],
+])('judges a rotation by the answers %j and %j', (old, next, problem) => {
+  expect(k3sRotationProblem(vars({ k3s_token_tried: { results: [old, next] } }))).toEqual(problem)
+})
+
+it('refuses an upgrade while the release of a server is unknown', () => {
+  const given = {
+    k3s_running: 'v1.33.1+k3s1',
+    k3s_release: 'v1.34.1+k3s1',
+    k3s_upgrade_nodes: { rc: 0 },
+    k3s_server_versions: { results: [{ item: 'node' }, { item: 'agentless' }] },
+    hostvars: { node: { k3s_is_node: true }, agentless: { k3s_is_node: false } },
+  }
+  expect(k3sUnknownReleases(vars(given))).toEqual([expect.stringContaining('server agentless')])
+  expect(k3sUnknownReleases(vars({ ...given, k3s_upgrade_nodes: { rc: 1 } }))).toHaveLength(2)
+  expect(k3sUnknownReleases(vars({ ...given, k3s_release: given.k3s_running }))).toEqual([])
+})
+
+it('knows the release of a server that is not a node', () => {
+  const results = [{ item: 's1', stdout: 'k3s version v1.33.1+k3s1 (0a1b2c3d)' }]
+  const given = { k3s_seen_nodes: {}, k3s_server_releases: [], k3s_server_versions: { results } }
+  expect(k3sOtherReleases(vars(given))).toMatchObject([{ name: 's1', to: 'v1.33.1+k3s1' }])
+})
+
+it('starts nodes together only if all servers are known to be new', () => {
+  const facts = { init: 'systemd', k3s: { role: null } }
+  const servers = ['s1', 's2']
+  const given = {
+    inventory_hostname: 's2',
+    facts,
+    k3s_nodes: servers,
+    k3s_servers: servers,
+    k3s_api_servers: servers,
+  }
+  const beside = (first: object | null) =>
+    k3sStartsEarly(
+      vars({ ...given, hostvars: { s1: { k3s_own_facts: first }, s2: { k3s_own_facts: facts } } }),
+    )
+  expect([facts, { ...facts, k3s: { role: 'server' } }, null].map(beside)).toEqual([true, false, false])
+})
+
+it('knows the release of the data that an upgrade has saved', () => {
+  const names = [
+    'token-v1.33.9+k3s1',
+    'token-v1.33.10+k3s1',
+    'token-v1.34.2+k3s1',
+    'db-v1.32.1+k3s1',
+    'db-v1.33.9+k3s1.new',
+  ]
+  const files = names.map((name) => ({ path: `/data/server/tsplay/${name}`, size: 1, mtime: 1 }))
+  const releaseOf = (name: string) =>
+    withRelease({ name, host: 's1', path: '', bytes: 1, time: 1 }, files).release
+  expect(releaseOf('before-v1.34.2-k3s1-s1-1700000000')).toBe('v1.33.10+k3s1')
+  expect(releaseOf('etcd-snapshot-s1-1700000000')).toBeUndefined()
+  expect(databaseCopies('s1', files).map(({ release }) => release)).toEqual(['v1.32.1+k3s1'])
+})

@@ -1,0 +1,108 @@
+import { describe, expect, it } from 'vitest'
+import {
+  canEnableLater,
+  hasRotateKeys,
+} from '../../../../roles/k3s_secrets_encryption/lib/secrets-encryption.js'
+import { checkChange } from '../../../../roles/k3s_upgrade/lib/check.js'
+import {
+  differences,
+  type ServerConfig,
+  settingsProblems,
+} from '../../../../roles/k3s_upgrade/lib/matching-settings.js'
+
+describe('settings that all servers need alike', () => {
+  it.each([
+    [{ 'flannel-backend': 'none' }, {}, ['flannel-backend']],
+    [{ 'flannel-backend': 'vxlan', 'disable-kube-proxy': false }, {}, []],
+    [{ 'supervisor-metrics': true }, {}, ['supervisor-metrics']],
+    [{ disable: ['traefik', 'servicelb'] }, { disable: 'servicelb' }, []],
+    [{ disable: 'traefik,servicelb' }, { disable: ['traefik'] }, ['servicelb in disable']],
+    [{ 'cluster-cidr': ['10.50.0.0/16', 'fd00::/56'] }, { 'cluster-cidr': '10.50.0.0/16,fd00::/56' }, []],
+    [{ 'node-name': 'a' }, { 'node-name': 'b' }, []],
+  ] as [ServerConfig, ServerConfig, string[]][])('%j and %j differ in %j', (a, b, found) => {
+    expect(differences(a, b)).toEqual(found)
+  })
+
+  it('are compared with a server that this run leaves as it is, without showing a secret', () => {
+    const problems = settingsProblems({
+      name: 's2',
+      wanted: { 'agent-token': 'mine', 'cluster-cidr': '10.99.0.0/16' },
+      running: { name: 's1', config: { 'agent-token': 'theirs' }, changes: false },
+    })
+    expect(problems).toEqual([
+      's2 would get another value of agent-token than s1, but all servers of a cluster need the same value; ' +
+        'to change it on all servers, run cluster.yaml without --limit',
+      'cluster-cidr of the cluster is 10.42.0.0/16, and k3s cannot change it to 10.99.0.0/16 in an existing cluster',
+    ])
+  })
+})
+
+describe('secrets-encryption', () => {
+  const change = (
+    running: boolean,
+    wanted: boolean,
+    encryption: 'none' | 'off' | 'on',
+    from = 'v1.34.1+k3s1',
+  ) =>
+    checkChange({
+      node: {
+        name: 's1',
+        server: true,
+        etcd: true,
+        agent: true,
+        from,
+        to: from,
+        cgroup: 2,
+        kubeletArgs: [],
+        disabled: [],
+      },
+      servers: [],
+      settings: {
+        wanted: { 'secrets-encryption': wanted },
+        running: { name: 's1', config: { 'secrets-encryption': running }, changes: true },
+      },
+      encryption,
+    }).problems
+
+  it('is not switched on in servers that run without it', () => {
+    expect(change(false, true, 'none')).toEqual([
+      expect.stringMatching(
+        /Secrets could no longer be read.*v1\.34\.1\+k3s1 cannot turn it on later.*upgrade, then run/,
+      ),
+    ])
+    expect(change(false, true, 'none', 'v1.34.3+k3s3')).toEqual([
+      expect.stringMatching(/Run secrets-encryption\.yaml -e enable=true/),
+    ])
+  })
+
+  it('may follow where k3s has prepared it, and stays while Secrets are encrypted', () => {
+    expect(change(false, true, 'off', 'v1.34.3+k3s3')).toEqual([])
+    expect(change(true, true, 'on')).toEqual([])
+    expect(change(true, false, 'on')).toEqual([expect.stringContaining('keep secrets-encryption: true')])
+    expect(change(true, false, 'off')).toEqual([])
+  })
+
+  it.each([
+    ['v1.32.11+k3s3', false],
+    ['v1.33.7+k3s1', false],
+    ['v1.33.7+k3s3', true],
+    ['v1.34.3+k3s1', false],
+    ['v1.34.4+k3s1', true],
+    ['v1.35.0+k3s1', false],
+    ['v1.35.0+k3s3', true],
+    ['v1.36.0+k3s1', true],
+  ])('%s can turn it on later: %s', (release, can) => {
+    expect(canEnableLater(release)).toBe(can)
+  })
+
+  it.each([
+    ['v1.30.4+k3s1', false],
+    ['v1.30.5+k3s1', true],
+    ['v1.31.0+k3s1', false],
+    ['v1.31.1+k3s1', true],
+    ['v1.29.9+k3s1', false],
+    ['v1.34.1+k3s1', true],
+  ])('%s has rotate-keys: %s', (release, has) => {
+    expect(hasRotateKeys(release)).toBe(has)
+  })
+})

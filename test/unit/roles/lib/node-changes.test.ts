@@ -1,0 +1,50 @@
+import { describe, expect, it } from 'vitest'
+import {
+  type NodeObject,
+  nodeChanges,
+  nodeLine,
+  type WantedNode,
+} from '../../../../roles/k3s_upgrade/lib/node-changes.js'
+
+const node = (labels: Record<string, string>, taints: [string, string, string][] = []): NodeObject => ({
+  metadata: { name: 'a1', labels },
+  spec: { taints: taints.map(([key, value, effect]) => ({ key, value, effect })) },
+  status: {
+    conditions: [{ type: 'Ready', status: 'True' }],
+    nodeInfo: { kubeletVersion: 'v1.35.5+k3s1' },
+  },
+})
+
+describe('a node beside the inventory', () => {
+  const gpu = node({ pool: 'gpu', 'kubernetes.io/os': 'linux' }, [
+    ['gpu', 'true', 'NoSchedule'],
+    ['own', '', 'NoExecute'],
+    ['node.kubernetes.io/not-ready', '', 'NoExecute'],
+  ])
+  it.each<[WantedNode, ReturnType<typeof nodeChanges>['labels'], boolean]>([
+    [{ labels: { pool: 'gpu', rack: null } }, {}, false],
+    [{ labels: { pool: 'cpu', rack: 'r7' } }, { pool: 'cpu', rack: 'r7' }, true],
+    [{ labels: { pool: null } }, { pool: null }, true],
+    [{ labels: {}, taints: ['own:NoExecute', 'gpu=true:NoSchedule'] }, {}, false],
+    [{ labels: {}, taints: ['gpu=true:NoSchedule'] }, {}, true],
+    [{ labels: {}, taints: [] }, {}, true],
+  ])('%j: it gets the labels %j', (wanted, labels, differs) => {
+    expect(nodeChanges(gpu, wanted)).toEqual({ labels, schedulable: false, differs })
+  })
+
+  it('is given back where an interrupted upgrade has left it cordoned', () => {
+    expect(nodeChanges(node({ 'tsplay.dev/cordoned': 'upgrade' }), { labels: {} })).toEqual({
+      labels: { 'tsplay.dev/cordoned': null },
+      schedulable: true,
+      differs: true,
+    })
+  })
+})
+
+it('has a line with its roles and its release', () => {
+  expect(nodeLine(node({}))).toBe('a1  Ready  agent  v1.35.5+k3s1')
+  const labels = { 'node-role.kubernetes.io/control-plane': 'true', 'node-role.kubernetes.io/etcd': 'true' }
+  expect(nodeLine({ ...node(labels), status: { nodeInfo: { kubeletVersion: 'v1' } } })).toBe(
+    'a1  NotReady  control-plane,etcd  v1',
+  )
+})

@@ -1,0 +1,142 @@
+import { describe, expect, it } from 'vitest'
+import {
+  type ClusterNetwork,
+  type HostNetwork,
+  type NetworkNode,
+  planNodeNetwork,
+} from '../../../../roles/k3s_cluster/lib/node-network.js'
+
+const cluster: ClusterNetwork = { families: [4], flannel: true }
+const none = { nodeIp: null, flannelIface: null }
+
+/** A host whose default route leads over its first interface. */
+const hostNetwork = (interfaces: Readonly<Record<string, readonly string[]>>): HostNetwork => {
+  const all = Object.entries(interfaces).map(([name, addresses]) => ({ name, addresses }))
+  const first = all[0]!
+  const route = (isOwn: (address: string) => boolean) => ({
+    address: first.addresses.find(isOwn) ?? null,
+    interface: first.name,
+  })
+  return {
+    interfaces: all,
+    defaults: {
+      4: route((each) => !each.includes(':')),
+      6: route((each) => /^2|^fd/.test(each) && each.includes(':')),
+    },
+  }
+}
+const node = (
+  host: string,
+  address: string,
+  network: HostNetwork | null,
+  more: Partial<NetworkNode> = {},
+) => ({
+  host,
+  address,
+  network,
+  wanted: none,
+  current: null,
+  ...more,
+})
+/** A machine of VirtualBox: each has the same address towards the outside. */
+const virtualBox = (nth: number, more: Partial<NetworkNode> = {}, address = `192.168.56.1${nth}`) =>
+  node(
+    `h${nth}`,
+    address,
+    hostNetwork({ eth0: ['10.0.2.15'], eth1: [`192.168.56.1${nth}`], cni0: ['10.42.0.1'] }),
+    more,
+  )
+/** A machine with a public address and one in a private network, by which the inventory names it. */
+const twoNetworks = (nth: number, more: Partial<NetworkNode> = {}) =>
+  node(`h${nth}`, `10.9.0.${nth}`, hostNetwork({ eth0: [`203.0.113.${nth}`], eth1: [`10.9.0.${nth}`] }), more)
+
+const planned = (nodes: readonly NetworkNode[], of = cluster) => planNodeNetwork('h1', nodes, of)
+
+describe('k3s chooses by the default route', () => {
+  it.each([
+    [
+      'where the inventory names that address',
+      [1, 2].map((nth) => node(`h${nth}`, `10.9.0.${nth}`, hostNetwork({ eth0: [`10.9.0.${nth}`] }))),
+    ],
+    [
+      'where the inventory names an address that the host does not have',
+      [1, 2].map((nth) =>
+        node(
+          `h${nth}`,
+          `198.51.100.${nth}`,
+          hostNetwork({ eth0: [`10.9.0.${nth}`], eth1: [`10.8.0.${nth}`] }),
+        ),
+      ),
+    ],
+    [
+      'where the inventory has a name',
+      [1, 2].map((nth) =>
+        node(`h${nth}`, `h${nth}.lan`, hostNetwork({ eth0: [`10.9.0.${nth}`], eth1: [`10.8.0.${nth}`] })),
+      ),
+    ],
+    ['on a node that runs so', [twoNetworks(1, { current: none }), twoNetworks(2)]],
+    ['on a new node beside one that runs so', [twoNetworks(1), twoNetworks(2, { current: none })]],
+    ['on a single machine of VirtualBox whose name is in the inventory', [virtualBox(1, {}, 'h1')]],
+  ])('%s', (_, nodes) => {
+    expect(planned(nodes)).toEqual({ ...none, problem: null })
+  })
+})
+
+describe('a node gets node-ip and flannel-iface', () => {
+  it.each([
+    ['where the default address is the same everywhere', virtualBox, '192.168.56.11'],
+    ['where the inventory names another network than that of the default route', twoNetworks, '10.9.0.1'],
+  ])('%s', (_, make, nodeIp) => {
+    expect(planned([make(1), make(2)])).toEqual({ nodeIp, flannelIface: 'eth1', problem: null })
+    expect(planned([make(1), make(2)], { ...cluster, flannel: false })).toMatchObject({
+      nodeIp,
+      flannelIface: null,
+    })
+    const current = { nodeIp, flannelIface: 'eth1' }
+    expect(planned([make(1, { current }), make(2)])).toEqual({ ...current, problem: null })
+  })
+
+  it('although it runs, where its default address is also that of another', () => {
+    expect(planned([virtualBox(1, { current: none }), virtualBox(2)])).toMatchObject({
+      nodeIp: '192.168.56.11',
+    })
+  })
+
+  it('of both families, where the cluster has both', () => {
+    const dual = { ...cluster, families: [4, 6] as const }
+    const both = node(
+      'h1',
+      '10.9.0.1',
+      hostNetwork({ eth0: ['203.0.113.1', '2001:db8::1'], eth1: ['10.9.0.1', 'fe80::1', 'fd00::1'] }),
+    )
+    expect(planned([both], dual)).toMatchObject({ nodeIp: '10.9.0.1,fd00::1', flannelIface: 'eth1' })
+    expect(planned([twoNetworks(1)], dual)).toEqual({ ...none, problem: null })
+  })
+})
+
+describe('what the user has set', () => {
+  it('is taken, with the interface of the address', () => {
+    const wanted = { nodeIp: '192.168.56.11', flannelIface: null }
+    expect(planned([virtualBox(1, { wanted }, 'h1')])).toMatchObject({ ...wanted, flannelIface: 'eth1' })
+    const own = { nodeIp: null, flannelIface: 'eth1' }
+    expect(planned([virtualBox(1, { wanted: own }), virtualBox(2)])).toMatchObject(own)
+  })
+
+  it('needs no interface where the default route leads over it, and changes none on a node that runs', () => {
+    const wanted = { nodeIp: '10.9.0.1', flannelIface: null }
+    expect(planned([node('h1', 'h1', hostNetwork({ eth0: ['10.9.0.1'] }), { wanted })])).toMatchObject(wanted)
+    expect(planned([twoNetworks(1, { wanted, current: wanted })])).toMatchObject(wanted)
+    expect(planned([twoNetworks(1, { wanted, current: none })])).toMatchObject(wanted)
+  })
+})
+
+it('refuses hosts with the same address whose inventory tells no other, and says what to set', () => {
+  expect(planned([virtualBox(1, {}, 'h1'), virtualBox(2, {}, 'h2')]).problem).toBe(
+    'this host and h2 have the same address on the default route, 10.0.2.15, so nodes could not reach each other: ' +
+      'set k3s_node_ip: 192.168.56.11 for this host',
+  )
+  const lonely = [1, 2].map((nth) => node(`h${nth}`, '10.0.2.15', hostNetwork({ eth0: ['10.0.2.15'] })))
+  expect(planned(lonely).problem).toMatch(
+    /give this host a second network, and set k3s_node_ip to its address there$/,
+  )
+})

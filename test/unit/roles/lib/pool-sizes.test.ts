@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest'
+import { beyondSize, sizesProblem, spareWithoutApi } from '../../../../roles/k3s_remove/lib/pool-sizes.js'
+import { planScale } from '../../../../roles/k3s_scale/lib/scale.js'
+
+const agents = ['a', 'b', 'c']
+const groups = { server: ['s'], agent: agents, gpu: agents, empty: [] }
+const one = [['gpu', 1]] as const
+
+it.each([
+  [{ gpuu: 1 }, null, /no pool is called gpuu/],
+  [{ server: 1 }, null, /no pool is called server/],
+  [{ gpu: 4 }, null, /from 0 to 3/],
+  [{ gpu: 1, agent: 2 }, null, /apply to the same hosts/],
+  [{ agent: 2 }, 2, /contradicts the inventory/],
+  [{ gpu: 2, empty: 0 }, 2, /^$/],
+])('checks the sizes %j with replicas=%s', (sizes, replicas, problem) => {
+  expect(sizesProblem(Object.entries(sizes), { groups, agents, pool: 'gpu', replicas }) ?? '').toMatch(
+    problem,
+  )
+})
+
+it('keeps the places of nodes, and fills the rest in inventory order', () => {
+  expect(beyondSize(one, groups, [])).toEqual(['b', 'c'])
+  expect(beyondSize([['gpu', 2]], groups, ['c'])).toEqual(['b'])
+  expect(beyondSize(one, groups, ['c', 'b'])).toEqual(['c', 'a'])
+})
+
+it('without an API, does not replace an unreachable host that may be a node', () => {
+  expect(spareWithoutApi(one, groups, { s: true, a: false, c: false })).toEqual(['a', 'c'])
+  expect(spareWithoutApi(one, groups, { s: false, a: false })).toEqual(['b', 'c'])
+  expect(spareWithoutApi(one, groups, { s: true, b: true, c: true })).toEqual(['a'])
+})
+
+it('neither joins nor removes a host outside the limit', () => {
+  const nodes = [{ name: 'c', host: 'c', ready: true }]
+  const plan = planScale({ nodes, candidates: agents, unwanted: ['c'], limit: ['b'] })
+  expect(plan).toMatchObject({ join: ['b'], leave: [], stay: ['c'] })
+})

@@ -1,0 +1,73 @@
+import { describe, expect, it } from 'vitest'
+import {
+  alteredFiles,
+  findReleaseFolder,
+  listedFiles,
+  releaseFiles,
+} from '../../../../roles/k3s_binary/lib/release-files.js'
+
+const of = (folder: string) => [`${folder}/k3s`, `${folder}/k3s-airgap-images-amd64.tar.zst`]
+const [old, next] = ['v1.34.2+k3s1', 'v1.35.0+k3s1']
+const several = [...of(`/srv/${old}`), ...of(`/srv/${next}`)]
+
+describe('the folder of a release', () => {
+  it.each([
+    ['one of several', '/srv', several, next, `/srv/${next}`],
+    ['another one beside it', `/srv/${old}`, several, next, `/srv/${next}`],
+    ['one that is named as images are', '/srv', of('/srv/v1.35.0-k3s1'), next, '/srv/v1.35.0-k3s1'],
+    ['the folder itself', '/files', of('/files'), next, '/files'],
+    ['the folder itself, by its name', `/srv/${old}`, of(`/srv/${old}`), old, `/srv/${old}`],
+    ['the only one, without a version', '/srv', of(`/srv/${old}`), null, `/srv/${old}`],
+    ['one beside files without a name', '/srv', [...of('/srv'), ...several], next, `/srv/${next}`],
+  ])('is %s', (_, root, files, release, folder) => {
+    expect(findReleaseFolder(root, files, release)).toBe(folder)
+  })
+
+  it.each([
+    [
+      'another release',
+      '/srv',
+      several,
+      'v1.36.0+k3s1',
+      /does not contain v1\.36\.0\+k3s1, only v1\.34\.2\+k3s1, v1\.35\.0\+k3s1/,
+    ],
+    [
+      'a folder of another release',
+      `/srv/${old}`,
+      of(`/srv/${old}`),
+      next,
+      /set airgap_dir to the parent directory/,
+    ],
+    ['several, without a version', '/srv', several, null, /set k3s_version to one of/],
+    ['nothing', '/srv', [], next, /contains no release of k3s/],
+  ])('is refused: %s', (_, root, files, release, message) => {
+    expect(() => findReleaseFolder(root, files, release)).toThrow(message)
+  })
+})
+
+it('gives each architecture its files', () => {
+  const files = [...of('/srv'), '/srv/k3s-arm64', '/srv/k3s-killall.sh', '/srv/other/k3s']
+  expect(releaseFiles('/srv', files, 'amd64')).toEqual({
+    binary: '/srv/k3s',
+    images: ['/srv/k3s-airgap-images-amd64.tar.zst'],
+    scripts: ['/srv/k3s-killall.sh'],
+  })
+  expect(releaseFiles('/srv', files, 'arm64').images).toEqual([])
+  const forms = ['', '.gz', '.zst'].map((form) => `/srv/k3s-airgap-images-amd64.tar${form}`)
+  expect(releaseFiles('/srv', ['/srv/k3s', ...forms], 'amd64').images).toEqual([forms[2]])
+  expect(releaseFiles('/srv', ['/srv/k3s', ...forms.slice(0, 2)], 'amd64').images).toEqual([forms[1]])
+  expect(() => releaseFiles('/srv', files, 'arm')).toThrow('/srv has no k3s-armhf')
+})
+
+it('checks files against the list beside them, not that of another release', () => {
+  const lists = [
+    { path: '/a/sha256sum-amd64.txt', text: '11  k3s\n' },
+    { path: '/b/sha256sum-amd64.txt', text: '22 *k3s\n' },
+  ]
+  expect(listedFiles(lists, ['/a/k3s', '/a/k3s-arm64', '/b/k3s'])).toEqual(['/a/k3s', '/b/k3s'])
+  const sums = [
+    { path: '/a/k3s', sum: '22' },
+    { path: '/b/k3s', sum: '22' },
+  ]
+  expect(alteredFiles(lists, sums)).toEqual(['/a/k3s'])
+})

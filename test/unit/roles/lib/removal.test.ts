@@ -1,0 +1,147 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { type ClusterNode, viewCluster } from '../../../../roles/k3s_cluster/lib/cluster-view.js'
+import { membersWithoutNode, parseMembers, parseNodes } from '../../../../roles/k3s_cluster/lib/node-list.js'
+import { quorumOf, restartProblem } from '../../../../roles/k3s_cluster/lib/quorum.js'
+import { planRemoval } from '../../../../roles/k3s_remove/lib/removal.js'
+import { reportRemoval } from '../../../../roles/k3s_remove/lib/removal-report.js'
+
+const server = (name: string, more: Partial<ClusterNode> = {}): ClusterNode => ({
+  name,
+  host: name,
+  cordoned: false,
+  ready: true,
+  voter: true,
+  server: true,
+  etcd: true,
+  version: 'v1.34.8+k3s1',
+  addresses: [],
+  member: null,
+  ...more,
+})
+const agent = (name: string, more: Partial<ClusterNode> = {}) =>
+  server(name, { server: false, etcd: false, voter: false, ...more })
+const hostsOf = (nodes: readonly ClusterNode[]) =>
+  nodes.map(({ name, server, member }) => ({ name, server, agent: member === null, addresses: [] }))
+const remove = (nodes: ClusterNode[], names: string[], force = false) =>
+  planRemoval({
+    nodes,
+    hosts: hostsOf(nodes),
+    answering: nodes.filter((node) => node.server && node.ready).map(({ name }) => name),
+    names,
+    force,
+  })
+const three = [server('s1'), server('s2'), server('s3')]
+
+describe('the list of nodes', () => {
+  const line = (name: string, conditions: string, etcd = '', removed = '') =>
+    [name, '', conditions, '10.0.0.1,', etcd, etcd, removed, 'v1.34.8+k3s1'].join('\t')
+
+  it('tells servers, voters and removed members apart', () => {
+    const text = `${line('s1', 'Ready=True,EtcdIsVoter=True,', 'true')}\n${line('s2', 'Ready=False,', 'true', 's2-0a1b2c3d')}\n${line('a1', 'Ready=True,')}\n`
+    expect(parseNodes(text)).toMatchObject([
+      { name: 's1', ready: true, voter: true, server: true, etcd: true, addresses: ['10.0.0.1'] },
+      { name: 's2', ready: false, voter: false, server: true, etcd: false },
+      { name: 'a1', ready: true, server: false, etcd: false },
+    ])
+  })
+
+  it('has the members of etcd whose servers run no agent', () => {
+    const members = parseMembers(
+      JSON.stringify({
+        members: [
+          { ID: 1, name: 's1-0a1b2c3d', peerURLs: ['https://10.0.0.1:2380'], clientURLs: [] },
+          { ID: 2, name: 'other-00000000', peerURLs: ['https://[fd00::2]:2380'], isLearner: true },
+        ],
+      }),
+    )
+    const nodes = parseNodes(line('s1', 'Ready=True,', 'true'))
+    const [left] = membersWithoutNode(members, nodes)
+    expect(left).toEqual({ name: 'other-00000000', address: 'fd00::2', learner: true })
+    expect(membersWithoutNode(members, nodes)).toHaveLength(1)
+    const hosts = [{ name: 'edge', server: true, agent: false, addresses: ['fd00::2'] }]
+    const view = viewCluster(new Map([['s1', { nodes, agentless: [{ ...left!, healthy: false }] }]]), hosts)
+    expect(view.nodes[1]).toMatchObject({
+      name: 'other',
+      host: 'edge',
+      etcd: true,
+      ready: false,
+      member: left,
+    })
+    expect(parseMembers('404 page not found')).toEqual([])
+  })
+})
+
+describe('a removal', () => {
+  it('stops a server before its member leaves, where the others are a majority without it', () => {
+    expect(remove(three, ['s1'])).toMatchObject({ plan: { apiHost: 's2', stopFirst: true } })
+    expect(remove(three.slice(0, 2), ['s1'])).toMatchObject({ plan: { apiHost: 's2', stopFirst: false } })
+    expect(remove([server('s1'), agent('a1')], ['a1'])).toMatchObject({ plan: { stopFirst: true } })
+  })
+
+  it('counts members of servers without an agent, and removes them', () => {
+    const member = { name: 's3-0a1b2c3d', address: '10.0.0.3', learner: false }
+    const down = server('s3', { ready: false, member })
+    expect(remove([...three.slice(0, 2), down], ['s2'], true)).toMatchObject({
+      problem: expect.stringMatching(/1 of 2 etcd members would work, and 2 are needed; not working: s3/),
+    })
+    expect(remove([...three.slice(0, 2), down], ['s3'])).toMatchObject({ plan: { leave: [{ member }] } })
+  })
+
+  it.each([
+    [three, ['s9'], /called s9; the nodes are s1, s2, s3/],
+    [[server('s1'), agent('a1')], ['s1'], /last server.*reset\.yaml/],
+    [[server('s1'), server('s2', { ready: false })], ['s1'], /none of the remaining servers answers \(s2\)/],
+  ])('%# is refused', (nodes, names, problem) => {
+    expect(remove(nodes, names)).toEqual({ problem: expect.stringMatching(problem) })
+  })
+
+  it('never leaves etcd without a majority, at no step', () => {
+    fc.assert(
+      fc.property(
+        fc.array(fc.boolean(), { minLength: 1, maxLength: 7 }),
+        fc.nat(),
+        fc.boolean(),
+        (ready, at, force) => {
+          const nodes = ready.map((up, index) => server(`s${index}`, { ready: up }))
+          const name = `s${at % nodes.length}`
+          const found = remove(nodes, [name], force)
+          const stay = nodes.filter((node) => node.name !== name)
+          const healthy = stay.filter((node) => node.ready).length
+          if ('problem' in found) return
+          expect(healthy).toBeGreaterThanOrEqual(quorumOf(stay.length))
+          if (found.plan.stopFirst) expect(healthy).toBeGreaterThanOrEqual(quorumOf(nodes.length))
+          if (!force) expect(healthy).toBe(stay.length)
+        },
+      ),
+    )
+  })
+
+  it('says what is left to do, and that a host which was down joins again', () => {
+    const removed = [server('s1'), agent('a1'), agent('a9', { host: null })]
+    const nodes = [server('s2'), server('s3')]
+    const lines = reportRemoval({
+      nodes,
+      answering: ['s2'],
+      removed,
+      unreachable: ['a1'],
+      endpoint: 's1',
+    }).join('\n')
+    expect(lines).toMatch(/nodes now: s2, s3\n/)
+    expect(lines).toMatch(
+      /host of a1\. When that host starts again, it joins the cluster again: run reset\.yaml --limit a1/,
+    )
+    expect(lines).toMatch(/host of a9\..*k3s-uninstall\.sh/)
+    expect(lines).toMatch(/api_endpoint s1 is the address of the removed s1/)
+    expect(lines).toMatch(/two members/)
+  })
+})
+
+describe('a restart of a server', () => {
+  it('waits for all other members, those without a node included', () => {
+    expect(restartProblem('s1', three)).toBeUndefined()
+    expect(restartProblem('s1', [...three, server('s4', { ready: false })])).toContain('s4')
+    expect(restartProblem('s1', [...three, server('s4', { voter: false })])).toContain('s4')
+    expect(restartProblem('a1', [agent('a1'), server('s4', { ready: false })])).toBeUndefined()
+  })
+})

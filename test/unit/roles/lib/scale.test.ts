@@ -1,0 +1,138 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import type { ClusterNode } from '../../../../roles/k3s_cluster/lib/cluster-view.js'
+import { choosePool } from '../../../../roles/k3s_remove/lib/pool.js'
+import { joinAddress, joinProblem } from '../../../../roles/k3s_scale/lib/joining.js'
+import { reportPools } from '../../../../roles/k3s_scale/lib/pool-report.js'
+import { planScale } from '../../../../roles/k3s_scale/lib/scale.js'
+
+const node = (host: string, ready = true) => ({ name: host, host, ready })
+
+describe('a plan', () => {
+  it.each([
+    ['new hosts join', [node('a1')], ['a1', 'a2'], undefined, { join: ['a2'], leave: [], stay: ['a1'] }],
+    [
+      'the last leave first',
+      ['a1', 'a2', 'a3'].map((h) => node(h)),
+      ['a1', 'a2', 'a3'],
+      1,
+      { join: [], leave: ['a3', 'a2'], stay: ['a1'] },
+    ],
+    [
+      'a node that is not Ready joins again',
+      [node('a1', false)],
+      ['a1'],
+      1,
+      { join: ['a1'], leave: [], stay: [] },
+    ],
+    ['a pool of none', [node('a1')], ['a1', 'a2'], 0, { join: [], leave: ['a1'], idle: ['a2'] }],
+  ])('%s', (_, nodes, candidates, replicas, plan) => {
+    expect(planScale({ nodes, candidates, replicas })).toMatchObject(plan)
+  })
+
+  it('changes as few nodes as possible, and each host once', () => {
+    const hosts = ['a1', 'a2', 'a3', 'a4', 'a5']
+    fc.assert(
+      fc.property(fc.subarray(hosts), fc.nat({ max: 5 }), (members, replicas) => {
+        const plan = planScale({ nodes: members.map((host) => node(host)), candidates: hosts, replicas })
+        const { join, leave, stay, idle } = plan
+        expect([...join, ...leave, ...stay, ...idle].sort()).toEqual(hosts)
+        expect(join.length + stay.length).toBe(replicas)
+        expect(Math.min(join.length, leave.length)).toBe(0)
+      }),
+    )
+  })
+})
+
+describe('a pool', () => {
+  const groups = {
+    all: ['s1', 'a1', 'a2'],
+    server: ['s1'],
+    agent: ['a1', 'a2'],
+    gpu: ['a2'],
+    mixed: ['s1', 'a1'],
+  }
+  const choose = (pool: string | null, replicas: number | null) =>
+    choosePool({ groups, serverGroup: 'server', servers: ['s1'], agents: ['a1', 'a2'], pool, replicas })
+
+  it.each([
+    ['gpuu', null, /no pool is called gpuu; pools are groups of agents: agent, gpu/],
+    ['mixed', null, /no pool is called mixed/],
+    ['server', 1, /servers are not a pool/],
+    ['gpu', 2, /gpu has 1 hosts.*from 0 to 1/],
+    ['gpu', -1, /from 0 to 1/],
+    [null, 1, /replicas=1 needs a pool/],
+  ])('%s of %s is refused', (pool, replicas, problem) => {
+    expect(choose(pool, replicas)).toEqual({ problem: expect.stringMatching(problem) })
+  })
+
+  it('is a group of agents, or the whole inventory', () => {
+    expect(choose('gpu', 0)).toEqual({ candidates: ['a2'] })
+    expect(choose(null, null)).toEqual({ candidates: ['s1', 'a1', 'a2'] })
+  })
+
+  it('has a line in the report', () => {
+    const nodes = [
+      { ...node('s1'), cordoned: false },
+      { ...node('a2', false), cordoned: true },
+    ]
+    const report = { groups, serverGroup: 'server', agentGroup: 'agent', agents: ['a1', 'a2'], nodes }
+    expect(reportPools({ ...report, pool: null })).toEqual([
+      'server: 1 of 1 nodes Ready: s1',
+      'gpu: 0 of 1 nodes Ready: a2 (not Ready) (cordoned)',
+    ])
+    expect(reportPools({ ...report, pool: 'agent' })).toEqual([
+      'agent: 0 of 1 nodes Ready: a2 (not Ready) (cordoned)',
+    ])
+  })
+})
+
+describe('new nodes', () => {
+  const s1 = {
+    name: 's1',
+    host: 's1',
+    cordoned: false,
+    ready: true,
+    voter: false,
+    server: true,
+    etcd: false,
+    version: 'v1.34.8+k3s1',
+    addresses: ['10.0.0.1'],
+    member: null,
+  } satisfies ClusterNode
+  const join = (more: Partial<Parameters<typeof joinProblem>[0]> = {}) =>
+    joinProblem({
+      nodes: [s1],
+      join: ['s2'],
+      servers: ['s1', 's2'],
+      release: null,
+      externalDatabase: false,
+      ...more,
+    })
+
+  it('are no servers beside one that keeps its data in SQLite', () => {
+    expect(join()).toMatch(/s1 keeps the data in SQLite, which s2 cannot share: run cluster\.yaml/)
+    expect(join({ join: ['a1'] })).toBeUndefined()
+    expect(join({ externalDatabase: true })).toBeUndefined()
+    expect(join({ nodes: [{ ...s1, etcd: true }] })).toBeUndefined()
+  })
+
+  it('are not newer than the servers', () => {
+    expect(join({ join: ['a1'], release: 'v1.35.0+k3s1' })).toMatch(
+      /older release: s1\. Run upgrade\.yaml first/,
+    )
+  })
+
+  it('join through a server of the cluster, where the endpoint is one that is not in it', () => {
+    const host = (name: string, address: string) => ({
+      name,
+      server: true,
+      agent: true,
+      addresses: [address],
+    })
+    const hosts = [host('s1', '10.0.0.1'), host('s2', '10.0.0.2')]
+    expect(joinAddress('10.0.0.1', hosts, ['s2'])).toBe('10.0.0.2')
+    expect(joinAddress('10.0.0.1', hosts, ['s1'])).toBe('10.0.0.1')
+    expect(joinAddress('lb.example.com', hosts, ['s2'])).toBe('lb.example.com')
+  })
+})

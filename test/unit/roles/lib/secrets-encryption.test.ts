@@ -1,0 +1,63 @@
+import { describe, expect, it } from 'vitest'
+import {
+  parseEncryptionStatus,
+  planEncryption,
+} from '../../../../roles/k3s_secrets_encryption/lib/secrets-encryption.js'
+
+const never = 'Encryption Status: Disabled, no configuration file found\n'
+const prepared =
+  'Encryption Status: Disabled\nCurrent Rotation Stage: start\nServer Encryption Hashes: All hashes match\n'
+const keys = (type: string) => `\nActive  Key Type  Name\n------  --------  ----\n *      ${type}   key\n`
+const off = `${prepared}${keys('AES-CBC')}`
+const on = `Encryption Status: Enabled\nCurrent Rotation Stage: start\nServer Encryption Hashes: All hashes match\n${keys('XSalsa20-POLY1305')}`
+
+const plan = (output: string, more: Partial<Parameters<typeof planEncryption>[0]> = {}) =>
+  planEncryption({
+    status: parseEncryptionStatus(output),
+    release: 'v1.34.8+k3s1',
+    enable: false,
+    rotate: false,
+    interrupted: false,
+    wanted: true,
+    ...more,
+  })
+const commands = (found: ReturnType<typeof plan>) =>
+  'steps' in found ? found.steps.map(({ command }) => command.join(' ')) : found.problem
+
+describe('encryption that is turned on', () => {
+  it('in a cluster that was made without it is prepared, configured on all servers, and gets a key', () => {
+    const found = plan(never, { enable: true })
+    expect(commands(found)).toEqual(['enable', 'rotate-keys'])
+    expect('steps' in found && found.steps.map(({ configure }) => configure)).toEqual([true, false])
+    expect(plan(prepared, { enable: true, interrupted: true })).toEqual(found)
+  })
+
+  it('needs a release that can do that, and the setting in the inventory', () => {
+    expect(commands(plan(never, { enable: true, release: 'v1.34.3+k3s1' }))).toMatch(/upgrade first/)
+    expect(commands(plan(never, { enable: true, wanted: false }))).toMatch(/add secrets-encryption: true/)
+  })
+
+  it('again uses the keys that are there', () => {
+    expect(commands(plan(off, { enable: true }))).toEqual(['enable', 'rotate-keys'])
+    expect(commands(plan(off, { enable: true, release: 'v1.29.1+k3s1' }))).toEqual([
+      'enable',
+      'reencrypt --force --skip',
+    ])
+    expect(commands(plan(on, { enable: true }))).toEqual([])
+  })
+})
+
+describe('a new key', () => {
+  it.each([
+    ['v1.34.8+k3s1', ['rotate-keys']],
+    ['v1.30.4+k3s1', ['prepare', 'rotate', 'reencrypt']],
+  ])('takes %s these steps: %j', (release, steps) => {
+    expect(commands(plan(on, { rotate: true, release }))).toEqual(steps)
+  })
+
+  it('is for Secrets that are encrypted', () => {
+    expect(commands(plan(off, { rotate: true }))).toMatch(/not encrypted.*enable=true/)
+    expect(commands(plan(on, { rotate: true, interrupted: true }))).toMatch(/interrupted.* -e enable=true/)
+    expect(commands(plan(on, { rotate: true, enable: true }))).toMatch(/cannot be used together/)
+  })
+})

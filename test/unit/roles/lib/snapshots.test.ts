@@ -1,0 +1,101 @@
+import { describe, expect, it } from 'vitest'
+import {
+  chooseSnapshot,
+  interruptedSnapshot,
+  snapshotsInS3,
+  snapshotsOnDisk,
+  tokenFileAt,
+} from '../../../../roles/k3s_restore/lib/snapshots.js'
+
+const file = (path: string, mtime = 1_700_000_000) => ({ path, size: 5, mtime })
+const disk = (host: string, ...names: string[]) =>
+  snapshotsOnDisk(
+    host,
+    '/snap',
+    names.map((name) => file(`/snap/${name}`)),
+  )
+
+describe('snapshots', () => {
+  it('are the files of their directory, by the time in their names', () => {
+    const files = [
+      file('/snap/etcd-snapshot-s1-1790000000'),
+      file('/snap/mine', 7),
+      file('/snap/.hidden'),
+      file('/token'),
+    ]
+    expect(snapshotsOnDisk('s1', '/snap', files).map(({ name, time }) => [name, time])).toEqual([
+      ['etcd-snapshot-s1-1790000000', 1_790_000_000],
+      ['mine', 7],
+    ])
+  })
+
+  it('in S3 are those that k3s lists there, whole ones only', () => {
+    const listed = (snapshotName: string, location: string, readyToUse = true) => ({
+      spec: { snapshotName, location, nodeName: 's3' },
+      status: { creationTime: '2026-12-18T05:00:00Z', size: '2048', readyToUse },
+    })
+    const items = [
+      listed('a-1790000000.zip', 's3://bucket/folder/a-1790000000.zip'),
+      listed('local', 'file:///snap/local'),
+      listed('broken', 's3://bucket/broken', false),
+      listed('named', 's3://bucket/named'),
+    ]
+    expect(snapshotsInS3(JSON.stringify({ kind: 'List', items }))).toEqual([
+      {
+        name: 'a-1790000000.zip',
+        host: null,
+        path: 'a-1790000000.zip',
+        bytes: 2048,
+        time: 1_790_000_000,
+      },
+      { name: 'named', host: null, path: 'named', bytes: 2048, time: Date.UTC(2026, 11, 18, 5) / 1000 },
+    ])
+    expect([snapshotsInS3(''), snapshotsInS3('{"items":null}')]).toEqual([[], []])
+  })
+
+  it('are chosen by name, or the newest of the first server that has one', () => {
+    const all = [
+      ...disk('s1', 'x-s1-1790000000', 'x-s1-1790043200'),
+      ...disk('s2', 'x-s2-1790043202'),
+      ...disk('s3', 'x-s3-1790000001'),
+    ]
+    expect(chooseSnapshot(all, 'latest')?.name).toBe('x-s1-1790043200')
+    expect(chooseSnapshot(all.slice(2), 'latest')?.host).toBe('s2')
+    expect(chooseSnapshot(all, 'x-s3-1790000001')?.host).toBe('s3')
+    expect([chooseSnapshot(all, 'y'), chooseSnapshot([], 'latest')]).toEqual([undefined, undefined])
+  })
+
+  it('latest is the one that an interrupted restore was reading, for a day', () => {
+    const states = ['', '2026-12-18T05:00:00Z reset 100', 'snapshot-x-s1-1790000000 reset 1000']
+    expect(interruptedSnapshot(states, 2000)).toBe('x-s1-1790000000')
+    expect(interruptedSnapshot(states, 90_000)).toBeUndefined()
+    expect(interruptedSnapshot(states.slice(0, 2), 2000)).toBeUndefined()
+  })
+})
+
+describe('the token of a snapshot', () => {
+  const files = ['token', 'token-until-2026-02-01T000000Z', 'token-until-2026-03-01T000000Z'].map((name) =>
+    file(`/server/${name}`),
+  )
+  const at = (month: number, day = 15) => Date.UTC(2026, month - 1, day) / 1000
+
+  it('is the one that was valid then', () => {
+    expect([1, 2, 3].map((month) => tokenFileAt(at(month), files))).toEqual([
+      '/server/token-until-2026-02-01T000000Z',
+      '/server/token-until-2026-03-01T000000Z',
+      '/server/token',
+    ])
+  })
+
+  it('is the old or the new one while the token is being changed', () => {
+    const changing = [
+      ...files,
+      file('/server/.tsplay-token-before', at(4)),
+      file('/server/.tsplay-token-next', at(4)),
+    ]
+    expect([tokenFileAt(at(4, 1), changing), tokenFileAt(at(4, 20), changing)]).toEqual([
+      '/server/.tsplay-token-before',
+      '/server/.tsplay-token-next',
+    ])
+  })
+})

@@ -1,0 +1,113 @@
+import { expect, it } from 'vitest'
+import { type ClusterItem, type HostView, statusOf } from '../../../../roles/k3s_status/lib/status.js'
+import { statusLines, statusRows } from '../../../../roles/k3s_status/lib/status-text.js'
+
+const release = 'v1.34.2+k3s1'
+const look = (host: string, state = 'active') =>
+  `hostname ${host}\nunit k3s\nstate ${state}\nversion ${release}\nfirewall none\n`
+const view = (host: string, more: Partial<HostView> = {}): HostView => ({
+  host,
+  server: host.startsWith('s'),
+  look: look(host),
+  nodeName: null,
+  isNode: true,
+  digests: ['1', '1'],
+  wanted: release,
+  runtime: 'k3s',
+  cgroups: { kubelet: 'systemd', runtime: 'systemd' },
+  ...more,
+})
+const node = (name: string, conditions: Record<string, boolean>, more = {}): ClusterItem => ({
+  kind: 'Node',
+  metadata: { name, labels: { 'node-role.kubernetes.io/etcd': 'true' } },
+  status: {
+    conditions: Object.entries(conditions).map(([type, is]) => ({ type, status: is ? 'True' : 'False' })),
+    nodeInfo: { kubeletVersion: release },
+  },
+  ...more,
+})
+const status = (hosts: HostView[], items: ClusterItem[] | null, asked = true) =>
+  statusOf({ cluster: 'c', hosts, items, asked, minDays: 30, now: new Date(0) })
+
+it('finds nothing wrong in a cluster that is as the inventory says', () => {
+  const state = status(
+    [view('s1'), view('a1')],
+    [node('s1', { Ready: true, EtcdIsVoter: true }), node('a1', { Ready: true })],
+  )
+  expect(state.problems).toEqual([])
+  expect(state.etcd).toEqual({ members: 1, voting: 1, quorum: 1 })
+  expect(statusLines(state, { asked: true, database: false })).toEqual([
+    'nodes: 2 of 2 are Ready',
+    'etcd: 1 of 1 members vote (quorum: 1)',
+    'pods: all are running',
+    'cgroup driver: systemd',
+    'firewall: none',
+    'no problems',
+  ])
+})
+
+it.each([
+  ['a host without an answer', { look: null }, 'a1: unreachable'],
+  ['a stopped service', { look: look('a1', 'failed') }, 'a1: k3s is failed'],
+  ['a host without k3s', { look: 'hostname a1\n' }, 'a1: k3s is not installed'],
+  ['another name than its node', { nodeName: 'x' }, 'a1: not in the cluster'],
+  [
+    'two cgroup drivers',
+    { cgroups: { kubelet: 'systemd', runtime: 'cgroupfs' } },
+    'a1: kubelet uses the cgroup driver systemd, the runtime cgroupfs',
+  ],
+  ['another release', { wanted: 'v1.35.0+k3s1' }, 'a1: the inventory sets v1.35.0+k3s1'],
+  ['files that were changed', { digests: ['2', '1'] }, 'a1: its configuration changed after it started'],
+])('names %s', (_, more, problem) => {
+  expect(status([view('a1', more)], [node('a1', { Ready: true })]).problems).toContain(problem)
+})
+
+it('names nodes, voters and pods that are not well', () => {
+  const pod = (phase: string, ready: boolean): ClusterItem => ({
+    kind: 'Pod',
+    metadata: { namespace: 'n', name: phase },
+    ...(phase === 'Pending' && { spec: { nodeName: 'a1' } }),
+    status: { phase, containerStatuses: [{ ready }] },
+  })
+  const items = [
+    node('s1', { Ready: false, EtcdIsVoter: false }, { spec: { unschedulable: true } }),
+    node('old', { Ready: true }),
+  ]
+  const pods = [pod('Succeeded', false), pod('Running', false), pod('Pending', false)]
+  const state = status([view('s1')], [...items, ...pods])
+  expect(state.problems).toEqual([
+    's1: NotReady',
+    's1: does not vote',
+    's1: cordoned',
+    'node old is not in the inventory',
+    'pod n/Running: not ready',
+    'pod n/Pending: Pending',
+  ])
+  expect(statusRows(state)[1]).toEqual(['s1', 'etcd', 'NotReady,cordoned', release, 'learns', '-'])
+  expect(statusLines(state, { asked: true, database: false })).toEqual([
+    'nodes: 1 of 2 are Ready',
+    'etcd: 0 of 1 members vote (quorum: 1)',
+    'pods: 2 not running',
+    'cgroup driver: systemd',
+    'firewall: none',
+    'problems:',
+    '  s1: NotReady',
+    '  s1: does not vote',
+    '  s1: cordoned',
+    '  node old is not in the inventory',
+    '  pod n/Running: not ready',
+    '  pod n/Pending: Pending on a1',
+  ])
+})
+
+it('does not call servers dead that --limit leaves out', () => {
+  const state = status([view('a1')], null, false)
+  expect(state.problems).toEqual([])
+  expect(statusLines(state, { asked: false, database: false })[0]).toMatch(/--limit excludes all servers/)
+  expect(status([view('s1')], null).problems).toEqual(['no server answers'])
+  const stopped = view('s1', { look: look('s1').replace('state active', 'state inactive') })
+  expect(status([stopped, view('a1')], null).problems).toEqual([
+    'no server answers, because k3s is stopped: run start.yaml',
+    's1: k3s is inactive',
+  ])
+})

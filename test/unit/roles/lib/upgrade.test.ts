@@ -1,0 +1,167 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { refusesCgroupV1 } from '../../../../roles/k3s_cluster/lib/cgroups.js'
+import { type ChangeRequest, checkChange, type NodeChange } from '../../../../roles/k3s_upgrade/lib/check.js'
+import { etcdOf, etcdProblem } from '../../../../roles/k3s_upgrade/lib/etcd.js'
+import { notesOn } from '../../../../roles/k3s_upgrade/lib/notes.js'
+import { rollbackProblem } from '../../../../roles/k3s_upgrade/lib/rollback.js'
+import { skewProblems } from '../../../../roles/k3s_upgrade/lib/version-skew.js'
+
+const node: NodeChange = {
+  name: 's1',
+  server: true,
+  etcd: true,
+  agent: true,
+  from: 'v1.33.10+k3s1',
+  to: 'v1.34.8+k3s1',
+  cgroup: 2,
+  kubeletArgs: [],
+  disabled: [],
+}
+const check = (changed: Partial<NodeChange>, more: Partial<ChangeRequest> = {}) =>
+  checkChange({ node: { ...node, ...changed }, servers: [], encryption: 'none', ...more })
+
+describe('the upgrade path of etcd', () => {
+  it.each([
+    ['v1.32.10+k3s1', '3.5.0'],
+    ['v1.32.11+k3s3', '3.5.26'],
+    ['v1.33.7+k3s1', '3.5.21'],
+    ['v1.33.7+k3s3', '3.5.26'],
+    ['v1.33.10+k3s1', '3.5.26'],
+    ['v1.33.11+k3s1', '3.6.7'],
+    ['v1.34.0+k3s1', '3.6.4'],
+    ['v1.36.1+k3s1', '3.6.4'],
+    ['v1.36.2+k3s1', '3.6.12'],
+    ['v1.37.1+k3s1', '3.7.0'],
+  ])('%s has etcd %s or its kind', (release, etcd) => {
+    expect(etcdOf(release)).toBe(etcd)
+  })
+
+  it.each([
+    ['v1.33.6+k3s1', 'v1.34.2+k3s1', 'v1.33.10+k3s1'],
+    ['v1.33.5+k3s1', 'v1.33.12+k3s1', 'v1.33.10+k3s1'],
+    ['v1.32.9+k3s1', 'v1.33.11+k3s1', 'v1.33.10+k3s1'],
+    ['v1.36.1+k3s1', 'v1.37.0+k3s1', 'v1.36.4+k3s1'],
+  ])('goes from %s to %s through %s', (from, to, through) => {
+    expect(etcdProblem(from, to)).toContain(`Upgrade all servers to ${through} first`)
+    expect(check({ from, to }).problems.join()).toContain(through)
+    expect(etcdProblem(from, through)).toBeUndefined()
+    expect(etcdProblem(through, to)).toBeUndefined()
+  })
+
+  it.each([
+    ['v1.33.7+k3s3', 'v1.34.3+k3s3'],
+    ['v1.33.5+k3s1', 'v1.33.10+k3s1'],
+    ['v1.34.2+k3s1', 'v1.35.0+k3s1'],
+    ['v1.36.2+k3s1', 'v1.37.1+k3s1'],
+  ])('is open from %s to %s', (from, to) => {
+    expect(etcdProblem(from, to)).toBeUndefined()
+  })
+
+  it('does not concern servers with another database, agents, and an upgrade that has begun', () => {
+    const old = { from: 'v1.33.6+k3s1', to: 'v1.34.2+k3s1' }
+    expect(check({ ...old, etcd: false }).problems).toEqual([])
+    expect(check({ ...old, from: null }).problems).toEqual([])
+    const done = { name: 's2', from: old.to, to: old.to }
+    expect(check(old, { servers: [done] }).problems).toEqual([])
+  })
+})
+
+describe('what a release asks of a node', () => {
+  it('is cgroup v2, or an argument of kubelet, from v1.35 on', () => {
+    const old = { cgroup: 1, from: 'v1.34.8+k3s1', to: 'v1.35.0+k3s1' } as const
+    const [problem = ''] = check(old).problems
+    expect(problem).toMatch(/s1: .*systemd\.unified_cgroup_hierarchy=1.*fail-cgroupv1=false.*kubelet-arg/)
+    expect(check({ ...old, from: null }).problems).toEqual([problem])
+    expect(check({ ...old, kubeletArgs: ['fail-cgroupv1=false'] }).problems).toEqual([])
+    expect(check({ ...old, agent: false }).problems).toEqual([])
+    expect(check({ ...old, cgroup: 2 }).problems).toEqual([])
+    expect(check({ ...old, to: 'v1.34.9+k3s1' }).problems).toEqual([])
+  })
+
+  it.each([
+    [['fail-cgroupv1=false'], false],
+    [['--fail-cgroupv1=0', 'max-pods=200'], false],
+    [['fail-cgroupv1=false', 'fail-cgroupv1=true'], true],
+    [['fail-cgroupv1'], true],
+    [['config=/etc/kubelet.yaml'], false],
+    [['config-dir=/etc/kubelet.d', 'fail-cgroupv1=True'], true],
+  ])('is not refused where kubelet is told to accept it, or may be: %j', (args, refuses) => {
+    expect(refusesCgroupV1('v1.35.5+k3s1', args)).toBe(refuses)
+  })
+
+  it('is told once, by the upgrade that reaches it', () => {
+    const told = (from: string | null, to: string, disabled: string[] = []) =>
+      notesOn({ ...node, from, to, disabled }).warnings.join()
+    expect(told('v1.36.1+k3s1', 'v1.36.3+k3s1')).toContain('kubernetesIngressNGINX')
+    expect(told('v1.36.2+k3s1', 'v1.36.3+k3s1')).toBe('')
+    expect(told('v1.36.4+k3s1', 'v1.37.0+k3s1')).toContain('Gateway API')
+    expect(told('v1.36.1+k3s1', 'v1.37.0+k3s1', ['traefik'])).toBe('')
+    expect(told(null, 'v1.37.0+k3s1')).toBe('')
+  })
+})
+
+describe('version skew', () => {
+  const release = fc
+    .tuple(fc.integer({ min: 28, max: 37 }), fc.nat({ max: 12 }))
+    .map(([minor, patch]) => `v1.${minor}.${patch}+k3s1`)
+  const minor = (version: string) => Number(version.split('.')[1])
+
+  it('allows servers one minor apart, and agents that are not newer and at most three older', () => {
+    fc.assert(
+      fc.property(release, release, fc.boolean(), (to, others, server) => {
+        const apart = minor(others) - minor(to)
+        const newer =
+          apart < 0 || (apart === 0 && Number(to.split(/[.+]/)[2]) > Number(others.split(/[.+]/)[2]))
+        const allowed = server ? Math.abs(apart) <= 1 : !newer && apart <= 3
+        const other = { name: 's2', from: others, to: others }
+        expect(skewProblems({ name: 'n', from: null, to, server }, [other]).length === 0).toBe(allowed)
+      }),
+    )
+  })
+
+  it('names the way for a server that would skip a minor or go back', () => {
+    expect(check({ from: 'v1.33.10+k3s1', to: 'v1.35.0+k3s1' }).problems[0]).toContain(
+      'upgrade to v1.34 first',
+    )
+    expect(check({ from: 'v1.34.2+k3s1', to: 'v1.34.1+k3s1' }).problems[0]).toContain('restore.yaml')
+  })
+})
+
+describe('the place of a host in the cluster', () => {
+  const place: NonNullable<ChangeRequest['place']> = {
+    installed: 'server',
+    running: true,
+    first: false,
+    runningServers: ['s2'],
+    clusterNodes: ['s1', 's2'],
+    node: 's1',
+    nodeId: false,
+  }
+  it.each<[Partial<typeof place>, boolean, RegExp[]]>([
+    [{}, true, []],
+    [{ installed: null, running: false, clusterNodes: [] }, true, []],
+    [{ installed: null, running: false, first: true }, true, [/would create a second cluster next to s2/]],
+    [{ clusterNodes: ['x1', 'x2'] }, true, [/is a server of another cluster: reset it first/]],
+    [{ clusterNodes: ['x1', 'x2'], node: null }, true, []],
+    [{}, false, [/is installed as server and cannot become an agent/]],
+    [{ installed: 'agent' }, true, [/is installed as agent and cannot become a server/]],
+    [{ nodeId: true }, true, [/with-node-id.*use node-name instead/]],
+  ])('is checked: %j', (given, server, expected) => {
+    const { problems } = check({ server, from: null, to: null }, { place: { ...place, ...given } })
+    expect(problems).toEqual(expected.map((text) => expect.stringMatching(text)))
+  })
+})
+
+describe('a way back to the old release', () => {
+  it.each([
+    [true, 'v1.34.8+k3s1', 'v1.34.7+k3s1', true],
+    [true, 'v1.34.8+k3s1', 'v1.33.11+k3s1', false],
+    [true, 'v1.33.12+k3s1', 'v1.33.10+k3s1', false],
+    [false, 'v1.34.8+k3s1', 'v1.33.10+k3s1', true],
+  ])('server: %s, from %s to %s: %s', (server, from, to, possible) => {
+    const problem = rollbackProblem(server, from, to)
+    expect(problem === undefined).toBe(possible)
+    if (!possible) expect(problem).toContain('restore.yaml')
+  })
+})

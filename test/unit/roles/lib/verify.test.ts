@@ -1,0 +1,136 @@
+import { execFile } from 'node:child_process'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { promisify } from 'node:util'
+import { describe, expect, it } from 'vitest'
+import { k3sVerifyModule } from '../../../../roles/k3s_verify/library/k3s_verify.js'
+
+const node = (name: string, address: string, ready = 'True') => ({
+  kind: 'Node',
+  metadata: { name, labels: { 'kubernetes.io/os': 'linux' } },
+  status: {
+    addresses: [{ type: 'InternalIP', address }],
+    conditions: [{ type: 'Ready', status: ready }],
+  },
+})
+const nodes = [node('s1', '192.0.2.1'), node('a1', '192.0.2.2')]
+const pod = (app: string, nodeName: string, status: object) => ({
+  kind: 'Pod',
+  metadata: { name: `${app}-${nodeName}`, labels: { app } },
+  spec: { nodeName },
+  status,
+})
+const servers = [
+  pod('server', 's1', { phase: 'Running', podIP: '10.42.0.5' }),
+  pod('server', 'a1', { phase: 'Running', podIP: '10.42.1.5' }),
+]
+const service = {
+  kind: 'Service',
+  metadata: { name: 'server', namespace: 'verify' },
+  spec: { clusterIP: '10.43.0.9', ports: [{ port: 8080, nodePort: 30123 }] },
+}
+const ended = (message: string, exitCode: number) => ({
+  phase: exitCode === 0 ? 'Succeeded' : 'Failed',
+  containerStatuses: [{ state: { terminated: { message, exitCode } } }],
+})
+
+interface Created {
+  readonly kind: string
+  readonly spec: {
+    readonly nodeName: string
+    readonly containers: readonly [
+      { readonly command: string[]; readonly env: { name: string; value: string }[] },
+    ]
+  }
+}
+/** What the module says at a stage, for objects that the cluster has by then. */
+function verify(stage: string, objects: readonly object[], more: object = {}) {
+  const args = k3sVerifyModule.args.parse({
+    stage,
+    namespace: 'verify',
+    image: 'busybox',
+    checks: ['pods', 'services', 'names', 'node-ports'],
+    network: { api_server: true, etcd: true, agent: true },
+    nodes,
+    objects,
+    ...more,
+  })
+  return (k3sVerifyModule.run(args, {} as never) as { fields: { objects: Created[]; problems: string[] } })
+    .fields
+}
+
+it('starts a pod on every node that is Ready', () => {
+  const { objects } = verify('servers', [], { nodes: [...nodes, node('a2', '192.0.2.3', 'Unknown')] })
+  expect(objects.map(({ kind }) => kind)).toEqual(['Namespace', 'ServiceAccount', 'Service', 'Pod', 'Pod'])
+  expect(objects.slice(3).map(({ spec }) => spec.nodeName)).toEqual(['s1', 'a1'])
+})
+
+it('lets each node ask every pod, the service by address and name, and its port on each node', () => {
+  const { objects } = verify('clients', [...servers, service])
+  expect(objects.map(({ spec }) => spec.nodeName)).toEqual(['s1', 'a1'])
+  expect(objects[0]!.spec.containers[0].env.find(({ name }) => name === 'PROBES')?.value.split(' ')).toEqual([
+    's1,http://10.42.0.5:8080/',
+    'a1,http://10.42.1.5:8080/',
+    '-,http://10.43.0.9:8080/',
+    '-,http://server.verify.svc.cluster.local:8080/',
+    '-,http://192.0.2.1:30123/',
+    '-,http://192.0.2.2:30123/',
+  ])
+})
+
+describe('the result', () => {
+  const result = (...clients: readonly object[]) =>
+    verify('result', [...servers, service, ...clients]).problems
+
+  it('has no problems where every request was answered', () => {
+    expect(
+      result(pod('client', 's1', ended('passed\n', 0)), pod('client', 'a1', ended('passed\n', 0))),
+    ).toEqual([])
+  })
+
+  it('names the nodes between which something fails, and where to look', () => {
+    expect(result(pod('client', 's1', ended('1\n3\n5\n', 1)), pod('client', 'a1', ended('2\n', 1)))).toEqual([
+      'pods on s1 cannot reach pods on a1 (10.42.1.5:8080): check 8472/udp between these nodes',
+      'pods on s1 cannot resolve server.verify.svc.cluster.local: check CoreDNS',
+      'pods on s1 cannot reach the node port 192.0.2.2:30123 of a1',
+      'pods on a1 cannot reach services (10.43.0.9:8080): check kube-proxy on a1',
+    ])
+  })
+
+  it('tells why pods do not start, and what that leaves open', () => {
+    const waiting = { reason: 'ImagePullBackOff', message: 'Back-off pulling image "busybox"' }
+    const pods = [pod('server', 's1', { phase: 'Pending', containerStatuses: [{ state: { waiting } }] })]
+    expect(verify('result', [...pods, service], { checks: ['pods'] }).problems).toEqual([
+      's1 does not start pods: Back-off pulling image "busybox"',
+      'not checked: connections between pods',
+    ])
+  })
+})
+
+it('the pods do what they say: one answers with its node, the other reports the requests that fail', async () => {
+  const answering = createServer(({ url }, response) => response.end(url === '/' ? 's1' : ''))
+  await new Promise<void>((done) => answering.listen(0, '127.0.0.1', done))
+  const own = `http://127.0.0.1:${(answering.address() as AddressInfo).port}/`
+  const { objects } = verify('clients', [...servers, service])
+  const script = objects[0]!.spec.containers[0].command[2]!.replaceAll('>/dev/termination-log', '')
+    .replaceAll('/tmp/failed', '"$FAILED"')
+    .replace('for pause in 1 2 4 0', 'for pause in 0')
+  const run = async (PROBES: string) => {
+    const env = {
+      PATH: process.env.PATH,
+      PROBES,
+      FAILED: `/tmp/tsplay-verify-${process.pid}-${PROBES.length}`,
+    }
+    const text = `${script.replace(/exit 1/, 'rm -f "$FAILED"; exit 1')}`
+    return promisify(execFile)('busybox', ['sh', '-c', text], { env }).catch((error) => error)
+  }
+  try {
+    expect(await run(`s1,${own} -,${own}`)).toMatchObject({ stdout: 'passed\n' })
+    expect(await run(`s1,${own} a1,${own} -,${own}nothing`)).toMatchObject({
+      code: 1,
+      stdout: '1\n2\n',
+    })
+  } finally {
+    answering.close()
+  }
+})
