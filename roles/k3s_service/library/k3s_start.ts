@@ -100,21 +100,26 @@ export const k3sStart = defineModule({
   probe: (host, args: Args) => service.probe(host, asService(args)),
   diff(args, state) {
     const change = service.diff(asService(args), state)
-    // A start that waits for ever is still under way: only a restart reads the files anew.
+    // A start that hangs still counts as running: only a restart reads the files again.
     const isDown =
       state.kind === 'systemd'
         ? ['inactive', 'failed'].includes(state.unit.status.ActiveState ?? '')
         : state.service.status === 'stopped'
+    // `service` counts such a unit as started. Its node may be Ready before k3s has finished, or k3s may never finish.
+    if (!change && state.kind === 'systemd' && state.unit.status.ActiveState === 'activating')
+      return { summary: [`wait for the start of ${args.unit}.service`], differences: [], data: 'wait' }
     return change && { ...change, data: args.restart && !isDown ? 'restart' : 'start' }
   },
-  async apply(host, { unit, timeout }, { data: verb }) {
+  async apply(host, { unit, timeout }, { data: action }) {
+    // systemd joins a start to the one that is under way.
+    const verb = action === 'wait' ? 'start' : action
     const { final, lasting, passing } = logPatterns
     const values = { unit, verb, limit: `${Math.ceil(timeout)}`, final, lasting, passing }
     const completed = await host.run(
       script({ ...values, ...logValues }, { timeoutMs: (timeout + 60) * 1000 }),
     )
     const [outcome = '', ...log] = outputText(completed.stdout).split('\n')
-    if (outcome === 'started') return { began: Number(log[0]) }
+    if (outcome === 'started') return action === 'wait' ? {} : { began: Number(log[0]) }
     const found = readLog(log.join('\n'))
     const how = endings[outcome]?.(timeout) ?? outputText(completed.stderr)
     // The role prints the whole log: it also reports nodes that start and do not become Ready.

@@ -6,6 +6,24 @@
   args: { unit: case, timeout: 30 }
   expect: { change: [enable case.service, start case.service] }
   verify: systemctl is-active case && systemctl is-enabled case
+- name: a start that is under way
+  needs: systemd
+  setup: |
+    cat >/etc/systemd/system/case.service <<'EOF'
+    [Service]
+    Type=notify
+    NotifyAccess=all
+    ExecStart=/bin/sh -c 'until pgrep -fx "systemctl start -- case"; do sleep 0.2; done; systemd-notify --ready; sleep 1000'
+    [Install]
+    WantedBy=multi-user.target
+    EOF
+    systemctl daemon-reload
+    systemctl enable --now --no-block case
+    until [ "$(systemctl is-active case)" = activating ]; do sleep 0.1; done
+  cleanup: systemctl disable --now case; rm /etc/systemd/system/case.service; systemctl daemon-reload
+  args: { unit: case, timeout: 30 }
+  expect: { change: [wait for the start of case.service] }
+  verify: systemctl is-active case
 - name: a unit file that systemd has not read again
   needs: systemd
   setup: |
