@@ -8,12 +8,14 @@
 # A server stops before its member leaves etcd: a k3s that still runs would join again. A node that cannot leave works as before.
 - name: Remove the nodes
   block:
-    # All of them first: pods that leave one node must not move to the next.
+    # All of them first: pods that leave one node must not move to the next. A single node is cordoned by its drain, so that a
+    # kill at any time uncordons it.
     - name: Cordon the nodes
       k8s_node: { name: <%= item %>, schedulable: false, uncordon_if_killed: <%= k3s_drained_names %>, kubectl: <%= k3s_kubectl %> }
       delegate_to: <%= k3s_removal.api_host %>
       loop: <%= k3s_drained_names %>
       run_once: true
+      when: k3s_removal_drains.length > 1
 
     - name: Drain the nodes
       k8s_node: { name: <%= item.name %>, drain: <%= item.drain %>, uncordon_if_killed: <%= k3s_drained_names %>, kubectl: <%= k3s_kubectl %> }
