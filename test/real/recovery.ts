@@ -38,7 +38,7 @@ async function goBack(cluster: Cluster, source: string): Promise<void> {
 export async function backup(cluster: Cluster): Promise<void> {
   if (cluster.topology.datastore !== 'external') return void (await cluster.play('backup', 'sqlite=stop'))
   await cluster.refuses(/Back up the database with its own tools.*server\/token/, 'backup')
-  await cluster.refuses(/restore the database with its own tools/, 'restore', 'snapshot=latest')
+  await cluster.refuses(/with its own tools, move server\/cred and server\/tls/, 'restore', 'snapshot=latest')
   await cluster.sh(databaseHost, 'runuser -u postgres -- pg_dump --clean k3s >/root/k3s.sql')
   writeFileSync(join(cluster.dir, 'token'), await password(cluster))
 }
@@ -47,7 +47,8 @@ export async function backup(cluster: Cluster): Promise<void> {
 async function restoreDatabase(cluster: Cluster): Promise<void> {
   await cluster.play('stop')
   await cluster.sh(databaseHost, 'runuser -u postgres -- psql -q -v ON_ERROR_STOP=1 k3s </root/k3s.sql')
-  await cluster.onAll(`mv ${server}/cred ${server}/cred.old`, cluster.topology.servers)
+  // Both: k3s writes the kubeconfigs in cred only together with new certificates.
+  await cluster.onAll(`cd ${server} && mv cred tls "$(mktemp -d)"`, cluster.topology.servers)
   cluster.set({ token: readFileSync(join(cluster.dir, 'token'), 'utf8') })
   await cluster.play('cluster')
 }

@@ -17,7 +17,7 @@ export const k3sRestoreProblem = pure(
     if (input.k3s_external_database)
       return (
         'this cluster stores its data in an external database: run stop.yaml, restore the database with its own tools, ' +
-        'move server/cred of the data directory aside on each server, set the token of that time in the inventory, and run cluster.yaml'
+        'move server/cred and server/tls of the data directory aside on each server, set the token of that time in the inventory, and run cluster.yaml'
       )
     if ([input.backup, input.from, input.snapshot].filter((source) => source !== null).length !== 1)
       return 'add one of -e backup=DIRECTORY, -e snapshot=NAME (or latest), and -e from=SERVER if too few servers remain'
