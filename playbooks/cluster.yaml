@@ -27,6 +27,9 @@
     - include_role: { name: k3s_cluster, tasks_from: start-together }
       when: k3s_is_server && k3s_majority_stopped
 
+    - include_role: { name: k3s_binary, tasks_from: unpack }
+      when: k3s_starts_early
+
     - name: Select the nodes of a new cluster
       group_by: { key: k3s_new_cluster }
       when: k3s_starts_early

@@ -23,3 +23,5 @@ k3s_is_release: >-
 # The files of the release, and their places on the host.
 k3s_release_copies: >-
   <%= k3sReleaseCopies({ k3s_files_of_release, k3s_release_path, k3s_is_release, k3s_images, k3s_data_dir, k3s_bin_dir }) %>
+
+k3s_unpack_arguments: [--quiet, --collect, '--setenv=K3S_DATA_DIR=<%= k3s_data_dir %>', <%= k3s_binary_path %>, kubectl, version, --client]
