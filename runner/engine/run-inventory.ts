@@ -1,5 +1,4 @@
 import { type Diagnostic, formatDiagnostic, InputError } from '../errors.js'
-import { noteAnyChange } from '../expression/variable-changes.js'
 import { type Addition, type LoadedInventory, readHostKey } from '../inventory/index.js'
 import { ModuleFailure } from '../modules/kit/module.js'
 import { createHostRun, type HostRun } from './host/host.js'
@@ -22,7 +21,6 @@ export function createLiveInventory(loaded: LoadedInventory, hosts: Map<string, 
   const take = (change: (report: (diagnostic: Diagnostic) => void) => LoadedInventory): void => {
     current = withoutMistakes(change)
     hasChanged = true
-    noteAnyChange()
     for (const name of current.hosts.keys()) if (!hosts.has(name)) hosts.set(name, createHostRun(name))
   }
   return {

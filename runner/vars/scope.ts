@@ -8,18 +8,9 @@ import {
 } from '../expression/compiled.js'
 import type { RoleFunctions } from '../expression/functions.js'
 import { hostVarsName, ownFactsName } from '../expression/javascript/names.js'
-import {
-  type Finding,
-  looked,
-  type Memory,
-  markVolatile,
-  noDependencies,
-  type Origins,
-  remembered,
-} from '../expression/variable-cache.js'
+import { looked, type Memory, markVolatile, remembered } from '../expression/variable-cache.js'
 import { type Layer, rankOf, type Variable } from './layers.js'
 import { factsName } from './magic.js'
-import type { SharedValues } from './shared-values.js'
 import { type Definition, newStack, type Stack, stackOf } from './stack.js'
 import { typedValue, type ValueType } from './typed.js'
 
@@ -38,15 +29,11 @@ export interface HostScope extends Scope {
    * makes one for each item.
    */
   extend(layers: readonly Layer[]): HostScope
-  /** Adds what a variable was computed from, if nothing else makes it another one. */
-  trace(name: string, origins: Origins): boolean
 }
 
 /** The magic variables that there are, and how each is computed. */
 export type Magic = Pick<ReadonlyMap<string, () => unknown>, 'get' | 'has'> & {
   keys(): Iterable<string>
-  /** Whether its value is the same in all scopes that share their values. */
-  isStable?(name: string): boolean
 }
 
 /** Told each variable that is asked for; `allNames` where it was asked which there are. It may refuse by an EvaluationError. */
@@ -78,7 +65,6 @@ export interface ScopeSource extends Calls {
   readonly onComputed?: ((name: string, value: unknown) => void) | undefined
   /** What tasks have set: a layer of its own, since it is another after most tasks. */
   readonly set?: Layer['vars'] | undefined
-  readonly shared?: SharedValues | undefined
 }
 
 export function createSharingScope(source: ScopeSource): HostScope {
@@ -86,17 +72,12 @@ export function createSharingScope(source: ScopeSource): HostScope {
 }
 
 const setRank = rankOf('set-fact')
-const absent: Finding = { known: undefined, dependencies: noDependencies, isStable: true }
 
 /** A scope, or one that extends another: then it has the layers that were added, and the source of the first one. */
 class VariableScope implements HostScope {
-  private readonly values = new Map<string, Finding>()
+  private readonly values = new Map<string, Known | undefined>()
   private active: string[] | undefined
   private known: ReadonlySet<string> | undefined
-  /** Names whose shared values do not hold here, and when that was found out. */
-  private other: { readonly names: ReadonlySet<string>; readonly additions: number } | undefined
-  /** Variables that `onVariable` was told of since others were computed from them. */
-  private told: Set<string> | undefined
 
   constructor(
     private readonly source: ScopeSource,
@@ -116,9 +97,9 @@ class VariableScope implements HostScope {
     const { onVariable } = this.source
     try {
       onVariable?.(name)
-      const finding = this.find(name)
-      if (name !== hostVarsName) looked(this, name, finding)
-      return finding.known
+      const known = this.find(name)
+      if (name !== hostVarsName) looked(this, name, known)
+      return known
     } catch (error) {
       // An expression may get over it.
       markVolatile()
@@ -161,107 +142,31 @@ class VariableScope implements HostScope {
     return this.extend([{ name: origin.layer, vars }])
   }
 
-  trace(name: string, origins: Origins, seen: Set<string> = new Set()): boolean {
-    const { dependencies, isStable, others } = this.find(name)
-    if (!isStable || this.source.magic.isStable?.(name) !== true) return false
-    origins.names.add(name)
-    seen.add(name)
-    for (const each of others ?? []) origins.others.add(each)
-    for (const dependency of dependencies)
-      if (
-        dependency.host === undefined &&
-        !seen.has(dependency.name) &&
-        !this.trace(dependency.name, origins, seen)
-      )
-        return false
-    return true
-  }
-
-  /** What another scope has found that sees the same. */
-  private sharedFor(name: string): Finding | undefined {
-    const { shared, set, onVariable } = this.source
-    const found = shared?.get(name)
-    if (!found || !shared!.holdFor(set)) return undefined
-    if (this.parent && this.isOther(name, shared!)) return undefined
-    if (onVariable && found.dependencies.length > 0) this.tell(found, shared!, onVariable)
-    return found
-  }
-
-  /** Whether a name, or what its value was computed from, is defined by the layers that were added. */
-  private isOther(name: string, shared: SharedValues): boolean {
-    if (this.other?.additions !== shared.additions)
-      this.other = { names: shared.dependents(this.addedNames()), additions: shared.additions }
-    return this.other.names.has(name)
-  }
-
-  private *addedNames(): Generator<string> {
-    for (let scope: VariableScope | undefined = this; scope?.added; scope = scope.parent)
-      for (const layer of scope.added.layers) yield* layer.vars.keys()
-  }
-
-  /** What a value was computed from counts as asked for. */
-  private tell({ dependencies, others = [] }: Finding, shared: SharedValues, onVariable: OnVariable): void {
-    this.told ??= new Set()
-    for (const { names } of others)
-      for (const name of names) {
-        if (this.told.has(name)) continue
-        onVariable(name)
-        this.told.add(name)
-      }
-    for (const { name } of dependencies) {
-      if (this.told.has(name)) continue
-      onVariable(name)
-      this.told.add(name)
-      const inner = shared.get(name)
-      if (inner) this.tell(inner, shared, onVariable)
-    }
-  }
-
-  private compute(name: string): Finding {
-    const finding = this.magicOf(name) ?? this.valueOf(name)
-    const { shared, set } = this.source
-    if (finding.isStable && shared?.holdFor(set)) shared.add(name, finding)
-    else this.values.set(name, finding)
-    return finding
+  private find(name: string): Known | undefined {
+    if (!this.values.has(name)) this.values.set(name, this.magicOf(name) ?? this.valueOf(name))
+    return this.values.get(name)
   }
 
   /** Magic variables are computed once for a scope and those that extend it. */
-  private magicOf(name: string): Finding | undefined {
+  private magicOf(name: string): Known | undefined {
     const { magic } = this.source
     if (this.parent) return magic.has(name) ? this.parent.find(name) : undefined
     const compute = magic.get(name)
-    if (!compute) return undefined
-    return {
-      known: { value: compute() },
-      dependencies: noDependencies,
-      isStable: magic.isStable?.(name) ?? false,
-    }
+    return compute && { value: compute() }
   }
 
-  private find(name: string): Finding {
-    return this.values.get(name) ?? this.sharedFor(name) ?? this.compute(name)
-  }
-
-  private valueOf(name: string): Finding {
-    // It is defined under another name, by which shared values would be kept.
-    const isOwnFacts = name === ownFactsName
-    const definition = this.definitionOf(isOwnFacts ? factsName : name)
-    if (!definition) return isOwnFacts ? { ...absent, isStable: false } : absent
-    const { variable } = definition
+  private valueOf(name: string): Known | undefined {
+    const variable = this.definitionOf(name === ownFactsName ? factsName : name)?.variable
+    if (!variable) return undefined
     const { constant } = variable.value
-    const found = constant
-      ? { known: constant, dependencies: noDependencies, isStable: true }
-      : this.guarded(name, variable)
-    if (!constant) this.source.onComputed?.(name, found.known!.value)
-    const type = typeof found.known!.value === 'string' ? this.typeOf(name) : undefined
-    const isStable = found.isStable && !isOwnFacts && !this.adds(name)
-    if (!type && isStable === found.isStable) return found
-    const known = type ? { value: typedValue(found.known!.value, type) } : found.known
-    return { ...found, known, isStable }
+    const known = constant ?? this.guarded(name, variable)
+    if (!constant) this.source.onComputed?.(name, known.value)
+    const type = typeof known.value === 'string' ? this.typeOf(name) : undefined
+    return type ? { value: typedValue(known.value, type) } : known
   }
 
   /** Evaluates a variable; if it needs itself, tells by which way. */
-  private guarded(name: string, variable: Variable): Finding {
+  private guarded(name: string, variable: Variable): Known {
     this.active ??= []
     const { active } = this
     const start = active.indexOf(name)
@@ -273,15 +178,10 @@ class VariableScope implements HostScope {
     try {
       const { memory } = this.source
       if (memory) return remembered(memory, variable, this, () => variable.value.evaluate(this))
-      return { known: knownAs(variable.value.evaluate(this)), dependencies: noDependencies, isStable: false }
+      return knownAs(variable.value.evaluate(this))
     } finally {
       active.pop()
     }
-  }
-
-  /** Whether this scope defines a name otherwise than the first one. */
-  private adds(name: string): boolean {
-    return this.added !== undefined && (this.added.winnerOf(name) !== undefined || this.parent!.adds(name))
   }
 
   private definitionOf(name: string): Definition | undefined {

@@ -1,37 +1,10 @@
 import type { HostStats, TaskStatus } from '../../events.js'
 import type { Compiled } from '../../expression/compiled.js'
 import { HostMemory } from '../../expression/variable-cache.js'
-import { noteAnyChange, noteChange } from '../../expression/variable-changes.js'
 import type { Resource } from '../../modules/kit/module.js'
-import type { Play, RoleInfo, Task } from '../../plan/plays.js'
+import type { RoleInfo, Task } from '../../plan/plays.js'
 import type { Layer, Variable } from '../../vars/layers.js'
-import { factsName } from '../../vars/magic.js'
-import type { SharedValues } from '../../vars/shared-values.js'
-import type { Stack } from '../../vars/stack.js'
 import { emptyStats } from './stats.js'
-
-/** What decides which variables a task sees, beside those that tasks have set. */
-export interface SeenFrom {
-  readonly layers: readonly Layer[]
-  readonly ofIncludes: readonly Layer[]
-  readonly role: RoleInfo | undefined
-  readonly environment: readonly Compiled[]
-  readonly play: Play
-  readonly playVars: ReadonlyMap<string, unknown>
-  readonly allHosts: readonly string[]
-  readonly inventory: object
-  readonly facts: HostRun['facts']
-  readonly failure: Failure | undefined
-  readonly included: Layer['vars']
-  readonly exposed: number
-}
-
-/** The definitions that are seen from there, and the values that were computed from them. */
-export interface HostContext {
-  readonly seen: SeenFrom
-  readonly stack: Stack
-  readonly values: SharedValues
-}
 
 /** A change that check mode only predicted. */
 export interface PlannedChange {
@@ -46,7 +19,7 @@ export type HostState = 'active' | 'finished' | 'failed' | 'unreachable'
 export interface HostRun {
   readonly name: string
   state: HostState
-  /** What `setup` found: set by `setFacts`. */
+  /** What `setup` found. */
   facts?: Readonly<Record<string, unknown>> | undefined
   /** Which groups of facts those are. */
   readonly factGroups: Set<string>
@@ -56,10 +29,8 @@ export interface HostRun {
   included: Layer['vars']
   /** Values of variables that were computed for it, wherever they stand. */
   readonly computed: HostMemory
-  /** Variables of roles that were included with `public: true`, to the end of the play: set by `exposeVariables`. */
+  /** Variables of roles that were included with `public: true`, to the end of the play. */
   readonly exposed: Set<Layer>
-  /** Those of its latest scopes, the last one first. */
-  readonly contexts: HostContext[]
   /** Roles of this play, by the keys of their asks: of which a task was not skipped, and which were gone through. */
   readonly roles: { readonly begun: Set<string>; readonly done: Set<string> }
   /** Handlers that a change has called for. */
@@ -93,7 +64,6 @@ export function createHostRun(name: string): HostRun {
     included: new Map(),
     computed: new HostMemory(),
     exposed: new Set(),
-    contexts: [],
     roles: { begun: new Set(), done: new Set() },
     notified: new Set(),
     planned: [],
@@ -103,24 +73,11 @@ export function createHostRun(name: string): HostRun {
 }
 
 export function setVariable(host: HostRun, name: string, value: Compiled): void {
-  noteChange(name)
   host.variables = new Map(host.variables).set(name, { value, origin: { layer: 'set-fact' } })
 }
 
 export function includeVariables(host: HostRun, more: Iterable<readonly [string, Variable]>): void {
-  noteAnyChange()
   host.included = new Map([...host.included, ...more])
-}
-
-export function setFacts(host: HostRun, facts: HostRun['facts']): void {
-  noteChange(factsName)
-  host.facts = facts
-}
-
-/** To the end of the play. */
-export function exposeVariables(host: HostRun, layers: readonly Layer[]): void {
-  if (layers.length > 0) noteAnyChange()
-  for (const layer of layers) host.exposed.add(layer)
 }
 
 /** A role has begun on a host with its first task that was neither left out nor without a connection. */

@@ -6,7 +6,7 @@ import type { Include, Included } from '../../plan/plays.js'
 import type { Layer } from '../../vars/layers.js'
 import type { HostScope } from '../../vars/scope.js'
 import type { Batch, Run } from '../context.js'
-import { beginRole, exposeVariables, type HostRun, setVariable } from '../host/host.js'
+import { beginRole, type HostRun, setVariable } from '../host/host.js'
 import { countResult } from '../host/stats.js'
 import { failedItem } from '../task/item.js'
 import { firstFalse } from '../task/keywords.js'
@@ -96,7 +96,7 @@ function roundOf(
   layers: readonly Layer[],
 ): Iteration {
   const included = include.load ? loaded(include.load, scope) : include
-  exposeVariables(host, included.exposes)
+  for (const layer of included.exposes) host.exposed.add(layer)
   hide(included.secrets, layers)
   return { layers, children: included.children }
 }

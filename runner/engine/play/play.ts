@@ -1,5 +1,4 @@
 import { type Compiled, constant, EvaluationError, type Scope } from '../../expression/compiled.js'
-import { noteAnyChange } from '../../expression/variable-changes.js'
 import { resolvePattern } from '../../inventory/index.js'
 import { factGroups, groupsOf } from '../../modules/facts/groups.js'
 import type { HostOrder, Play, Task } from '../../plan/plays.js'
@@ -90,7 +89,6 @@ export async function runPlay(
   )
   const runOne: RunBatch = (view, batch) => runBatch(view, batch, controllers)
   const aborted = cut === undefined || (await runBatches(run, batches, runOne))
-  noteAnyChange()
   for (const host of names.map((name) => run.hosts.get(name)!)) {
     if (host.state === 'finished') host.state = 'active'
     host.stopping = false

@@ -3,7 +3,7 @@ import { factModules } from '../../modules/facts/groups.js'
 import type { Meta, Task } from '../../plan/plays.js'
 import type { Batch, Run } from '../context.js'
 import type { ControllerFactory } from '../controller.js'
-import { beginRole, type HostRun, includeVariables, isLost, setFacts, setVariable } from '../host/host.js'
+import { beginRole, type HostRun, includeVariables, isLost, setVariable } from '../host/host.js'
 import { countResult } from '../host/stats.js'
 import type { Limit } from '../limits.js'
 import { fingerprintOf } from '../resume/fingerprint.js'
@@ -154,7 +154,7 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
           }
         if (what.action.module.name === 'include_vars') includeVariables(host, from.included)
         if (from.facts && factModules.has(what.action.module.name)) {
-          setFacts(host, from.facts)
+          host.facts = from.facts
           for (const group of from.factGroups) host.factGroups.add(group)
         }
         if ((done.result.failed || done.unreachable) && !step.rescuable) host.state = 'failed'

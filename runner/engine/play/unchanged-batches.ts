@@ -2,7 +2,6 @@ import { isDeepStrictEqual } from 'node:util'
 import type { RunEvent } from '../../events.js'
 import { isLazy } from '../../expression/data.js'
 import { hostVarsName } from '../../expression/javascript/names.js'
-import { noteAnyChange } from '../../expression/variable-changes.js'
 import type { Batch, Run } from '../context.js'
 import type { HostRun } from '../host/host.js'
 import type { Progress } from '../resume/progress.js'
@@ -85,7 +84,6 @@ function startOf(batch: Batch): Trial {
       ...host,
       factGroups: new Set(host.factGroups),
       exposed: new Set(host.exposed),
-      contexts: [],
       roles: { begun: new Set(host.roles.begun), done: new Set(host.roles.done) },
       notified: new Set(host.notified),
       planned: [...host.planned],
@@ -158,7 +156,6 @@ function isSame(a: unknown, b: unknown): boolean {
 
 /** What the trial did counts: it is as if the batch had run in its turn. */
 function keep(run: Run, { batch, copies, events, progress }: Trial): void {
-  noteAnyChange()
   for (const [index, host] of batch.hosts.entries()) Object.assign(host, copies[index])
   for (const record of progress) record(run.progress!)
   for (const event of events) run.emit(event)

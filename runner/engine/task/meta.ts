@@ -1,7 +1,7 @@
 import type { Scope } from '../../expression/compiled.js'
 import type { Meta } from '../../plan/plays.js'
 import type { Batch, Run } from '../context.js'
-import { type HostRun, setFacts } from '../host/host.js'
+import type { HostRun } from '../host/host.js'
 import { firstFalse } from './keywords.js'
 
 /** Whether its condition left it out, and whether the host takes no further part. */
@@ -32,7 +32,7 @@ export async function performMeta(
   if (meta.action === 'end_host') host.state = 'finished'
   if (meta.action === 'end_play') batch.end.play = true
   if (meta.action === 'clear_facts') {
-    setFacts(host, undefined)
+    host.facts = undefined
     host.factGroups.clear()
   }
   if (meta.action === 'reset_connection') await run.connections.closeHost(host.name)

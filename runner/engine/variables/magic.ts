@@ -81,21 +81,6 @@ const always: Readonly<Record<AlwaysName, Computed>> = {
   omit: () => omit,
 }
 
-/** Whether a magic variable tells of the role of the task. */
-export const isOfRole = (name: string): boolean => Object.hasOwn(inRole, name)
-
-/** What depends on more than the host's variables, its role and its play, such as on how other hosts stand. */
-const unstable: ReadonlySet<string> = new Set([
-  'hostvars',
-  'ansible_play_name',
-  'ansible_play_hosts',
-  'ansible_play_batch',
-  'play_hosts',
-  'ansible_search_path',
-  'ansible_failed_task',
-  'ansible_failed_result',
-] satisfies MagicName[])
-
 /** The magic variables at a place. Every task makes a scope or two on every host: nothing is computed before it is asked for. */
 export class MagicOfPlace implements Magic, Place {
   constructor(
@@ -132,10 +117,6 @@ export class MagicOfPlace implements Magic, Place {
   keys(): string[] {
     const tables = [always, this.parts.role ? inRole : {}, this.host.failure ? afterFailure : {}]
     return tables.flatMap((table) => Object.keys(table))
-  }
-
-  isStable(name: string): boolean {
-    return !unstable.has(name)
   }
 }
 
@@ -228,7 +209,7 @@ function viewOf({ trial }: Run, host: HostRun, scope: HostScope): object {
     },
     get(name) {
       const value = scope.lookup(name)?.value
-      lookedElsewhere(host.name, name, value, (origins) => scope.trace(name, origins))
+      lookedElsewhere(host.name, name, value)
       trial?.onLook(host.name, (variables) => Reflect.get(variables, name), value)
       return value
     },

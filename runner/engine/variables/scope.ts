@@ -3,18 +3,16 @@ import type { Layer } from '../../vars/layers.js'
 import { createScope, createSharingScope, type HostScope } from '../../vars/scope.js'
 import type { Batch, Run } from '../context.js'
 import type { HostRun } from '../host/host.js'
-import { contextOf } from './contexts.js'
 import { type FilesOfHost, filesOfHost } from './host-vars-files.js'
 import { extraVarsOf, layerOf } from './layers.js'
 import { MagicOfPlace, type ScopeParts } from './magic.js'
+import { stackFor } from './stacks.js'
 
 /** Everything that a task on a host can name. */
 export function taskScope(run: Run, batch: Batch, host: HostRun, parts: ScopeParts = {}): HostScope {
-  const { stack, values } = contextOf(run, batch, host, parts, () => playLayers(run, batch, host))
-  values.follow(host.variables)
   host.computed.latest ??= latestOf(run)
   return createSharingScope({
-    stack,
+    stack: stackFor(run, batch, host, parts, () => playLayers(run, batch, host)),
     magic: new MagicOfPlace(run, batch, host, parts, taskScope),
     memory: host.computed,
     onVariable: run.onVariable,
@@ -22,7 +20,6 @@ export function taskScope(run: Run, batch: Batch, host: HostRun, parts: ScopePar
     functions: run.plan.library.functions,
     onComputed: (name, value) => run.secretNames.has(name) && run.redactor.add(value),
     set: host.variables,
-    shared: values,
   })
 }
 

@@ -2,16 +2,29 @@ import type { Compiled } from '../../expression/index.js'
 import { isSameList, type Layer } from '../../vars/layers.js'
 import { JoinedStack, newStack, type Stack, stackOf } from '../../vars/stack.js'
 import type { Batch, Run } from '../context.js'
-import type { HostRun, SeenFrom } from '../host/host.js'
+import type { HostRun } from '../host/host.js'
 import { environmentLayer, extraVarsOf, layerOf } from './layers.js'
+import type { ScopeParts } from './magic.js'
+
+/** The surroundings of a task that define variables. */
+interface SeenFrom extends Pick<Batch, 'play' | 'playVars'> {
+  readonly layers: readonly Layer[]
+  readonly ofIncludes: readonly Layer[]
+  readonly environment: readonly Compiled[]
+}
+
+const none: readonly never[] = []
+const noValues: Batch['playVars'] = new Map()
 
 /** Everything but what tasks have set. The layers that a host has of its own are not among those that all hosts share. */
 export function stackFor(
   run: Run,
+  { play, playVars }: Batch,
   host: HostRun,
-  seen: SeenFrom,
+  { layers = none, ofIncludes = none, environment = play.keywords.environment }: ScopeParts,
   layersOfPlay: () => readonly Layer[],
 ): Stack {
+  const seen = { play, playVars: playVars.size === 0 ? noValues : playVars, layers, ofIncludes, environment }
   const inventory = stackOf(run.inventory.current.layersFor(host.name))
   const own =
     host.included.size > 0

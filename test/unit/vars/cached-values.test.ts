@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import { compileNode, constant } from '../../../runner/expression/index.js'
 import type { Layer } from '../../../runner/vars/layers.js'
 import { allNames, createSharingScope } from '../../../runner/vars/scope.js'
-import { SharedValues } from '../../../runner/vars/shared-values.js'
 import { stackOf } from '../../../runner/vars/stack.js'
 import { play, temporaryFolder } from '../../support/playbook.js'
 import { read } from '../syntax/support.js'
@@ -22,12 +21,10 @@ function sharing(computed: Readonly<Record<string, string>>) {
     return [name, { value, origin: { layer: 'play-vars' } }] as const
   })
   const stack = stackOf([{ name: 'play-vars', vars: new Map(vars) }])
-  const shared = new SharedValues()
   const memory = new WeakMap()
   const magic = new Map()
   return (set: Layer['vars'], onVariable?: (name: string) => void) => {
-    shared.follow(set)
-    return createSharingScope({ stack, magic, memory, set, shared, onVariable })
+    return createSharingScope({ stack, magic, memory, set, onVariable })
   }
 }
 
