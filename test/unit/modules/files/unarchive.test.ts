@@ -14,6 +14,7 @@ import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { Readable } from 'node:stream'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { readTar } from '../../../../runner/modules/files/archive/manifest.js'
 import { unarchive } from '../../../../runner/modules/files/unarchive.js'
@@ -60,6 +61,14 @@ test.each([
   writeFileSync(join(dest, 'tool/run'), 'two\n')
   expect(await unpack(args())).not.toHaveProperty('changed')
   expect(readFileSync(join(dest, 'tool/run'), 'utf8')).toBe('one\n')
+})
+
+test.each([
+  ['without an end marker', (tar: Buffer) => tar.subarray(0, 1024)],
+  ['with bytes after its end', (tar: Buffer) => Buffer.concat([tar, Buffer.from('more')])],
+])('reads an archive %s, as GNU tar does', async (_, change) => {
+  const tar = change(execFileSync('tar', ['-cf', '-', 'tool/run'], { cwd: dir }))
+  expect((await readTar(Readable.from([tar]), () => true)).entries).toMatchObject([{ path: 'tool/run' }])
 })
 
 test('an archive of the controller is closed when it has been read', async () => {
