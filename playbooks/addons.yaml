@@ -17,11 +17,11 @@
       run_once: true
 
 - name: Apply the addons
-  hosts: <%= k3s_hosts %>
+  hosts: <%= kube_hosts %>
   become: true
   gather_facts: true
   roles: [k3s_cluster]
   tasks:
-    - include_role: { name: k3s_upgrade, tasks_from: nodes }
+    - include_role: { name: kube_node }
 
     - include_role: { name: k3s_addons }

@@ -10,7 +10,7 @@
 - import_playbook: pools.yaml
 
 - name: Certificates
-  hosts: <%= k3s_hosts %>
+  hosts: <%= kube_hosts %>
   become: true
   gather_facts: true
   roles: [k3s_certificates]
@@ -89,7 +89,7 @@
   tasks: *rotate
 
 - name: Finish the rotation
-  hosts: <%= k3s_hosts %>
+  hosts: <%= kube_hosts %>
   become: true
   any_errors_fatal: true
   pre_tasks: *only_rotation

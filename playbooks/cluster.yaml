@@ -2,7 +2,7 @@
 # A second run changes nothing. After an interruption, the same command continues.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - name: Check the inventory
-  hosts: <%= k3s_hosts %>
+  hosts: <%= kube_hosts %>
   gather_facts: false
   any_errors_fatal: true
   tasks:
@@ -15,7 +15,7 @@
 - import_playbook: pools.yaml
 
 - name: Prepare the nodes
-  hosts: <%= k3s_hosts %>
+  hosts: <%= kube_hosts %>
   become: true
   gather_facts: true
   any_errors_fatal: true
@@ -25,7 +25,7 @@
   roles: [preflight, k3s_upgrade, node_prep, container_runtime, cgroup_driver, firewall, k3s_binary]
   tasks:
     - include_role: { name: k3s_cluster, tasks_from: start-together }
-      when: k3s_is_server && k3s_majority_stopped
+      when: kube_is_server && k3s_majority_stopped
 
     - include_role: { name: k3s_binary, tasks_from: unpack }
       when: k3s_starts_early
@@ -36,14 +36,14 @@
 
 # The nodes of a new cluster need only the first server, and etcd admits one member at a time. rollout.yaml waits for each node.
 - name: Start the servers of a new cluster
-  hosts: <%= k3s_servers.filter(host => groups.k3s_new_cluster?.includes(host)) %>
+  hosts: <%= k3s_early_servers %>
   become: true
   serial: [1, 100%]
   any_errors_fatal: true
   roles: [{ role: k3s_server, vars: { k3s_start_only: true } }]
 
 - name: Start the agents of a new cluster
-  hosts: <%= k3s_agents.filter(host => groups.k3s_new_cluster?.includes(host)) %>
+  hosts: <%= k3s_early_agents %>
   become: true
   any_errors_fatal: true
   roles: [{ role: k3s_agent, vars: { k3s_start_only: true } }]

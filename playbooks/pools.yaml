@@ -1,11 +1,11 @@
-# The first part of other playbooks. With k3s_pool_sizes, it puts the hosts that their pools do not need into the group k3s_spare.
+# The first part of other playbooks. With k3s_pool_sizes, it puts the hosts that their pools do not need into the group kube_spare.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - name: Find the spare hosts
   # A missing group of servers is an error here. For later plays, this one might still create it.
-  hosts: "<%= k3s_declared_sizes.length > 0 || !groups[server_group] ? k3s_hosts : [] %>"
+  hosts: "<%= kube_declared_sizes.length > 0 || !groups[server_group] ? kube_hosts : [] %>"
   become: true
   gather_facts: false
   any_errors_fatal: true
   roles: [k3s_cluster]
   tasks:
-    - include_role: { name: k3s_remove, tasks_from: find-spare }
+    - include_role: { name: kube_remove, tasks_from: find-spare }

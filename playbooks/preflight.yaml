@@ -3,7 +3,7 @@
 - import_playbook: pools.yaml
 
 - name: Check the hosts
-  hosts: <%= k3s_hosts %>
+  hosts: <%= kube_hosts %>
   become: true
   gather_facts: true
   vars: { preflight_check_config: true }

@@ -5,11 +5,11 @@
 - import_playbook: pools.yaml
 
 - name: Check the inventory
-  hosts: <%= k3s_hosts %>
+  hosts: <%= kube_hosts %>
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - import_role: { name: k3s_cluster, tasks_from: check-drain }
+    - import_role: { name: kube_node, tasks_from: check }
 
 - name: Check that the cluster works
   hosts: <%= server_group %>
@@ -33,7 +33,7 @@
   roles: [{ role: k3s_power, power: rebooted }]
 
 - name: Finish
-  hosts: <%= k3s_hosts %>
+  hosts: <%= kube_hosts %>
   become: true
   any_errors_fatal: true
   roles: [k3s_health]

@@ -5,7 +5,7 @@
 # if etcd would lose its majority), and if the host of a working node is unreachable.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - name: Plan the removal
-  hosts: &cluster <%= k3s_hosts %>
+  hosts: <%= kube_hosts %>
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -20,61 +20,61 @@
         k3s_remove_names: <%= [String(vars.node)] %>
         k3s_remove_force: <%= toBool(vars.force ?? false) %>
 
-    - import_role: { name: k3s_remove, tasks_from: query-nodes }
-    - import_role: { name: k3s_remove, tasks_from: plan }
+    - import_role: { name: kube_remove, tasks_from: query-nodes }
+    - import_role: { name: kube_remove, tasks_from: plan }
 
     - name: Check that k3s can be stopped on the host
-      fail: { msg: "--limit excludes <%= k3s_removal.leave[0].host %>, so its k3s would join again: add it to the limit. Nothing was changed" }
+      fail: { msg: "--limit excludes <%= kube_removal.leave[0].host %>, so its k3s would join again: add it to the limit. Nothing was changed" }
       run_once: true
-      when: k3s_removal.leave.some(node => node.ready && node.host !== null && !ansible_play_hosts_all.includes(node.host))
+      when: kube_removal.leave.some(node => node.ready && node.host !== null && !ansible_play_hosts_all.includes(node.host))
 
-    # The hosts of the plays below: k3s_leave and k3s_stay.
-    - import_role: { name: k3s_remove, tasks_from: group-hosts }
+    # The hosts of the plays below: kube_leave and kube_stay.
+    - import_role: { name: kube_remove, tasks_from: group-hosts }
 
 - name: Check the host that leaves
-  hosts: <%= groups.k3s_leave ?? [] %>
+  hosts: <%= kube_leaving %>
   become: true
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - import_role: { name: k3s_remove, tasks_from: check-host }
+    - import_role: { name: kube_remove, tasks_from: check-host }
 
 - name: Give nodes that joined through it another server
-  hosts: <%= groups.k3s_stay ?? [] %>
+  hosts: <%= kube_staying %>
   become: true
   gather_facts: false
   tasks:
-    - import_role: { name: k3s_remove, tasks_from: update-server-url }
-      when: k3s_removal.leave[0].server
+    - import_role: { name: kube_distribution, tasks_from: update-server-url }
+      when: kube_removal.leave[0].server
 
 - name: Remove the node from the cluster
-  hosts: *cluster
+  hosts: <%= kube_hosts %>
   become: true
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - import_role: { name: k3s_remove, tasks_from: remove-nodes }
+    - import_role: { name: kube_remove, tasks_from: remove-nodes }
 
-    - import_role: { name: k3s_remove, tasks_from: check-removed }
+    - import_role: { name: kube_remove, tasks_from: check-removed }
 
 - name: Close the firewalls of the other nodes
-  hosts: <%= groups.k3s_stay ?? [] %>
+  hosts: <%= kube_staying %>
   become: true
   gather_facts: false
   tasks:
-    - import_role: { name: k3s_remove, tasks_from: update-firewall }
+    - import_role: { name: kube_remove, tasks_from: update-firewall }
 
 - name: Uninstall k3s from the host
-  hosts: <%= groups.k3s_leave ?? [] %>
+  hosts: <%= kube_leaving %>
   become: true
   gather_facts: false
   tasks:
     - import_role: { name: k3s_reset }
-      when: k3s_leaving_facts.unreachable !== true
+      when: kube_leaving_facts.unreachable !== true
 
 - name: Show the result
-  hosts: *cluster
+  hosts: <%= kube_hosts %>
   become: true
   gather_facts: false
   tasks:
-    - import_role: { name: k3s_remove, tasks_from: report }
+    - import_role: { name: kube_remove, tasks_from: report }

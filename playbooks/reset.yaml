@@ -2,7 +2,7 @@
 # in a script, add -e confirm=yes. With --limit, only hosts that are no longer nodes: run remove-node.yaml first.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - name: Confirm the removal
-  hosts: <%= k3s_hosts %>
+  hosts: <%= kube_hosts %>
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -27,6 +27,6 @@
       run_once: true
 
 - name: Remove k3s
-  hosts: <%= k3s_hosts %>
+  hosts: <%= kube_hosts %>
   become: true
   roles: [k3s_reset]

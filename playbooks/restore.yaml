@@ -52,7 +52,7 @@
     - include_role: { name: k3s_restore, tasks_from: data.yaml }
 
 - name: Join the other servers, one at a time
-  hosts: <%= k3s_servers.filter(host => !k3s_lost_servers.includes(host)) %>
+  hosts: <%= k3s_surviving_servers %>
   become: true
   serial: 1
   any_errors_fatal: true

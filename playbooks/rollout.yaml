@@ -17,11 +17,11 @@
   roles: [k3s_agent]
 
 - name: Update labels, taints and addons
-  hosts: <%= k3s_hosts %>
+  hosts: <%= kube_hosts %>
   become: true
   roles: [k3s_cluster]
   tasks:
-    - include_role: { name: k3s_upgrade, tasks_from: nodes }
+    - include_role: { name: kube_node }
 
     - include_role: { name: k3s_addons, tasks_from: asked }
 

@@ -5,7 +5,7 @@
 # -e force=true continues if draining takes too long.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - name: Plan the change
-  hosts: &cluster <%= k3s_hosts %>
+  hosts: <%= kube_hosts %>
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -15,93 +15,90 @@
     k3s_scale_prune: <%= vars.prune ?? false %>
     k3s_remove_force: <%= toBool(vars.force ?? false) %>
   tasks:
-    - import_role: { name: k3s_scale, tasks_from: check-pool }
-    - import_role: { name: k3s_remove, tasks_from: query-nodes }
-    - import_role: { name: k3s_scale }
+    - import_role: { name: kube_scale, tasks_from: check-pool }
+    - import_role: { name: kube_remove, tasks_from: query-nodes }
+    - import_role: { name: kube_scale }
 
-    - import_role: { name: k3s_remove, tasks_from: plan }
-      vars: { k3s_remove_names: <%= k3s_scale_removals %> }
+    - import_role: { name: kube_remove, tasks_from: plan }
+      vars: { k3s_remove_names: <%= kube_scale_removals %> }
 
-# From here on, a play is for the hosts of some groups: k3s_join, k3s_leave, k3s_stay or k3s_idle.
+# From here on, a play is for the hosts of some groups: kube_join, kube_leave, kube_stay or kube_idle.
 - name: Gather facts of the joining hosts and of the nodes beside them
-  hosts: &nodes "<%= groups.k3s_join === undefined ? [] : [...groups.k3s_join, ...groups.k3s_stay ?? []] %>"
+  hosts: <%= kube_checked_nodes %>
   become: true
   gather_facts: true
+  roles: [kube_distribution]
 
 - name: Check the joining hosts
-  hosts: *nodes
+  hosts: <%= kube_checked_nodes %>
   become: true
   gather_facts: false
   any_errors_fatal: true
   pre_tasks:
     - meta: end_host
-      when: "!groups.k3s_join.includes(inventory_hostname)"
+      when: "!kube_joining.includes(inventory_hostname)"
   roles:
     # Beside each other and the nodes that answered; of the others, their names are known.
     - role: preflight
       vars:
-        k3s_nodes: "<%= [...groups.k3s_join, ...groups.k3s_stay ?? []] %>"
+        k3s_nodes: <%= kube_future_nodes %>
         preflight_new_cluster: false
-        preflight_count: <%= k3s_nodes.length + k3s_scale.unlisted.length %>
-        preflight_taken: <%= k3s_removal.nodes.filter(node => !ansible_play_hosts.includes(node.host)).map(node => node.name) %>
+        preflight_count: <%= k3s_nodes.length + kube_scale.unlisted.length %>
+        preflight_taken: <%= kube_removal.nodes.filter(node => !ansible_play_hosts.includes(node.host)).map(node => node.name) %>
     - role: k3s_upgrade
       vars:
-        k3s_first_server: <%= k3s_scale.api_host %>
-        k3s_api_host: <%= k3s_scale.api_host %>
-        k3s_upgrade_hosts: <%= groups.k3s_join.filter(host => ansible_play_hosts.includes(host)) %>
+        k3s_first_server: <%= kube_scale.api_host %>
+        k3s_api_host: <%= kube_scale.api_host %>
+        k3s_upgrade_hosts: <%= kube_joining.filter(host => ansible_play_hosts.includes(host)) %>
 
 - name: Prepare the joining hosts
-  hosts: <%= groups.k3s_join ?? [] %>
+  hosts: <%= kube_joining %>
   become: true
   gather_facts: false
   roles: [node_prep, container_runtime, cgroup_driver]
 
 - name: Check the hosts that leave, and look for k3s on hosts that are not nodes
-  hosts: <%= [...groups.k3s_leave ?? [], ...groups.k3s_idle ?? []] %>
+  hosts: <%= kube_former_nodes %>
   become: true
   gather_facts: false
   any_errors_fatal: true
   vars: *request
   tasks:
-    - import_role: { name: k3s_remove, tasks_from: check-host }
-      when: k3s_scale.leave.includes(inventory_hostname)
+    - import_role: { name: kube_remove, tasks_from: check-host }
+      when: kube_scale.leave.includes(inventory_hostname)
 
-    - name: Check whether an interrupted run has left k3s there
-      stat: { path: /etc/rancher/k3s }
-      ignore_unreachable: true
-      when: k3s_scale.idle.includes(inventory_hostname)
-      register: k3s_idle_files
+    - import_role: { name: kube_scale, tasks_from: find-leftovers }
 
 - name: Remove the leaving nodes from the cluster
-  hosts: *cluster
+  hosts: <%= kube_hosts %>
   become: true
   gather_facts: false
   vars: *request
   tasks:
     - meta: end_play
-      when: k3s_removal.leave.length === 0
+      when: kube_removal.leave.length === 0
 
-    - import_role: { name: k3s_remove, tasks_from: update-server-url }
-      when: k3s_removal.leave.some(node => node.server) && k3s_scale.stay.includes(inventory_hostname)
+    - import_role: { name: kube_distribution, tasks_from: update-server-url }
+      when: kube_removal.leave.some(node => node.server) && kube_scale.stay.includes(inventory_hostname)
 
-    - import_role: { name: k3s_remove, tasks_from: remove-nodes }
+    - import_role: { name: kube_remove, tasks_from: remove-nodes }
 
 - name: Update the firewalls of the nodes
-  hosts: "<%= [...groups.k3s_join ?? [], ...groups.k3s_stay ?? []] %>"
+  hosts: <%= kube_future_nodes %>
   become: true
   gather_facts: false
   tasks:
-    - import_role: { name: k3s_scale, tasks_from: update-firewall }
+    - import_role: { name: kube_scale, tasks_from: update-firewall }
 
 - name: Uninstall k3s from hosts that are not nodes any more
-  hosts: <%= [...groups.k3s_leave ?? [], ...groups.k3s_idle ?? []] %>
+  hosts: <%= kube_former_nodes %>
   become: true
   gather_facts: false
   tasks:
-    - import_role: { name: k3s_scale, tasks_from: uninstall }
+    - import_role: { name: kube_scale, tasks_from: uninstall }
 
 - name: Join servers, one at a time
-  hosts: <%= (groups.k3s_join ?? []).filter(host => groups[server_group].includes(host)) %>
+  hosts: <%= kube_joining_servers %>
   become: true
   gather_facts: false
   serial: 1
@@ -109,11 +106,11 @@
   roles:
     - role: k3s_server
       vars: &join
-        k3s_first_server: <%= k3s_scale.api_host %>
-        k3s_join_address: <%= k3s_scale.join_address %>
+        k3s_first_server: <%= kube_scale.api_host %>
+        k3s_join_address: <%= kube_scale.join_address %>
 
 - name: Join agents
-  hosts: <%= (groups.k3s_join ?? []).filter(host => !groups[server_group].includes(host)) %>
+  hosts: <%= kube_joining_agents %>
   become: true
   gather_facts: false
   serial: 50
@@ -123,18 +120,18 @@
 
 # Also for nodes that stay: an interrupted run may have joined them.
 - name: Set the labels that need the API
-  hosts: "<%= [...groups.k3s_join ?? [], ...groups.k3s_stay ?? []] %>"
+  hosts: <%= kube_future_nodes %>
   become: true
   gather_facts: false
   tasks:
-    - import_role: { name: k3s_scale, tasks_from: labels }
+    - import_role: { name: kube_scale, tasks_from: labels }
 
 - name: Show the result
-  hosts: *cluster
+  hosts: <%= kube_hosts %>
   become: true
   gather_facts: false
   vars: *request
   tasks:
-    - import_role: { name: k3s_remove, tasks_from: query-nodes }
-    - import_role: { name: k3s_scale, tasks_from: report }
-    - import_role: { name: k3s_remove, tasks_from: check-removed }
+    - import_role: { name: kube_remove, tasks_from: query-nodes }
+    - import_role: { name: kube_scale, tasks_from: report }
+    - import_role: { name: kube_remove, tasks_from: check-removed }

@@ -5,8 +5,8 @@
 - import_playbook: pools.yaml
 
 - name: Show the status
-  hosts: <%= k3s_hosts %>
+  hosts: <%= kube_hosts %>
   become: true
   gather_facts: true
   gather_subset: [min]
-  roles: [k3s_status]
+  roles: [kube_status]

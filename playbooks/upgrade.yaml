@@ -5,7 +5,7 @@
 # server/tsplay of the data directory.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - name: Check the inventory
-  hosts: <%= k3s_hosts %>
+  hosts: <%= kube_hosts %>
   gather_facts: false
   any_errors_fatal: true
   tasks:
@@ -18,7 +18,7 @@
 - import_playbook: pools.yaml
 
 - name: Find the hosts that have k3s
-  hosts: <%= k3s_hosts %>
+  hosts: <%= kube_hosts %>
   become: true
   gather_facts: true
   any_errors_fatal: true
@@ -28,7 +28,7 @@
       when: facts.k3s.role === null
 
 - name: Check the upgrade and bring the release to every node
-  hosts: <%= k3s_hosts %>
+  hosts: <%= kube_hosts %>
   become: true
   any_errors_fatal: true
   pre_tasks:

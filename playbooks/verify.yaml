@@ -16,5 +16,5 @@
       run_once: true
 
     - name: Test the network
-      include_role: { name: k3s_verify }
+      include_role: { name: kube_verify }
       when: inventory_hostname === k3s_answering[0]

@@ -6,11 +6,26 @@ export { combine, fromYaml, toYaml } from '../expression/helpers/data.js'
 export { sha256 } from '../expression/helpers/text.js'
 export { versionCompare } from '../expression/versions.js'
 export { command } from '../modules/commands/command.js'
+export { expandPath, findPath } from '../modules/files/lib/fragments.js'
 export type { Completed, ResultFields } from '../modules/kit/module.js'
-export { outputText } from '../modules/kit/outcome.js'
-export { bool, int, name, path, port, seconds, text, textList } from '../modules/kit/schema.js'
-export { shellScript } from '../modules/kit/script.js'
-export { kubectl, kubectlFunction, kubectlLine, nodeName } from '../modules/kubernetes/lib/args.js'
-export { drainArgs } from '../modules/kubernetes/lib/node-args.js'
+export { mustRun, outputFields, outputLines, outputText, readJson } from '../modules/kit/outcome.js'
+export {
+  bool,
+  int,
+  name,
+  nameList,
+  path,
+  port,
+  reveal,
+  seconds,
+  secretLine,
+  text,
+  textList,
+  withoutNul,
+  word,
+} from '../modules/kit/schema.js'
+export { shellScript, yesNo } from '../modules/kit/script.js'
+export { joinExpandedWords, joinWords, splitShellWords } from '../modules/kit/shell-words.js'
+export { withoutEffect } from '../modules/kit/without-effect.js'
 export { service } from '../modules/services/service.js'
 export { sharedCalls } from '../transport/shared-calls.js'

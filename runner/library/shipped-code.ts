@@ -1,7 +1,7 @@
-import { createHash } from 'node:crypto'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { diskFiles } from '../syntax/files.js'
+import { digestOfFiles } from './digest.js'
 import { type CodeFile, findRoleCode, kinds, rolesIn } from './find.js'
 
 /** The code of the shipped roles in a stable order, and the hash of its source. */
@@ -29,18 +29,6 @@ export function withoutUnchanged(found: readonly CodeFile[], shipped: string): r
 
 /** A hash of the names and contents of the files in the code directories of these roles. */
 function digestOf(folder: string, roles: readonly string[]): string {
-  const hash = createHash('sha256')
-  const addDirectory = (dir: string): void => {
-    const entries = readdirSync(`${folder}/${dir}`, { withFileTypes: true })
-    for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
-      const path = `${dir}/${entry.name}`
-      if (entry.isDirectory()) addDirectory(path)
-      else if (/^[^.].*\.(?:ts|js|mjs|json)$/.test(entry.name))
-        hash.update(`${path}\0`).update(readFileSync(`${folder}/${path}`))
-    }
-  }
-  for (const role of roles)
-    for (const dir of [...kinds, 'lib'])
-      if (existsSync(`${folder}/${role}/${dir}`)) addDirectory(`${role}/${dir}`)
-  return hash.digest('hex')
+  const directories = roles.flatMap((role) => [...kinds, 'lib'].map((dir) => `${role}/${dir}`))
+  return digestOfFiles(folder, directories, /\.(?:ts|js|mjs|json)$/)
 }

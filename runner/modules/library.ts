@@ -2,7 +2,7 @@ import type { RoleFunctions } from '../expression/functions.js'
 import type { ControlModule } from './control/control.js'
 import { controlModules } from './control/index.js'
 import type { AnyModule } from './kit/module.js'
-import { findModule, modules } from './registry.js'
+import { canonicalName, findModule, modules } from './registry.js'
 
 /** The code that playbooks and roles add to a run. */
 export interface Library {
@@ -16,8 +16,7 @@ export const isControl = (module: AnyModule | ControlModule): module is ControlM
 
 /** A module of the library, or a built-in one that works on hosts, also by its other names. */
 export function findInLibrary(name: string, library: Library): AnyModule | ControlModule | undefined {
-  const builtIn = findModule(name)
-  return library.modules.get(builtIn?.name ?? name)?.() ?? builtIn
+  return library.modules.get(canonicalName(name))?.() ?? findModule(name)
 }
 
 /** The names of the built-in modules and those of the library. */

@@ -40,13 +40,6 @@ import { iptables } from './firewall/iptables.js'
 import { nftables } from './firewall/nftables.js'
 import { ufw } from './firewall/ufw.js'
 import type { AnyModule } from './kit/module.js'
-import { helm } from './kubernetes/helm.js'
-import { helmRepository } from './kubernetes/helm-repository.js'
-import { k8s } from './kubernetes/k8s.js'
-import { k8sInfo } from './kubernetes/k8s-info.js'
-import { k8sManifest } from './kubernetes/k8s-manifest.js'
-import { k8sNode } from './kubernetes/k8s-node.js'
-import { k8sWait } from './kubernetes/k8s-wait.js'
 import { ping } from './network/ping.js'
 import { uri } from './network/uri.js'
 import { waitFor } from './network/wait-for.js'
@@ -111,9 +104,6 @@ export const modules: Readonly<Record<string, AnyModule>> = {
   ping,
   script: runScript,
   inspect,
-  k8s_manifest: k8sManifest,
-  k8s_node: k8sNode,
-  k8s_wait: k8sWait,
   synchronize,
   sysctl,
   modprobe,
@@ -174,10 +164,6 @@ export const modules: Readonly<Record<string, AnyModule>> = {
   npm,
   zypper_repository: zypperRepository,
   openssl_dhparam: opensslDhparam,
-  k8s,
-  k8s_info: k8sInfo,
-  helm,
-  helm_repository: helmRepository,
   htpasswd,
   mysql_db: mysqlDb,
   mysql_query: mysqlQuery,
@@ -202,9 +188,14 @@ export const moduleAliases: Readonly<Record<string, string>> = {
 const collections =
   /^(ansible\.(builtin|legacy|posix)|community\.(general|crypto|mysql|postgresql)|ansible\.mysql|kubernetes\.core)\./
 
-/** The module of a name, also of its fully qualified and its other names: `ansible.builtin.copy`, `apt`. */
-export function findModule(name: string): AnyModule | undefined {
+/** The name of a module without its collection, and for an alias: `ansible.builtin.yum` is `dnf`. */
+export function canonicalName(name: string): string {
   const short = name.replace(collections, '')
-  const known = Object.hasOwn(moduleAliases, short) ? moduleAliases[short]! : short
+  return Object.hasOwn(moduleAliases, short) ? moduleAliases[short]! : short
+}
+
+/** The built-in module of a name, in any of its forms. */
+export function findModule(name: string): AnyModule | undefined {
+  const known = canonicalName(name)
   return Object.hasOwn(modules, known) ? modules[known] : undefined
 }

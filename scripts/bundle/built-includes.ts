@@ -2,9 +2,9 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { parse } from 'yaml'
 import { changesInventory } from '../../runner/engine/run.js'
+import { shippedDigest } from '../../runner/library/digest.js'
 import { namesSetBy, namesUsedBy, tasksOf } from '../../runner/plan/check/index.js'
 import type { Include, PlanNode, Play, Task } from '../../runner/plan/plays.js'
-import { shippedDigest } from '../../runner/plan/read/deferred/shipped-digest.js'
 import type { ShippedInclude, ShippedRole } from '../../runner/plan/read/deferred/shipped-includes.js'
 import { splitNames } from '../../runner/plan/read/deferred/summary.js'
 import { diskFiles } from '../../runner/syntax/files.js'
@@ -100,12 +100,14 @@ function rolesAt(tasks: readonly Task[], { task: { role } }: Include, root: stri
 
 const namesIn = ({ vars }: Layer): string[] => [...vars.keys()]
 
-/** Whose defaults or variables these are. */
+/** The role that always has these defaults or variables. Those of `vars_from` belong to the include. */
 function roleOf({ name, vars }: Layer, root: string): string | undefined {
   if (name !== 'role-defaults' && name !== 'role-vars') return undefined
   const [variable] = vars.values()
   const path = variable?.origin.span?.file.path
-  return path === undefined ? undefined : relative(join(root, 'roles'), path).split('/')[0]
+  return path === undefined
+    ? undefined
+    : /^([^/]+)\/\w+\/main\b/.exec(relative(join(root, 'roles'), path))?.[1]
 }
 
 const joinNames = (names: Iterable<string>): string => [...new Set(names)].sort().join(' ')

@@ -10,7 +10,9 @@ import { diskFiles } from '../../runner/syntax/files.js'
 export function modulesPage(): string {
   const library = loadLibrary({ cwd: import.meta.dirname, files: diskFiles() })
   const all = [...allModules(library), ...directiveDocs] as unknown[] as AnyModule[]
-  const sorted = all.sort((a, b) => (a.name < b.name ? -1 : 1))
+  const sorted = all
+    .filter(({ doc }) => !doc.summary.startsWith('Former name of '))
+    .sort((a, b) => (a.name < b.name ? -1 : 1))
   const aliases = (name: string) =>
     Object.keys(moduleAliases).filter((alias) => moduleAliases[alias] === name)
   return `# Modules
@@ -28,7 +30,7 @@ of its output and database is tested. SELinux contexts are tested with \`matchpa
 ## Modules
 ${indexOf(sorted.filter(({ name }) => !ofRoles(name)))}
 
-### Modules of the k3s roles
+### Modules of the cluster roles
 The playbooks and roles of tsplay use these modules. Their arguments may change in any release.
 
 ${indexOf(sorted.filter(({ name }) => ofRoles(name)))}
@@ -36,7 +38,7 @@ ${indexOf(sorted.filter(({ name }) => ofRoles(name)))}
 ${sorted.map((module) => docMarkdown(module, aliases(module.name))).join('\n')}`
 }
 
-const ofRoles = (name: string): boolean => name.startsWith('k3s_')
+const ofRoles = (name: string): boolean => /^(k3s|kube)_/.test(name)
 
 const indexOf = (modules: readonly AnyModule[]): string =>
   modules.map(({ name, doc }) => `- [${name}](#${name}): ${doc.summary}`).join('\n')

@@ -10,7 +10,7 @@ const read = (path: string): string => readFileSync(new URL(path, here), 'utf8')
 
 /** The roles that playbooks use. */
 export const shippedRoles = (): string[] =>
-  readdirSync(new URL('roles/', here)).filter((role) => role !== 'tsplay_aliases')
+  readdirSync(new URL('roles/', here)).filter((role) => !['tsplay_aliases', 'kube_modules'].includes(role))
 
 /** READMEs of roles that have a place for the table of their variables, each with that table from its argument spec. */
 export function rolePages(): Record<string, () => string> {

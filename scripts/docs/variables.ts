@@ -6,8 +6,8 @@ import { optionsOf, shippedRoles } from './roles.js'
 export function variablesPage(): string {
   const layers = Object.entries(layerDocs).map(([, meaning], index) => `| ${index + 1} | ${meaning} |`)
   const magic = Object.entries(magicVariables).map(([name, meaning]) => `| \`${name}\` | ${meaning} |`)
-  // k3s_cluster has the variables that roles share: its description is the one, whoever else lists them.
-  const shared = optionsOf('k3s_cluster')
+  // These roles have the variables that others share: their description is the one, whoever else lists them.
+  const shared = { ...optionsOf('kube_cluster'), ...optionsOf('k3s_cluster') }
   const rolesOf = new Map<string, string[]>()
   for (const role of shippedRoles())
     for (const [name, option] of Object.entries(optionsOf(role))) {

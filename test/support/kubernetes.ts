@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, expect } from 'vitest'
-import { findModule } from '../../runner/modules/registry.js'
 import { type ApiServer, hasKubernetes, startApiServer } from './api-server.js'
 import { localController, runModule } from './cases.js'
+import { findModule } from './library.js'
 import { localHost } from './local-host.js'
 
 /** Starts an API server for the tests of a file, and runs modules against it. */

@@ -104,6 +104,7 @@ describe('architecture', () => {
     ['listr2', /^report\/tty\.ts$/],
     ['p-limit', /^engine\/limits\.ts$/],
     ['esbuild', /^library\/compile\.ts$/],
+    ['@renovatebot/pep440', /^expression\/pep440\.ts$/],
     ['ipaddr.js', /^expression\/helpers\/addresses\.ts$/],
     ['diff', /^report\/format\.ts$/],
   ])('%s has its own importer', (name, place) => {

@@ -1,3 +1,3 @@
-containerd_cni_bin_dir: <%= k3s_data_dir %>/data/cni
-containerd_cni_conf_dir: <%= k3s_data_dir %>/agent/etc/cni/net.d
+containerd_cni_bin_dir: <%= kube_cni_dirs.bin %>
+containerd_cni_conf_dir: <%= kube_cni_dirs.conf %>
 cgroup_driver_drain: false

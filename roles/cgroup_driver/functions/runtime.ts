@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import type { Settings } from 'tsplay/roles/k3s_cluster/lib/flags.js'
+import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { configureContainerd } from '../lib/containerd-config.js'
 
 /** The commands that print the cgroup driver of each runtime. */
@@ -9,9 +9,9 @@ const queries: Readonly<Record<string, readonly string[]>> = {
   crio: ['crio', 'status', 'config'],
 }
 
-export const k3sRuntimeQuery = pure(
-  (input: { container_runtime: string; k3s_binary_path: string }) =>
-    queries[input.container_runtime] ?? [input.k3s_binary_path, 'crictl', 'info'],
+export const kubeRuntimeQuery = pure(
+  (input: { container_runtime: string; kube_runtime: { query: readonly string[] } }) =>
+    queries[input.container_runtime] ?? input.kube_runtime.query,
 )
 
 interface CrictlInfo {
@@ -22,7 +22,7 @@ interface CrictlInfo {
   }
 }
 
-function driverOfK3s(answer: string): string {
+function driverOfCrictl(answer: string): string {
   const { config } = JSON.parse(answer) as CrictlInfo
   const isSystemd = config?.containerd?.runtimes?.runc?.options?.SystemdCgroup
   return isSystemd === undefined ? '' : isSystemd ? 'systemd' : 'cgroupfs'
@@ -34,7 +34,7 @@ function driverOfContainerd(config: string): string {
 }
 
 /** The driver that a runtime reports; empty if it did not answer. Of containerd's runtimes, the options of runc count. */
-export const k3sRuntimeDriver = pure(
+export const kubeRuntimeDriver = pure(
   ({
     container_runtime: runtime,
     cgroup_said: answer,
@@ -43,28 +43,19 @@ export const k3sRuntimeDriver = pure(
     cgroup_said: string
   }) => {
     if (runtime === 'docker' || answer === '') return answer.trim()
-    if (runtime === 'k3s') return driverOfK3s(answer)
     if (runtime === 'crio') return /^\s*cgroup_manager\s*=\s*"(\w+)"/m.exec(answer)?.[1] ?? ''
-    return driverOfContainerd(answer)
+    return runtime === 'containerd' ? driverOfContainerd(answer) : driverOfCrictl(answer)
   },
 )
 
-/** The runtime that k3s is to use: docker, the address of a socket, or empty for its own containerd. */
-export const k3sRuntimeWanted = pure((input: { k3s_node_config: Settings; k3s_args: string }) => {
-  const { k3s_node_config: config, k3s_args: args } = input
-  if (config.docker === true || /--docker\b/.test(args)) return 'docker'
-  const endpoint = /--container-runtime-endpoint[ =](\S+)/.exec(args)?.[1]
-  return endpoint ?? config['container-runtime-endpoint'] ?? ''
-})
-
 /** daemon.json of Docker, with the driver. */
-export const k3sDockerConfig = pure(
+export const kubeDockerConfig = pure(
   ({
     cgroup_docker_now: present,
-    k3s_cgroup_driver: driver,
+    kube_cgroup_driver: driver,
   }: {
     cgroup_docker_now: Settings
-    k3s_cgroup_driver: string
+    kube_cgroup_driver: string
   }) => {
     const others = ((present['exec-opts'] ?? []) as readonly string[]).filter(
       (option) => !option.startsWith('native.cgroupdriver='),
@@ -73,16 +64,16 @@ export const k3sDockerConfig = pure(
   },
 )
 
-export const k3sContainerdConfig = pure(
+export const kubeContainerdConfig = pure(
   (input: {
     cgroup_containerd_now: string
-    k3s_cgroup_driver: string
+    kube_cgroup_driver: string
     containerd_cni_bin_dir: string
     containerd_cni_conf_dir: string
     cgroup_pause_image: string
   }) =>
     configureContainerd(input.cgroup_containerd_now, {
-      driver: input.k3s_cgroup_driver,
+      driver: input.kube_cgroup_driver,
       binDir: input.containerd_cni_bin_dir,
       confDir: input.containerd_cni_conf_dir,
       pauseImage: input.cgroup_pause_image,

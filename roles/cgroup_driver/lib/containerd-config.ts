@@ -1,6 +1,6 @@
 export interface ContainerdSettings {
   readonly driver: string
-  /** The directories of k3s's CNI plugins and of their configuration. */
+  /** The directories of the CNI plugins and of their configuration. */
   readonly binDir: string
   readonly confDir: string
   /** Empty: that of containerd. */
@@ -28,7 +28,7 @@ const enableCri = (config: string): string =>
         .join(','),
   )
 
-/** The configuration of containerd for k3s. It is changed line by line, so that everything else stays as its owner wrote it. */
+/** The configuration of containerd for a node. It is changed line by line, so that everything else stays as its owner wrote it. */
 export function configureContainerd(present: string, wanted: ContainerdSettings): string {
   const config = present.trim() === '' ? 'version = 2\n' : enableCri(present)
   return settingsFor(config, wanted).reduce(setIn, config)

@@ -1,4 +1,4 @@
-# Asks the running programs after a start of k3s. If their drivers differ, the node may be Ready and still start no pods.
+# Asks the running programs after a start of the service. If their drivers differ, the node may be Ready and still start no pods.
 - import_tasks: effective.yaml
 
 - name: Check that kubelet and runtime use the same cgroup driver
@@ -6,4 +6,4 @@
     that: "Object.values(cgroup_effective).includes('') || cgroup_effective.runtime === cgroup_effective.kubelet"
     fail_msg: >-
       kubelet uses the cgroup driver <%= cgroup_effective.kubelet %>, but <%= cgroup_runtime_name %> uses <%= cgroup_effective.runtime %>, so pods would
-      not start: remove cgroup-driver from kubelet-arg (also in /etc/rancher/k3s/config.yaml.d), and set cgroup_driver instead
+      not start: remove cgroup-driver from kubelet-arg (also in <%= kube_paths.config_file %>.d), and set cgroup_driver instead

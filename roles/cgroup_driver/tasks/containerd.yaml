@@ -12,7 +12,7 @@
 - import_tasks: ask.yaml
 
 - include_tasks: vacate.yaml
-  when: "!['', k3s_cgroup_driver].includes(cgroup_driver_now)"
+  when: "!['', kube_cgroup_driver].includes(cgroup_driver_now)"
 
 - include_tasks: containerd-change.yaml
   when: cgroup_containerd_wanted !== cgroup_containerd_now

@@ -1,12 +1,12 @@
 # Reads the cgroup drivers of the running runtime and kubelet; empty if one does not answer.
-# The defaults of cgroup_kubelet_retries and cgroup_asked_host are for a k3s that has just started.
+# The defaults of cgroup_kubelet_retries and cgroup_asked_host are for a service that has just started.
 - import_tasks: ask.yaml
 
 - name: Read the cgroup driver of kubelet
   command:
-    argv: [<%= k3s_binary_path %>, kubectl, get, --raw, /api/v1/nodes/<%= k3s_node_name %>/proxy/configz, --request-timeout=10s]
+    argv: "<%= [...kube_kubectl_argv, 'get', '--raw', `/api/v1/nodes/${kube_node_name}/proxy/configz`, '--request-timeout=10s'] %>"
   timeout: 30
-  delegate_to: <%= vars.cgroup_asked_host ?? k3s_kubectl_host %>
+  delegate_to: <%= vars.cgroup_asked_host ?? kube_kubectl_host %>
   check_mode: false
   changed_when: false
   failed_when: false

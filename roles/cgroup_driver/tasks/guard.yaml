@@ -1,13 +1,13 @@
 - name: Check that no running pods would be orphaned
   assert:
-    that: facts.k3s.service !== 'active' || cgroup_driver_drain
+    that: kube_installed.service !== 'active' || cgroup_driver_drain
     fail_msg: >-
-      <%= cgroup_change %> while k3s runs, and the kubelet could not manage the existing
-      pods: set cgroup_driver_drain: true to drain the node first, or drain it and stop k3s yourself
+      <%= cgroup_change %> while <%= kube_distribution %> runs, and the kubelet could not manage the existing
+      pods: set cgroup_driver_drain: true to drain the node first, or drain it and stop <%= kube_distribution %> yourself
 
 - name: Check that only one node changes at a time
   assert:
-    that: facts.k3s.service !== 'active' || ansible_play_hosts.length === 1
+    that: kube_installed.service !== 'active' || ansible_play_hosts.length === 1
     fail_msg: >-
       <%= cgroup_change %>, and for this, the node must be drained. Only one node can be drained at a time:
       run the playbook with --limit <%= inventory_hostname %>, then with the next host

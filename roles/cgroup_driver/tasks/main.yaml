@@ -2,7 +2,7 @@
   assert:
     that: facts.cgroup.controllers.includes('memory')
     fail_msg: >-
-      the kernel has no memory controller (cgroup v<%= facts.cgroup.version %>), so k3s would not
+      the kernel has no memory controller (cgroup v<%= facts.cgroup.version %>), so <%= kube_distribution %> would not
       start; on a Raspberry Pi, add cgroup_memory=1 cgroup_enable=memory to cmdline.txt and reboot
 
 - include_tasks: refuse.yaml

@@ -1,4 +1,4 @@
 - name: Record the original settings of the runtime
   script: >-
-    <%= quote(role_path + '/../node_prep/files/remember.sh') %> <%= quote(k3s_host_record) %>
+    <%= quote(role_path + '/../node_prep/files/remember.sh') %> <%= quote(kube_paths.host_record) %>
     <%= quote(['file', cgroup_file, sha256(cgroup_text)].join(' ')) %>

@@ -1,18 +1,18 @@
 - import_tasks: guard.yaml
 
-- name: Move the pods away and stop k3s
-  when: facts.k3s.service === 'active' && vars.k3s_left_before !== true
+- name: Move the pods away and stop the service
+  when: kube_installed.service === 'active' && vars.kube_drained_before !== true
   block:
-    - include_role: { name: k3s_cluster, tasks_from: before-node }
+    - include_role: { name: kube_node, tasks_from: before }
       vars: { k3s_node_action: restart }
       when: k3s_before_node !== null
 
-    - include_role: { name: k3s_upgrade, tasks_from: leave }
-      when: k3s_is_node && k3s_members.length > 1
+    - include_role: { name: kube_node, tasks_from: drain }
+      when: kube_is_node && kube_members.length > 1
 
-    - name: Stop k3s
-      service: { name: <%= k3s_unit %>, state: stopped }
+    - name: Stop the service
+      service: { name: <%= kube_unit %>, state: stopped }
 
-    # k3s_service uncordons the node once k3s has read its settings and the node is Ready.
+    # The distribution uncordons the node once its service has started again and the node is Ready.
     - name: Uncordon the node after the next start
-      set_fact: { k3s_left_before: true }
+      set_fact: { kube_drained_before: true }

@@ -10,7 +10,7 @@
 
 - name: Check the cgroup driver of the restarted runtime
   assert:
-    that: cgroup_driver_now === k3s_cgroup_driver
+    that: cgroup_driver_now === kube_cgroup_driver
     fail_msg: >-
-      <%= container_runtime %> was restarted, but still uses the cgroup driver <%= cgroup_driver_now %>, not <%= k3s_cgroup_driver %>:
+      <%= container_runtime %> was restarted, but still uses the cgroup driver <%= cgroup_driver_now %>, not <%= kube_cgroup_driver %>:
       look for another file or option of the service that sets the driver

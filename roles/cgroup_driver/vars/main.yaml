@@ -1,40 +1,37 @@
-cgroup_runtime_name: "<%= container_runtime === 'k3s' ? 'the containerd of k3s' : container_runtime %>"
+cgroup_runtime_name: "<%= kube_own_runtime ? 'the containerd of ' + kube_distribution : container_runtime %>"
 cgroup_pause_image: >-
-  <%= k3sPauseImage({
-    cgroup_containerd_file: vars.cgroup_containerd_file, k3s_pause_image: vars.k3s_pause_image, airgap_dir: vars.airgap_dir
+  <%= kubePauseImage({
+    cgroup_containerd_file: vars.cgroup_containerd_file, k3s_pause_image: vars.k3s_pause_image, kube_runtime
   }) %>
 
 # How a runtime is asked for the driver in force, and what it said; nothing where it does not answer. Of containerd's runtimes, runc's
 # own options count.
-cgroup_ask: <%= k3sRuntimeQuery({ container_runtime, k3s_binary_path }) %>
+cgroup_ask: <%= kubeRuntimeQuery({ container_runtime, kube_runtime }) %>
 cgroup_said: "<%= vars.cgroup_answer?.rc === 0 ? vars.cgroup_answer.stdout : '' %>"
-cgroup_driver_now: <%= k3sRuntimeDriver({ container_runtime, cgroup_said }) %>
+cgroup_driver_now: <%= kubeRuntimeDriver({ container_runtime, cgroup_said }) %>
 # The same of kubelet, which tells it through the API; nothing where that does not.
 cgroup_kubelet_now: >-
   <%= vars.cgroup_kubelet?.rc === 0 ? fromJson(vars.cgroup_kubelet.stdout).kubeletconfig?.cgroupDriver ?? '' : '' %>
 
-# The runtime that the k3s that runs uses, and that it shall use: docker, the path of a socket, or nothing for k3s's own.
-cgroup_service_file: >-
-  <%= facts.init === 'openrc' ? '/etc/init.d/' + k3s_unit : systemd_dir + '/' + k3s_unit + '.service' %>
+# The runtime that the running node uses, and the one that it shall use: docker, the path of a socket, or nothing for the distribution's own.
 cgroup_look_lines: <%= vars.cgroup_look?.stdout_lines ?? [] %>
 cgroup_own: <%= cgroup_look_lines.filter(line => line.startsWith('runtime ')) %>
 cgroup_uses: <%= cgroup_look_lines.find(line => line.startsWith('uses '))?.slice('uses '.length) ?? '' %>
-cgroup_shall_use: <%= k3sRuntimeWanted({ k3s_node_config, k3s_args }) %>
 cgroup_sockets: >-
-  <%= [cgroup_uses, cgroup_shall_use].map(name => name.replace(/^unix:\/\//, '').replace(/^\/var\/run\//, '/run/')) %>
-cgroup_switches: <%= facts.k3s.service === 'active' && vars.cgroup_look?.rc === 0 && cgroup_sockets[0] !== cgroup_sockets[1] %>
+  <%= [cgroup_uses, kube_runtime_wanted].map(name => name.replace(/^unix:\/\//, '').replace(/^\/var\/run\//, '/run/')) %>
+cgroup_switches: <%= kube_installed.service === 'active' && vars.cgroup_look?.rc === 0 && cgroup_sockets[0] !== cgroup_sockets[1] %>
 cgroup_change: >-
   the <%= cgroup_switches ? 'runtime would change from ' + cgroup_names.join(' to ') : 'cgroup driver of ' + container_runtime + ' would change' %>
-cgroup_names: <%= [cgroup_uses, cgroup_shall_use].map(name => name || "k3s's own containerd") %>
+cgroup_names: <%= [cgroup_uses, kube_runtime_wanted].map(name => name || kube_distribution + "'s own containerd") %>
 
 # By vars: preflight has these variables in sight, and reads no file.
 cgroup_docker_now: <%= fromJson(vars.cgroup_docker_file.text?.trim() || '{}') %>
-cgroup_docker_wanted: <%= k3sDockerConfig({ cgroup_docker_now, k3s_cgroup_driver }) %>
+cgroup_docker_wanted: <%= kubeDockerConfig({ cgroup_docker_now, kube_cgroup_driver }) %>
 cgroup_docker_text: <%= toJson(cgroup_docker_wanted, 2) + '\n' %>
 
 # containerd's settings are changed line by line, so that everything else stays as its owner wrote it.
 cgroup_containerd_now: <%= vars.cgroup_containerd_file.text ?? '' %>
 cgroup_containerd_wanted: >-
-  <%= k3sContainerdConfig({
-    cgroup_containerd_now, k3s_cgroup_driver, containerd_cni_bin_dir, containerd_cni_conf_dir, cgroup_pause_image
+  <%= kubeContainerdConfig({
+    cgroup_containerd_now, kube_cgroup_driver, containerd_cni_bin_dir, containerd_cni_conf_dir, cgroup_pause_image
   }) %>

@@ -2,27 +2,27 @@ import { isIP } from 'node:net'
 import { pure } from 'tsplay'
 import type {
   FirewallPeer,
-  HostFacts,
   Hosts,
   HostVars,
   NftRule,
+  SystemFacts,
   TaskResult,
   Text,
   UfwRule,
-} from 'tsplay/roles/k3s_cluster/lib/types.js'
+} from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** The other nodes, for the module k3s_firewall_plan. */
-export const k3sFirewallPeers = pure(
+/** The other nodes, for the module kube_firewall_plan. */
+export const kubeFirewallPeers = pure(
   (input: {
     firewall_nodes: Hosts
     inventory_hostname: string
-    k3s_servers: Hosts
+    kube_servers: Hosts
     hostvars: HostVars<{
       firewall_node_ips: readonly string[]
       firewall_external_ips: readonly string[]
-      facts: HostFacts
+      facts: SystemFacts
     }>
-    k3s_addresses: Readonly<Record<string, string>>
+    kube_addresses: Readonly<Record<string, string>>
     firewall_seen: Hosts
   }) =>
     input.firewall_nodes
@@ -31,17 +31,17 @@ export const k3sFirewallPeers = pure(
         const peer = input.hostvars[host]!
         return {
           host,
-          server: input.k3s_servers.includes(host),
+          server: input.kube_servers.includes(host),
           node_ips: peer.firewall_node_ips,
           external_ips: peer.firewall_external_ips,
-          address: input.k3s_addresses[host],
+          address: input.kube_addresses[host],
           facts: input.firewall_seen.includes(host) ? (peer.facts.network ?? {}) : null,
         }
       }),
 )
 
 /** Addresses of load balancers. A removed server does not count, although api_endpoint may still be its address. */
-export const k3sLoadBalancers = pure(
+export const kubeLoadBalancers = pure(
   (input: {
     firewall_balancer: string
     firewall_balancer_name: string
@@ -63,7 +63,7 @@ export const k3sLoadBalancers = pure(
 )
 
 /** Nodes without any address that a rule could name. */
-export const k3sUnknownPeers = pure(
+export const kubeUnknownPeers = pure(
   ({ firewall_peers: peers }: { firewall_peers: readonly FirewallPeer[] }) =>
     peers
       .filter(({ node_ips: own, address, facts }) =>
@@ -73,7 +73,7 @@ export const k3sUnknownPeers = pure(
 )
 
 /** The rules of nftables to write. The first is always written: that checks that the kernel has loaded the file. */
-export const k3sMissingRules = pure(
+export const kubeMissingRules = pure(
   ({
     firewall_plan: plan,
     firewall_nft_now: present,
@@ -89,7 +89,7 @@ export const k3sMissingRules = pure(
 )
 
 /** Comments of the rules that no longer apply. */
-export const k3sOutdatedRules = pure(
+export const kubeOutdatedRules = pure(
   ({
     firewall_plan: plan,
     firewall_nft: written,
@@ -103,7 +103,7 @@ export const k3sOutdatedRules = pure(
 )
 
 /** Whether ufw allows SSH: by its port, or by the name of the application. */
-export const k3sAllowsSsh = pure(
+export const kubeAllowsSsh = pure(
   ({
     firewall_now: present,
     firewall_ssh_port: port,

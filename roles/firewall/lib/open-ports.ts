@@ -1,15 +1,8 @@
-import {
-  listenersOf,
-  type NodeKind,
-  type Port,
-  type PortSettings,
-  tailscaleNetworks,
-} from 'tsplay/roles/k3s_cluster/lib/ports.js'
+import type { NodePorts, Port } from 'tsplay/roles/kube_cluster/lib/ports.js'
 import { type AllowedSource, addressesOf, type FirewallPeer, keptSources } from './sources.js'
 
 export interface FirewallRequest {
-  readonly kind: NodeKind
-  readonly settings: PortSettings
+  readonly ports: NodePorts
   readonly peers: readonly FirewallPeer[]
   /** The networks of pods and services. */
   readonly clusterNetworks: readonly string[]
@@ -42,26 +35,24 @@ export interface FirewallLine {
 /** The ports of etcd, which only servers are allowed to. */
 const etcd = '2379-2380'
 
-/** Opens the ports of k3s to the nodes, and the ports of the inventory to other sources. */
+/** Opens the ports of a host to the nodes, and the ports of the inventory to other sources. */
 export function firewallTable(request: FirewallRequest): readonly FirewallLine[] {
-  const { kind, settings, peers, gone } = request
+  const { ports: node, peers, gone } = request
   const dualStack = request.clusterNetworks.some((cidr) => cidr.includes(':'))
-  const isServer = kind.apiServer || kind.etcd
-  const api = isServer ? [...request.loadBalancers, ...request.apiFrom] : []
-  const nodePort = kind.agent ? '10250' : String(settings.api)
+  const api = node.server ? [...request.loadBalancers, ...request.apiFrom] : []
+  const nodePort = node.agent ? '10250' : String(node.api)
   const kept = keptSources(peers, request.allowed, nodePort, [...gone, ...api])
-  const vpn = settings.flannel.vpn ? tailscaleNetworks : []
   const sources = (those: readonly FirewallPeer[], more: readonly string[]) => [
     ...those.flatMap((peer) => addressesOf(peer, dualStack)),
     ...more,
-    ...vpn,
+    ...node.vpn_networks,
   ]
   const servers = sources(
     peers.filter((peer) => peer.server),
     kept.filter((from) => request.allowed.some((rule) => rule.from === from && rule.ports.includes(etcd))),
   )
   const nodes = sources(peers, kept)
-  const listeners = listenersOf(kind, settings).filter(({ from }) => from !== 'host')
+  const listeners = node.listeners.filter(({ from }) => from !== 'host')
   const more: Readonly<Record<string, readonly string[]>> = {
     api: [`${request.endpointPort}/tcp`],
     nodes: request.betweenNodes,

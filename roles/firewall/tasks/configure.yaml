@@ -3,9 +3,9 @@
     that: firewall_unknown.length === 0
     fail_msg: "the address of <%= firewall_unknown.join(', ') %> is unknown: set k3s_node_ip for each of these hosts"
   vars:
-    firewall_unknown: <%= k3sUnknownPeers({ firewall_peers }) %>
+    firewall_unknown: <%= kubeUnknownPeers({ firewall_peers }) %>
 
-- import_tasks: flannel-conf.yaml
+- include_role: { name: kube_distribution, tasks_from: ports }
 
 - name: Resolve the name of the load balancer
   command: { argv: [getent, ahosts, <%= firewall_balancer_name %>] }

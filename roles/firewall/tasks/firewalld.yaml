@@ -14,7 +14,7 @@
   register: firewall_policies
 
 - name: Plan the policies of firewalld
-  k3s_firewall_plan:
+  kube_firewall_plan:
     cluster: <%= firewall_cluster %>
     comment: <%= firewall_comment %>
     firewalld: <%= firewall_policies.stdout %>

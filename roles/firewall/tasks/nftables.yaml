@@ -3,7 +3,7 @@
   register: firewall_nft_now
 
 - name: Plan the rules of nftables
-  k3s_firewall_plan:
+  kube_firewall_plan:
     cluster: <%= firewall_cluster %>
     comment: <%= firewall_comment %>
     ssh_port: <%= firewall_ssh_port %>
@@ -17,7 +17,7 @@
     comment: <%= item.comment %>
     rule: <%= item.rule %>
   # The first rule also checks that the kernel has loaded the file.
-  loop: <%= k3sMissingRules({ firewall_plan, firewall_nft_now }) %>
+  loop: <%= kubeMissingRules({ firewall_plan, firewall_nft_now }) %>
   loop_control: { label: <%= item.comment %> }
   register: firewall_nft
 
@@ -27,7 +27,7 @@
     dest: <%= firewall_nft_file %>
     comment: <%= item %>
     state: absent
-  loop: <%= k3sOutdatedRules({ firewall_plan, firewall_nft }) %>
+  loop: <%= kubeOutdatedRules({ firewall_plan, firewall_nft }) %>
 
 # The service loads the other tables, so it starts before they are read.
 - name: Enable nftables

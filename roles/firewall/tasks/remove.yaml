@@ -7,7 +7,7 @@
   when: facts.firewall.ufw !== 'absent'
 
 - name: Find the rules of ufw to delete
-  k3s_firewall_plan:
+  kube_firewall_plan:
     comment: <%= firewall_comment %>
     ssh_port: <%= firewall_ssh_port %>
     ufw: <%= firewall_now.rules ?? [] %>

@@ -6,7 +6,7 @@
   register: firewall_now
 
 - name: Plan the rules of ufw
-  k3s_firewall_plan:
+  kube_firewall_plan:
     cluster: <%= firewall_cluster %>
     comment: <%= firewall_comment %>
     ssh_port: <%= firewall_ssh_port %>
@@ -20,7 +20,7 @@
     proto: tcp
     comment: <%= firewall_comment %>
     insert: 1
-  when: "!k3sAllowsSsh({ firewall_now, firewall_ssh_port })"
+  when: "!kubeAllowsSsh({ firewall_now, firewall_ssh_port })"
 
 - name: Update the rules of ufw
   script: ufw.sh <%= [firewall_comment, ...firewall_plan.ufw].map(word => quote(word)).join(' ') %>

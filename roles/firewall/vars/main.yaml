@@ -1,4 +1,5 @@
-# Derived: not meant to be set. Which rules a node needs is decided by the module k3s_firewall_plan.
+# Derived: not meant to be set. Which rules a node needs is decided by the module kube_firewall_plan.
+# Existing hosts have these names, so they are the same for every distribution.
 firewall_comment: tsplay k3s
 firewall_ssh_port: <%= Number(vars.ansible_port ?? 22) %>
 firewall_nft_table: tsplay-k3s
@@ -13,33 +14,33 @@ firewall_starts: >-
   <%= !firewall_enable || firewall_active.length > 0 ? null : firewall_kind ?? firewall_installed ?? firewall_usual %>
 firewall_kinds: "<%= firewall_starts === null ? firewall_active : [firewall_starts] %>"
 
-# The addresses of this host that the inventory and the configuration of k3s name.
-firewall_node_ips: <%= [k3s_node_ip ?? k3s_settings['node-ip'] ?? []].flat().flatMap(each => each.split(',')) %>
-firewall_external_ips: <%= [k3s_settings['node-external-ip'] ?? []].flat().flatMap(each => each.split(',')) %>
+# The addresses of this host that the inventory and the configuration of the kubelet name.
+firewall_node_ips: <%= [k3s_node_ip ?? kube_kubelet.node_ip ?? []].flat().flatMap(each => each.split(',')) %>
+firewall_external_ips: <%= [kube_kubelet.external_ip ?? []].flat().flatMap(each => each.split(',')) %>
 
 # Playbooks that change the cluster set these: its nodes, those whose facts this run has, and the addresses of nodes that have left.
-firewall_nodes: <%= k3s_members %>
+firewall_nodes: <%= kube_members %>
 firewall_seen: <%= ansible_play_hosts %>
 firewall_gone: []
-firewall_peers: <%= k3sFirewallPeers({ firewall_nodes, inventory_hostname, k3s_servers, hostvars, k3s_addresses, firewall_seen }) %>
+firewall_peers: <%= kubeFirewallPeers({ firewall_nodes, inventory_hostname, kube_servers, hostvars, kube_addresses, firewall_seen }) %>
 
 # An api_endpoint that is no server: a load balancer, whose packets come from an address of its own.
-firewall_balancer: "<%= k3s_is_server && k3s_endpoint_server === null ? api_endpoint : '' %>"
+firewall_balancer: "<%= kube_is_server && kube_endpoint_server === null ? api_endpoint : '' %>"
 firewall_balancer_name: "<%= ipVersion(firewall_balancer) === null ? firewall_balancer : '' %>"
 firewall_balancers: >-
-  <%= k3sLoadBalancers({
+  <%= kubeLoadBalancers({
     firewall_balancer, firewall_balancer_name, firewall_gone, groups, server_group, hostvars, firewall_resolved: vars.firewall_resolved
   }) %>
 
 firewall_cluster:
-  network: <%= k3s_network %>
+  ports: <%= kube_ports %>
   peers: <%= firewall_peers %>
-  networks: <%= [...k3s_cluster_cidrs, ...k3s_service_cidrs].map(cidr => cidr.trim()) %>
+  networks: <%= [...kube_networks.pods, ...kube_networks.services].map(cidr => cidr.trim()) %>
   endpoint_port: <%= api_port %>
   load_balancers: <%= firewall_balancers %>
   api_from: <%= firewall_api_from %>
   node_ports_from: <%= firewall_node_ports_from %>
-  node_port_range: <%= k3s_server_settings['service-node-port-range'] ?? '30000-32767' %>
+  node_port_range: <%= kube_networks.node_ports %>
   web_from: <%= firewall_web_from %>
   between_nodes: <%= firewall_between_nodes %>
   gone: <%= firewall_gone %>

@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import type { LoopResult, TaskResult, Text } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import type { LoopResult, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** The join token of an agent: the agent token, or the server token if there is none. */
 export const k3sAgentToken = pure(

@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** The server whose datastore is copied: one that answers, and has the data. */
 export const k3sBackupServer = pure(

@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
 import { pure } from 'tsplay'
-import type { Text } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** The files of a release, with their destinations. */
 export const k3sReleaseCopies = pure(

@@ -1,5 +1,6 @@
 import { pure } from 'tsplay'
-import type { HostFacts, Hosts, HostVars, TaskResult } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import type { HostFacts } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** The nodes that answered, for the module k3s_certificates. */
 export const k3sCertificateNodes = pure(

@@ -1,6 +1,6 @@
 import { defineControl, z } from 'tsplay'
 import { bool, int, text } from 'tsplay/kit'
-import { alignColumns } from 'tsplay/roles/k3s_cluster/lib/table.js'
+import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
 import { type CertificateExpiry, certificateExpiry, firstToExpire } from '../lib/certificates.js'
 
 const heading = ['HOST', 'CERTIFICATE', 'EXPIRES', 'DAYS', 'STATE']

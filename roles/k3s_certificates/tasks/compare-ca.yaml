@@ -7,7 +7,7 @@
   register: k3s_ca_new
 
 - name: Read the present CAs
-  slurp: { src: "<%= k3s_is_server ? k3s_data_dir + '/server/tls' : k3s_data_dir + '/agent' %>/<%= item %>" }
+  slurp: { src: "<%= kube_is_server ? k3s_data_dir + '/server/tls' : k3s_data_dir + '/agent' %>/<%= item %>" }
   loop: <%= k3s_ca_certificates %>
   register: k3s_ca_present
 
@@ -20,10 +20,10 @@
   delegate_to: localhost
   become: false
   no_log: true
-  when: k3s_is_server && k3s_ca_names.includes('service.key')
+  when: kube_is_server && k3s_ca_names.includes('service.key')
   register: k3s_service_key_given
 
 - name: Compute the checksum of the present key
   stat: { path: <%= k3s_data_dir %>/server/tls/service.key, get_checksum: true }
-  when: k3s_is_server
+  when: kube_is_server
   register: k3s_service_key_stat

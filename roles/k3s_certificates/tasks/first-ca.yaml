@@ -22,4 +22,4 @@
   when: k3s_token_replaced.stdout !== '' && !ansible_check_mode
 
 - include_role: { name: k3s_server, tasks_from: kubeconfigs }
-  when: k3s_is_server
+  when: kube_is_server

@@ -7,4 +7,4 @@
   when: k3s_ca_differs || k3s_token_replaced.stdout !== ''
 
 - include_role: { name: k3s_server, tasks_from: kubeconfigs }
-  when: k3s_is_server
+  when: kube_is_server

@@ -5,7 +5,7 @@
 - name: Make new keys and certificates
   when: k3s_rotation_stat.stat?.exists !== true
   block:
-    - include_role: { name: k3s_cluster, tasks_from: before-node }
+    - include_role: { name: kube_node, tasks_from: before }
       vars: { k3s_node_action: restart }
       when: k3s_before_node !== null
 
@@ -26,7 +26,7 @@
 
     - include_role: { name: k3s_power, tasks_from: ready.yaml }
 
-    - include_role: { name: k3s_cluster, tasks_from: after-node }
+    - include_role: { name: kube_node, tasks_from: after }
       vars: { k3s_node_action: restart }
       when: k3s_after_node !== null
 
@@ -34,7 +34,7 @@
       copy: { content: '', dest: <%= k3s_rotation_file %>, mode: '0600' }
 
 - include_role: { name: k3s_server, tasks_from: kubeconfigs }
-  when: k3s_is_server
+  when: kube_is_server
 
 # k3s copies the old ones to a directory tls-TIME each time, and never deletes it.
 - name: Delete the old keys and certificates

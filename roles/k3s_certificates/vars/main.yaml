@@ -11,7 +11,7 @@ k3s_ca_folder: >-
   <%= k3s_ca_known.some(name => k3s_ca_paths.includes(k3s_ca_dir + '/tls/' + name)) ? k3s_ca_dir + '/tls' : k3s_ca_dir %>
 k3s_ca_names: <%= k3s_ca_known.filter(name => k3s_ca_paths.includes(k3s_ca_folder + '/' + name)) %>
 k3s_ca_certificates: >-
-  <%= k3s_ca_names.filter(name => name.endsWith('.crt') && (k3s_is_server || ['server-ca.crt', 'client-ca.crt'].includes(name))) %>
+  <%= k3s_ca_names.filter(name => name.endsWith('.crt') && (kube_is_server || ['server-ca.crt', 'client-ca.crt'].includes(name))) %>
 k3s_ca_pairs: >-
   <%= k3s_ca_new.results.map((read, index) => ({ name: read.item, next: read.text, present: k3s_ca_present.results[index].text })) %>
 # The server that saves them, and is the first to restart with them.
@@ -23,7 +23,7 @@ k3s_service_key_kept: <%= k3s_servers.map(host => hostvars[host].k3s_service_key
 k3s_service_key_text: >-
   <%= vars.k3s_service_key_given?.text ?? k3s_service_key_kept ?? hostvars[k3s_ca_first].k3s_service_key_made?.text ?? null %>
 k3s_service_key_differs: >-
-  <%= k3s_is_server && k3s_service_key_text !== null && k3s_service_key_stat.stat?.checksum !== sha256(k3s_service_key_text) %>
+  <%= kube_is_server && k3s_service_key_text !== null && k3s_service_key_stat.stat?.checksum !== sha256(k3s_service_key_text) %>
 
 k3s_ca_outdated: >-
   <%= [...k3s_ca_changes.outdated, ...(k3s_service_key_differs ? ['service.key'] : [])] %>

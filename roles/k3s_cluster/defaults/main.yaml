@@ -1,15 +1,10 @@
 # What every role of a k3s cluster needs to know. The names and their meaning are k3s-ansible's. Where another playbook has a
 # variable with the same meaning, that is the default: techno-tim's k3s_token, proxy_env and custom_registries_yaml; PyratLabs'
 # k3s_server, k3s_agent and others.
-server_group: server
-agent_group: agent
 k3s_version: "<%= /\\+k3s/.test(vars.k3s_release_version ?? '') ? vars.k3s_release_version : null %>"
 token: <%= vars.k3s_token ?? vars.k3s_control_token ?? null %>
 agent_token: null
 k3s_join_token_ttl: null
-api_endpoint: <%= vars.k3s_registration_address ?? vars.master_ip ?? k3s_addresses[k3s_api_servers[0] ?? k3s_servers[0]] %>
-api_port: 6443
-cluster_context: k3s-ansible
 use_external_database: false
 
 server_config_yaml: <%= vars.k3s_server ?? null %>
@@ -25,13 +20,6 @@ systemd_dir: /etc/systemd/system
 # tsplay's own.
 k3s_bin_dir: <%= vars.k3s_install_dir ?? '/usr/local/bin' %>
 k3s_files: {}
-k3s_pool_sizes: {}
-k3s_node_ip: null
-k3s_node_labels: {}
-k3s_node_taints: null
-k3s_zone_label: topology.kubernetes.io/zone
-k3s_zone: null
-k3s_region: null
 k3s_servicelb: null
 k3s_servicelb_pool: null
 k3s_pod_security: null
@@ -47,14 +35,8 @@ k3s_network_policy: true
 k3s_cloud_controller: true
 k3s_helm_controller: true
 k3s_kube_proxy: true
-container_runtime: "<%= k3s_settings['docker'] === true ? 'docker' : 'k3s' %>"
-cgroup_driver: auto
 
 # How nodes that run are brought to another release.
-k3s_upgrade_drain: auto
-k3s_drain: {}
-k3s_before_node: null
-k3s_after_node: null
 k3s_upgrade_rollback: false
 k3s_upgrade_snapshot: true
 k3s_upgrade_fetch: null

@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
+import type { Hosts, HostVars, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { largestBatch } from '../lib/batches.js'
-import type { Settings } from '../lib/flags.js'
-import type { HostFacts, Hosts, HostVars, Text } from '../lib/types.js'
+import type { HostFacts } from '../lib/types.js'
 
 /** Servers in upgrade order: etcd-only servers first, control-plane-only servers last. */
 export const k3sServers = pure(
@@ -17,21 +17,6 @@ export const k3sServers = pure(
     ['etcd', 'all', 'control-plane'].flatMap((role) =>
       (groups[group] ?? []).filter((host) => (hostvars[host]!.k3s_server_role ?? 'all') === role),
     ),
-)
-
-/** Other servers that this run has seen running. */
-export const k3sRunningServers = pure(
-  (input: {
-    k3s_servers: Hosts
-    inventory_hostname: string
-    ansible_play_hosts: Hosts
-    hostvars: HostVars<{ facts: HostFacts }>
-  }) =>
-    input.k3s_servers.filter((host) => {
-      if (host === input.inventory_hostname || !input.ansible_play_hosts.includes(host)) return false
-      const { role, service } = input.hostvars[host]!.facts.k3s
-      return role === 'server' && service === 'active'
-    }),
 )
 
 /**
@@ -61,7 +46,7 @@ export const k3sStartsEarly = pure(
     inventory_hostname: string
     ansible_check_mode: boolean
     facts: HostFacts
-    hostvars: HostVars<{ k3s_own_facts: HostFacts | null }>
+    hostvars: HostVars<{ kube_own_facts: HostFacts | null }>
     k3s_nodes: Hosts
     k3s_servers: Hosts
     k3s_api_servers: Hosts
@@ -69,7 +54,7 @@ export const k3sStartsEarly = pure(
     const { k3s_servers: servers, inventory_hostname: name } = input
     const isNew = (facts: typeof input.facts | null) => facts?.k3s.role === null && facts.init === 'systemd'
     if (input.ansible_check_mode || !isNew(input.facts) || input.k3s_nodes.length === 1) return false
-    if (!servers.every((host) => isNew(input.hostvars[host]!.k3s_own_facts))) return false
+    if (!servers.every((host) => isNew(input.hostvars[host]!.kube_own_facts))) return false
     // Agents need the API, which an etcd-only first server does not have.
     return input.k3s_api_servers.includes(servers[0]!)
       ? input.k3s_nodes.indexOf(name) < largestBatch
@@ -82,10 +67,10 @@ export const k3sDefaultAddress = pure(
   (input: {
     k3s_node_ip: Text
     k3s_settings: Settings
-    k3s_own_facts: HostFacts | null
+    kube_own_facts: HostFacts | null
     ansible_host?: string
   }) => {
-    const network = input.k3s_own_facts?.network
+    const network = input.kube_own_facts?.network
     const address =
       input.k3s_node_ip ??
       input.k3s_settings['node-ip'] ??
@@ -108,7 +93,7 @@ export const k3sNetworkNodes = pure(
       ansible_host?: string
       k3s_node_ip: Text
       k3s_settings: Settings
-      k3s_own_facts: HostFacts | null
+      kube_own_facts: HostFacts | null
     }>
   }) =>
     nodes.map((host) => {
@@ -118,7 +103,7 @@ export const k3sNetworkNodes = pure(
         address: node.ansible_host ?? host,
         node_ip: node.k3s_node_ip ?? node.k3s_settings['node-ip'] ?? null,
         flannel_iface: node.k3s_settings['flannel-iface'] ?? null,
-        facts: node.k3s_own_facts,
+        facts: node.kube_own_facts,
       }
     }),
 )
@@ -141,13 +126,13 @@ export const k3sRegistryPort = pure(
 /** A server that keeps data: one that runs, if any does. */
 export const k3sEtcdHost = pure(
   (input: {
-    k3s_running_servers: Hosts
+    kube_running_servers: Hosts
     k3s_servers: Hosts
     inventory_hostname: string
     hostvars: HostVars<{ k3s_server_role: string }>
     k3s_first_server: string
   }) =>
-    [...input.k3s_running_servers, ...input.k3s_servers].find(
+    [...input.kube_running_servers, ...input.k3s_servers].find(
       (host) =>
         host !== input.inventory_hostname && input.hostvars[host]!.k3s_server_role !== 'control-plane',
     ) ?? input.k3s_first_server,

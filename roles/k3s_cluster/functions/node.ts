@@ -1,41 +1,6 @@
 import { pure } from 'tsplay'
-import type { Settings } from '../lib/flags.js'
-import type {
-  AddonObject,
-  Chart,
-  HostFacts,
-  Hosts,
-  HostVars,
-  ManifestSource,
-  NodeObject,
-  Text,
-} from '../lib/types.js'
-
-const listOf = (value: unknown): string[] => [value ?? []].flat() as string[]
-
-/** The cgroup driver that the user sets for kubelet. Of several, the last counts. */
-export const k3sKubeletDriver = pure(
-  ({ k3s_settings: settings }: { k3s_settings: Settings }) =>
-    listOf(settings['kubelet-arg'])
-      .map((arg) => /^(?:--)?cgroup-driver=(.*)$/.exec(arg)?.[1])
-      .findLast((found) => found !== undefined) ?? null,
-)
-
-/** The driver that kubelet and runtime must agree on. k3s keeps its own containerd and its kubelet in step by itself. */
-export const k3sCgroupDriver = pure(
-  (input: {
-    cgroup_driver: string
-    container_runtime: string
-    k3s_kubelet_driver: Text
-    facts: HostFacts | null
-  }) => {
-    if (input.cgroup_driver !== 'auto') return input.cgroup_driver
-    if (input.container_runtime !== 'k3s' && input.k3s_kubelet_driver !== null)
-      return input.k3s_kubelet_driver
-    if (input.facts === null) throw new Error('the facts of the host were not gathered')
-    return input.facts.init === 'systemd' ? 'systemd' : 'cgroupfs'
-  },
-)
+import type { Hosts, HostVars, NodeObject, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { AddonObject, Chart, ManifestSource } from '../lib/types.js'
 
 const runtimeSettings: Readonly<Record<string, object>> = {
   docker: { docker: true },
@@ -103,4 +68,31 @@ export const k3sMayInstallNetwork = pure(
       const server = input.hostvars[host]!
       return [server.k3s_charts, server.k3s_manifests, server.extra_manifests].some((list) => list?.length)
     }),
+)
+
+/** The runtime that k3s is to use: docker, the address of a socket, or empty for its own containerd. */
+export const k3sRuntimeWanted = pure((input: { k3s_node_config: Settings; k3s_args: string }) => {
+  const { k3s_node_config: config, k3s_args: args } = input
+  if (config.docker === true || /--docker\b/.test(args)) return 'docker'
+  const endpoint = /--container-runtime-endpoint[ =](\S+)/.exec(args)?.[1]
+  return endpoint ?? config['container-runtime-endpoint'] ?? ''
+})
+
+/** Settings of k3s that follow from the host. Those that the user gives elsewhere are left out. */
+export const k3sHostSettings = pure(
+  (input: {
+    node_prep_old_iptables: boolean
+    node_prep_cis: boolean
+    node_prep_is_selinux: boolean
+    k3s_user_config: Settings
+  }) => {
+    const all = {
+      'prefer-bundled-bin': input.node_prep_old_iptables,
+      'protect-kernel-defaults': input.node_prep_cis,
+      selinux: input.node_prep_is_selinux,
+    }
+    return Object.fromEntries(
+      Object.entries(all).filter(([key, value]) => value && input.k3s_user_config[key] === undefined),
+    )
+  },
 )

@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
-import type { Settings } from '../lib/flags.js'
-import type { Hosts, HostVars, PodSecurity, Text } from '../lib/types.js'
+import type { Hosts, HostVars, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { PodSecurity } from '../lib/types.js'
 
 const listOf = (value: unknown): unknown[] => [value ?? []].flat()
 const when = (condition: boolean, settings: Settings): Settings => (condition ? settings : {})

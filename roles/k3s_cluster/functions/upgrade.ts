@@ -1,9 +1,9 @@
 import { pure } from 'tsplay'
-import type { NodeObject, TaskResult } from '../lib/types.js'
+import type { NodeObject, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** The nodes by name, as the API reported them to the role k3s_upgrade. */
 export const k3sSeenNodes = pure(
-  ({ k3s_upgrade_nodes: result }: { k3s_upgrade_nodes?: TaskResult }): Record<string, NodeObject> => {
+  ({ kube_node_list: result }: { kube_node_list?: TaskResult }): Record<string, NodeObject> => {
     if (result?.rc !== 0) return {}
     const { items } = JSON.parse(result.stdout!) as { items: readonly NodeObject[] }
     return Object.fromEntries(items.map((node) => [node.metadata.name, node]))

@@ -1,5 +1,4 @@
-/** Settings of k3s by the names of its flags, as config.yaml holds them. */
-export type Settings = Readonly<Record<string, unknown>>
+import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** Flags that may be repeated: their values are a list. */
 const isList = (name: string): boolean =>

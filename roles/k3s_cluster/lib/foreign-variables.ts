@@ -35,7 +35,7 @@ const foreignVariables: readonly ForeignVariable[] = [
     name: 'k3s_etcd_datastore',
     instead: 'cluster-init: true in server_config_yaml; with several servers, etcd is the default',
   },
-  { name: 'k3s_state', instead: 'the playbooks stop.yaml, start.yaml and reset.yaml' },
+  { name: 'kube_status_result', instead: 'the playbooks stop.yaml, start.yaml and reset.yaml' },
   { name: 'k3s_airgap', instead: 'airgap_dir' },
   { name: 'k3s_github_url', instead: 'k3s_mirror' },
   { name: 'k3s_api_url', instead: 'k3s_channel_url' },

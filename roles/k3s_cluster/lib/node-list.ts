@@ -1,17 +1,4 @@
-/** A node, as the API reports it. */
-export interface KnownNode {
-  readonly name: string
-  readonly cordoned: boolean
-  readonly ready: boolean
-  /** Its etcd votes. */
-  readonly voter: boolean
-  /** It serves the API, stores data, or both. */
-  readonly server: boolean
-  /** It stores data of etcd. */
-  readonly etcd: boolean
-  readonly version: string | null
-  readonly addresses: readonly string[]
-}
+import type { EtcdMember, KnownNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 
 /** For `kubectl get nodes -o jsonpath=`: a line for each node. Whole nodes would be ten kilobytes each. */
 export const nodeColumns = [
@@ -41,14 +28,6 @@ export function parseNodes(text: string): KnownNode[] {
       version: version || null,
       addresses: addresses!.split(',').filter((address) => address !== ''),
     }))
-}
-
-/** A member of etcd. */
-export interface EtcdMember {
-  /** The name of its node, a dash and eight hexadecimal digits; empty until it has started. */
-  readonly name: string
-  readonly address: string
-  readonly learner: boolean
 }
 
 /** Reads the members from `/db/info` of a server; none: it has no embedded etcd, or did not answer. */

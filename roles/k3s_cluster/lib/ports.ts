@@ -1,5 +1,4 @@
-/** A port or a range of ports, as `6443/tcp` and `2379-2380/tcp`. */
-export type Port = `${number}/${'tcp' | 'udp'}` | `${number}-${number}/${'tcp' | 'udp'}`
+import type { Listener, NodePorts, Port } from 'tsplay/roles/kube_cluster/lib/ports.js'
 
 /** The settings of flannel, k3s's pod network, on a node. */
 export interface FlannelSettings {
@@ -29,7 +28,7 @@ const backends: Readonly<Record<string, FlannelBackend>> = {
 }
 
 /** The networks that Tailscale gives addresses from: nodes with `vpn-auth` reach each other by these. */
-export const tailscaleNetworks: readonly string[] = ['100.64.0.0/10', 'fd7a:115c:a1e0::/48']
+const tailscaleNetworks: readonly string[] = ['100.64.0.0/10', 'fd7a:115c:a1e0::/48']
 
 /** The backend in use, as k3s names it; `other` is a type of `flannel-conf` that k3s has no name for. */
 export function flannelName({ backend = 'vxlan', conf, vpn }: FlannelSettings): string {
@@ -87,13 +86,6 @@ export interface PortSettings {
   readonly kubeProxy: boolean
 }
 
-/** A listening port of k3s, and its clients. `host`: local clients only. */
-export interface Listener {
-  readonly name: string
-  readonly port: Port
-  readonly from: 'servers' | 'nodes' | 'host'
-}
-
 /** The ports that k3s uses on a host: https://docs.k3s.io/installation/requirements#networking */
 export function listenersOf(kind: NodeKind, settings: PortSettings): readonly Listener[] {
   const { api, loadBalancer, registry } = settings
@@ -115,9 +107,17 @@ export function listenersOf(kind: NodeKind, settings: PortSettings): readonly Li
   ]
 }
 
-/** Each port of a range: `2379-2380/tcp` is `2379/tcp` and `2380/tcp`. */
-export function singlePorts(port: Port): readonly Port[] {
-  const [range = '', protocol] = port.split('/') as [string, 'tcp' | 'udp']
-  const [first = 0, last = first] = range.split('-').map(Number)
-  return Array.from({ length: last - first + 1 }, (_, at): Port => `${first + at}/${protocol}`)
+/** The ports of k3s on a host, for the shared roles. */
+export function nodePorts(kind: NodeKind, settings: PortSettings): NodePorts {
+  const { ports, kernelModule } = flannelBackend(settings.flannel)
+  return {
+    server: kind.apiServer || kind.etcd,
+    etcd: kind.etcd,
+    agent: kind.agent,
+    api: settings.api,
+    listeners: [...listenersOf(kind, settings)],
+    pod_ports: [...ports],
+    kernel_module: kernelModule,
+    vpn_networks: settings.flannel.vpn ? [...tailscaleNetworks] : [],
+  }
 }

@@ -1,60 +1,7 @@
-/** A host's facts, as far as the shipped roles decide by them. */
-export interface HostFacts {
-  readonly init: string
-  readonly arch: string
-  readonly hostname: string
-  readonly apparmor: boolean
-  readonly selinux: string
-  readonly raspberry_pi: string | null
-  readonly cmdline: string
-  readonly cgroup: { readonly version: 1 | 2 | null; readonly controllers: readonly string[] }
-  readonly os: {
-    readonly id: string
-    readonly family: string
-    readonly version: string
-    readonly major: string
-  }
-  readonly network?: NetworkFacts
-  readonly k3s: {
-    readonly role: 'server' | 'agent' | null
-    readonly service: string | null
-    readonly installed: string | null
-    readonly server: string | null
-  }
-}
+import type { Installed, SystemFacts, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-export interface NetworkFacts {
-  readonly default_ipv4?: { readonly address?: string | null }
-  readonly default_ipv6?: { readonly address?: string | null }
-}
-
-/** The registered result of a command or of `slurp`. */
-export interface TaskResult {
-  readonly changed?: boolean
-  readonly rc?: number
-  readonly stdout?: string
-  readonly stderr?: string
-  readonly stdout_lines?: readonly string[]
-  readonly text?: string
-  readonly content?: string
-}
-
-/** Of a loop. */
-export interface LoopResult<Item = unknown> {
-  readonly results?: readonly (TaskResult & { readonly item: Item })[]
-}
-
-/** A node, as `kubectl get nodes -o json` prints it. */
-export interface NodeObject {
-  readonly metadata: {
-    readonly name: string
-    readonly labels: Readonly<Record<string, string>>
-    readonly annotations?: Readonly<Record<string, string>>
-  }
-  readonly status: {
-    readonly nodeInfo: { readonly kubeletVersion: string }
-    readonly conditions?: readonly { readonly type: string; readonly status: string }[]
-  }
+export interface HostFacts extends SystemFacts {
+  readonly k3s: Installed & { readonly server: string | null }
 }
 
 /** A file that a role writes. */
@@ -65,52 +12,6 @@ export interface ServiceFile {
   /** k3s reads it at its start only. */
   readonly read: boolean
   readonly content?: string
-}
-
-/** A node that leaves the cluster. */
-export interface LeavingNode {
-  readonly ready: boolean
-  readonly cordoned: boolean
-  readonly version: Text
-  readonly name: string
-  readonly host: string | null
-  readonly server: boolean
-  readonly addresses: readonly string[]
-  readonly member: { readonly name: string; readonly address: string } | null
-}
-
-export type Text = string | null
-
-/** `hostvars`, with the variables that a function reads of each host. */
-export type HostVars<Variables> = Readonly<Record<string, Variables>>
-
-export type Hosts = readonly string[]
-
-export interface FirewallPeer {
-  readonly host: string
-  readonly node_ips: readonly string[]
-  readonly address: string
-  readonly facts: NetworkFacts | null
-}
-
-export interface NftRule {
-  readonly comment: string
-  readonly rule: string
-}
-
-export interface UfwRule {
-  readonly action: string
-  readonly direction: string
-  readonly app: string
-  readonly port: string
-}
-
-/** The result of the module k3s_removal_plan. */
-export interface Removal {
-  readonly api_host: string
-  readonly answering: Hosts
-  readonly nodes: readonly { readonly host: string }[]
-  readonly leave: readonly LeavingNode[]
 }
 
 /** An object of Kubernetes, or a list of them. */
@@ -157,11 +58,4 @@ export interface PodSecurity {
   readonly exempt_users?: readonly string[]
   readonly exempt_runtime_classes?: readonly string[]
   readonly exempt_namespaces?: readonly string[]
-}
-
-/** The result of the module k3s_cluster_info. */
-export interface ClusterInfo {
-  readonly answered?: boolean
-  readonly error?: string
-  readonly msg?: string
 }

@@ -1,18 +1,13 @@
 import { defineModule, ModuleFailure, type ProbeHost, z } from 'tsplay'
-import {
-  bool,
-  kubectl,
-  kubectlFunction,
-  kubectlLine,
-  nodeName,
-  outputText,
-  port,
-  seconds,
-  shellScript,
-} from 'tsplay/kit'
-import { type ServerAnswer, viewCluster } from '../lib/cluster-view.js'
+import { bool, outputText, port, seconds, shellScript } from 'tsplay/kit'
 import {
   type EtcdMember,
+  type ServerAnswer,
+  viewCluster,
+} from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
+import { restartProblem } from 'tsplay/roles/kube_cluster/lib/quorum.js'
+import { kubectl, kubectlFunction, kubectlLine, nodeName } from 'tsplay/roles/kube_modules/lib/args.js'
+import {
   isMemberOf,
   membersProblem,
   membersWithoutNode,
@@ -20,7 +15,6 @@ import {
   parseMembers,
   parseNodes,
 } from '../lib/node-list.js'
-import { restartProblem } from '../lib/quorum.js'
 
 const args = z.strictObject({
   kubectl,

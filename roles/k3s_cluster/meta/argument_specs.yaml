@@ -2,17 +2,12 @@ argument_specs:
   main:
     short_description: Variables that all roles of a k3s cluster share. It has no tasks.
     options:
-      server_group: { type: str, default: server, description: The group of the servers. }
-      agent_group: { type: str, default: agent, description: The group of the agents. }
       k3s_version: { type: str, description: 'The release, such as v1.34.2+k3s1. Without it and k3s_channel, nodes keep the release that they have.' }
       k3s_channel: { type: str, description: 'Without k3s_version: install the newest release of a channel, which is stable, latest or a minor such as v1.34.' }
       k3s_channel_url: { type: str, default: 'https://update.k3s.io/v1-release/channels', description: 'The URL where the controller looks up channels.' }
       token: { type: str, no_log: true, description: "The secret that nodes join with. Without it, the first server generates one." }
       agent_token: { type: str, no_log: true, description: "A separate secret for agents. Without it, they join with the token of the servers." }
       k3s_join_token_ttl: { type: str, description: 'Create a token for each new agent that expires after this time, such as 1h.' }
-      api_endpoint: { type: str, description: "The address where nodes reach the API: a load balancer, a virtual address or a server. Default is the first server with an API." }
-      api_port: { type: int, default: 6443, description: The port of api_endpoint. }
-      cluster_context: { type: str, default: k3s-ansible, description: 'The name of the cluster, also in kubeconfig.' }
       use_external_database: { type: bool, default: false, description: The servers store their data in an external database (datastore-endpoint). }
       server_config_yaml: { type: raw, description: 'YAML for /etc/rancher/k3s/config.yaml of servers. It overrides the other variables.' }
       agent_config_yaml: { type: raw, description: YAML for /etc/rancher/k3s/config.yaml of agents. }
@@ -25,12 +20,6 @@ argument_specs:
       systemd_dir: { type: path, default: /etc/systemd/system, description: The directory of the systemd unit. }
       k3s_files: { type: dict, default: {}, no_log: true, description: 'Files for k3s settings, such as an audit policy. The keys are file names in /etc/rancher/k3s/files, the values are text, or data that is written as YAML.' }
       k3s_bin_dir: { type: path, default: /usr/local/bin, description: The directory of the binary. }
-      k3s_node_ip: { type: str, description: 'The address of this node for the other nodes. Default: ansible_host, if it is an address of the host; otherwise the address of the default route.' }
-      k3s_node_labels: { type: dict, default: {}, description: 'Labels of the node; null removes one. Other labels stay.' }
-      k3s_node_taints: { type: list, elements: str, description: 'All taints of the node, such as key=value:NoSchedule. Without it, taints are not managed.' }
-      k3s_zone_label: { type: str, default: topology.kubernetes.io/zone, description: 'The label with the zone of a node. Nodes of two zones are never restarted at once.' }
-      k3s_zone: { type: str, description: 'For a host: its zone, the value of k3s_zone_label.' }
-      k3s_region: { type: str, description: 'For a host: its region, the value of the label topology.kubernetes.io/region.' }
       k3s_servicelb: { type: bool, description: "For a host: whether ServiceLB uses it. If any host has true or a pool, hosts without a value are not used." }
       k3s_servicelb_pool: { type: raw, description: 'For a host: its ServiceLB pool, or a list of pools (k3s releases since September 2026). Services select a pool with the label svccontroller.k3s.cattle.io/lbpool.' }
       k3s_pod_security:
@@ -52,13 +41,6 @@ argument_specs:
       k3s_cloud_controller: { type: bool, default: true, description: "Whether k3s's own cloud controller runs." }
       k3s_helm_controller: { type: bool, default: true, description: Whether k3s installs charts. }
       k3s_kube_proxy: { type: bool, default: true, description: 'Whether kube-proxy runs. Some network plugins replace it.' }
-      container_runtime: { type: str, choices: [k3s, docker, containerd, crio], description: 'The container runtime. Default is the containerd of k3s, or docker if the configuration of k3s has `docker`.' }
-      cgroup_driver: { type: str, default: auto, choices: [auto, systemd, cgroupfs], description: 'The cgroup driver of kubelet and container runtime. auto: the one in kubelet-arg, else systemd on hosts with systemd.' }
-      k3s_upgrade_drain: { type: str, default: auto, choices: [auto, always, never], description: 'Whether a node is drained before its k3s is replaced. auto: when the minor version changes.' }
-      k3s_pool_sizes: { type: dict, default: {}, description: 'The number of nodes for groups of agents, by group. The other hosts of such a group are spare, and no playbook joins them.' }
-      k3s_drain: { type: dict, default: {}, description: 'Options of every drain: timeout (300 s), pod_selector, force, grace_period, disable_eviction and others of the module k8s_node.' }
-      k3s_before_node: { type: path, description: 'Task file to run on a node before it is restarted, upgraded, rebooted or removed. Relative paths start in the directory of the inventory.' }
-      k3s_after_node: { type: path, description: 'Task file to run on a node once it is Ready again, or has left the cluster.' }
       k3s_upgrade_rollback: { type: bool, default: false, description: 'Whether a node returns to its previous release if the new one does not start.' }
       k3s_upgrade_snapshot: { type: bool, default: true, description: 'Save the data before an upgrade, and refuse the upgrade if that is not possible.' }
       k3s_upgrade_fetch: { type: path, description: 'Directory on the controller to copy the snapshot and the token to before an upgrade.' }

@@ -1,4 +1,4 @@
-- import_tasks: check-drain.yaml
+- include_role: { name: kube_node, tasks_from: check }
 
 - name: Look for variables without effect
   k3s_unused_variables:

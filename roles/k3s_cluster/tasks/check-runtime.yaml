@@ -2,8 +2,8 @@
   k3s_runtime_check:
     runtime: <%= container_runtime %>
     asked_driver: "<%= cgroup_driver === 'auto' ? null : cgroup_driver %>"
-    driver: <%= k3s_cgroup_driver %>
-    kubelet_driver: <%= k3s_kubelet_driver %>
+    driver: <%= kube_cgroup_driver %>
+    kubelet_driver: <%= kube_kubelet_driver %>
     docker: <%= k3s_settings['docker'] === true %>
     repository: <%= (vars.container_runtime_repository ?? null) !== null %>
     package_manager: <%= k3s_package_manager %>

@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import type { Hosts, HostVars, LoopResult, TaskResult } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import type { Hosts, HostVars, LoopResult, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** The list of nodes, as JSON, of each server that answered the role k3s_health. */
 export const k3sHealthAnswers = pure(

@@ -7,5 +7,5 @@
   check_mode: false
   changed_when: false
   failed_when: false
-  when: k3s_is_server && vars.k3s_health_skipped !== true
+  when: kube_is_server && vars.k3s_health_skipped !== true
   register: k3s_health_nodes

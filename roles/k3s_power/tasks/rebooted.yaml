@@ -19,7 +19,7 @@
   changed_when: false
   register: k3s_rebooted_before
 
-- include_role: { name: k3s_cluster, tasks_from: before-node }
+- include_role: { name: kube_node, tasks_from: before }
   vars: { k3s_node_action: reboot }
   when: k3s_before_node !== null && k3s_reboots
 
@@ -40,7 +40,7 @@
     - name: Drain the node
       k8s_node:
         name: <%= k3s_node_name %>
-        drain: <%= k3sDrainOptions({ k3s_drain, k3s_drain_timeout }) %>
+        drain: <%= kubeDrainOptions({ k3s_drain, k3s_drain_timeout }) %>
         kubectl: <%= k3s_kubectl %>
       delegate_to: <%= k3s_api_host %>
       when: k3s_is_node && k3s_reboots && drain
@@ -79,6 +79,6 @@
       delay: 1
       when: k3s_is_node && !k3s_cordoned_by_others
 
-- include_role: { name: k3s_cluster, tasks_from: after-node }
+- include_role: { name: kube_node, tasks_from: after }
   vars: { k3s_node_action: reboot }
   when: k3s_after_node !== null && (k3s_reboots || k3s_rebooted_before.stdout !== '')

@@ -1,4 +1,4 @@
-- include_role: { name: k3s_cluster, tasks_from: before-node }
+- include_role: { name: kube_node, tasks_from: before }
   vars: { k3s_node_action: restart }
   when: k3s_before_node !== null
 
@@ -12,6 +12,6 @@
 
 - import_tasks: remember.yaml
 
-- include_role: { name: k3s_cluster, tasks_from: after-node }
+- include_role: { name: kube_node, tasks_from: after }
   vars: { k3s_node_action: restart }
   when: k3s_after_node !== null

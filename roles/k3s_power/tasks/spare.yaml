@@ -12,5 +12,5 @@
   retries: <%= k3s_spare_timeout %>
   delay: 1
   when:
-    - "!ansible_check_mode && k3s_is_server"
+    - "!ansible_check_mode && kube_is_server"
     - k3s_answering.includes(inventory_hostname) || (k3s_is_voter && k3s_servers.length > 1 && facts.k3s.service === 'active')

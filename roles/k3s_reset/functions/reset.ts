@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import type { Hosts, HostVars } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 const keeps = ['logs', 'password', 'releases', 'user', 'firewall', 'host']
 const extras = [
@@ -41,11 +41,11 @@ export const k3sResetMembers = pure(
   (input: {
     ansible_play_hosts_all: Hosts
     k3s_reset_nodes: readonly (readonly string[])[]
-    k3s_addresses: Readonly<Record<string, string>>
+    kube_addresses: Readonly<Record<string, string>>
     hostvars: HostVars<{ ansible_host?: string }>
   }) =>
     input.ansible_play_hosts_all.filter((host) => {
-      const names = [host.toLowerCase(), input.k3s_addresses[host], input.hostvars[host]!.ansible_host]
+      const names = [host.toLowerCase(), input.kube_addresses[host], input.hostvars[host]!.ansible_host]
       return input.k3s_reset_nodes.some((node) =>
         names.some((name) => name !== undefined && node.includes(name)),
       )

@@ -22,4 +22,4 @@ k3s_reset_left_by_kind: <%= k3sResetRest({ k3s_reset_left }) %>
 k3s_reset_outside: <%= k3s_servers.filter(host => !ansible_play_hosts_all.includes(host)) %>
 k3s_reset_answers: <%= (vars.k3s_outside?.results ?? []).filter(result => result.rc === 0) %>
 k3s_reset_nodes: <%= k3s_reset_answers.slice(0, 1).flatMap(result => result.stdout.split('\n')).map(line => line.trim().split(' ')) %>
-k3s_reset_members: <%= k3sResetMembers({ ansible_play_hosts_all, k3s_reset_nodes, k3s_addresses, hostvars }) %>
+k3s_reset_members: <%= k3sResetMembers({ ansible_play_hosts_all, k3s_reset_nodes, kube_addresses, hostvars }) %>

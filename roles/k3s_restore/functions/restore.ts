@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
-import type { Settings } from 'tsplay/roles/k3s_cluster/lib/flags.js'
-import { isOlder } from 'tsplay/roles/k3s_cluster/lib/releases.js'
-import type { HostFacts, Hosts, HostVars, TaskResult, Text } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import type { HostFacts } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import { isOlder } from 'tsplay/roles/kube_cluster/lib/releases.js'
+import type { Hosts, HostVars, Settings, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 const textOf = (result: { text?: string } | undefined): string | undefined => result?.text?.trim()
 
@@ -190,10 +190,10 @@ export const k3sTokenChanges = pure(
 
 /** Whether this node changes to the release of the data. An agent may stay older than its servers. */
 export const k3sRestoreSwitches = pure(
-  (input: { k3s_restore_release: Text; k3s_is_server: boolean; facts: HostFacts }) => {
+  (input: { k3s_restore_release: Text; kube_is_server: boolean; facts: HostFacts }) => {
     const [release, { installed }] = [input.k3s_restore_release, input.facts.k3s]
     if (release === null || installed === null) return false
-    return input.k3s_is_server ? release !== installed : isOlder(release, installed)
+    return input.kube_is_server ? release !== installed : isOlder(release, installed)
   },
 )
 

@@ -1,4 +1,4 @@
-import { isOlder, oldestFirst } from 'tsplay/roles/k3s_cluster/lib/releases.js'
+import { isOlder, oldestFirst } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import type { ServerFile, Snapshot } from './snapshots.js'
 
 /** Upgrades keep `token-RELEASE` and, for SQLite, `db-RELEASE` in `server/tsplay`, with the release that they began at. */

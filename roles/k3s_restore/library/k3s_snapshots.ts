@@ -1,6 +1,6 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
 import { bool, int, text } from 'tsplay/kit'
-import { alignColumns } from 'tsplay/roles/k3s_cluster/lib/table.js'
+import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
 import { snapshotsInListing } from '../lib/s3.js'
 import { databaseCopies, withRelease } from '../lib/saved-data.js'
 import {

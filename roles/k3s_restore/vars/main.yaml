@@ -33,7 +33,7 @@ k3s_restore_s3_settings: >-
 k3s_restore_kind: <%= k3s_restore_manifest?.datastore ?? k3s_snapshot?.datastore ?? 'etcd' %>
 k3s_restore_source: "<%= from !== null ? 'own' : k3s_snapshot?.host === null ? 's3' : 'file' %>"
 k3s_restore_release: <%= k3s_restore_manifest?.version ?? k3s_snapshot?.release ?? null %>
-k3s_restore_switches: <%= k3sRestoreSwitches({ k3s_restore_release, k3s_is_server, facts }) %>
+k3s_restore_switches: <%= k3sRestoreSwitches({ k3s_restore_release, kube_is_server, facts }) %>
 k3s_restore_upload: <%= k3s_data_dir %>/server/tsplay-restore
 k3s_restore_time: >-
   <%= k3s_restore_manifest?.time ?? (k3s_snapshot === null ? null : new Date(k3s_snapshot.time * 1000).toISOString().slice(0, 19) + 'Z') %>
@@ -76,7 +76,7 @@ k3s_other_ca: >-
   <%= k3s_restore_token !== null && k3s_present_token !== null && k3s_restore_token.split('::')[0] !== k3s_present_token.split('::')[0] %>
 k3s_token_changes: <%= k3sTokenChanges({ k3s_restore_token, k3s_present_token, k3s_servers, hostvars }) %>
 # The server's own address: the address of the cluster may lead to a server that is down.
-k3s_rejoin_url: <%= k3sUrl(k3s_addresses[k3s_restore_server], k3s_listen_port) %>
+k3s_rejoin_url: <%= k3sUrl(kube_addresses[k3s_restore_server], k3s_listen_port) %>
 k3s_rejoin_file: <%= k3s_config_dir %>/config.yaml.d/99-tsplay-rejoin.yaml
 
 # Hosts that do not answer now are still in the inventory.

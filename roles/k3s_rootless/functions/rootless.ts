@@ -1,5 +1,6 @@
 import { pure } from 'tsplay'
-import type { HostFacts, Hosts, Text } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import type { HostFacts } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import type { Hosts, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** Why k3s cannot run without root on a host. */
 export const k3sRootlessProblems = pure(

@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import type { HostVars, NodeObject, TaskResult } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import type { HostVars, NodeObject, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** Whether the step was made by an earlier run: k3s does not expect a second `enable` where it has a configuration without a key. */
 export const k3sEncryptionStepDone = pure(

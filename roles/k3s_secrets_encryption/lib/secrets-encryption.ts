@@ -1,4 +1,4 @@
-import { hasChange, type Release } from 'tsplay/roles/k3s_cluster/lib/releases.js'
+import { hasChange, type Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
 
 /** The first releases that can turn encryption on in a cluster that was made without it. */
 const enablesLater: readonly Release[] = ['v1.33.7+k3s3', 'v1.34.3+k3s3', 'v1.35.0+k3s3']

@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
 import { combine } from 'tsplay/kit'
-import type { Settings } from 'tsplay/roles/k3s_cluster/lib/flags.js'
+import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 const listOf = (value: unknown): unknown[] => [value ?? []].flat()
 const when = (condition: boolean, settings: Settings): Settings => (condition ? settings : {})

@@ -1,10 +1,10 @@
 # An empty first server with cluster-init makes a cluster of its own, whatever the others are.
 - name: Check that the server does not make a second cluster
   assert:
-    that: "!k3s_is_first_server || facts.k3s.role === 'server' || k3s_running_servers.length === 0"
+    that: "!k3s_is_first_server || facts.k3s.role === 'server' || kube_running_servers.length === 0"
     fail_msg: >-
       <%= inventory_hostname %> is new and the first server of the inventory, so it would create a second cluster next to
-      <%= k3s_running_servers.join(', ') %>: list an existing server first
+      <%= kube_running_servers.join(', ') %>: list an existing server first
 
 - include_role: { name: k3s_binary }
   when: vars.k3s_at_hand === undefined

@@ -2,7 +2,7 @@
 k3s_joins: <%= !k3s_external_database && (!k3s_is_first_server || k3s_kept_url !== null) %>
 # Whose token a joining server is given.
 k3s_token_keeper: >-
-  <%= k3s_is_first_server ? k3s_running_servers[0] ?? k3s_first_server : k3s_first_server %>
+  <%= k3s_is_first_server ? kube_running_servers[0] ?? k3s_first_server : k3s_first_server %>
 
 # A joining server gets the token's secure form: with it, the cluster's CA is checked before anything secret is sent.
 k3s_server_token: >-

@@ -1,14 +1,13 @@
 import { pure } from 'tsplay'
-import type { Settings } from 'tsplay/roles/k3s_cluster/lib/flags.js'
+import type { HostFacts, ServiceFile } from 'tsplay/roles/k3s_cluster/lib/types.js'
 import type {
-  HostFacts,
   Hosts,
   HostVars,
   LoopResult,
-  ServiceFile,
+  Settings,
   TaskResult,
   Text,
-} from 'tsplay/roles/k3s_cluster/lib/types.js'
+} from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** The variables that the installer of k3s would keep, and extra_service_envs. Of two lines for a name, the last counts. */
 export const k3sEnvironmentGiven = pure(
@@ -92,13 +91,13 @@ export const k3sDriversMayDiffer = pure(
   (input: {
     container_runtime: string
     cgroup_driver: string
-    k3s_kubelet_driver: Text
+    kube_kubelet_driver: Text
     containerd_config_template?: Text
     containerd_config_extra?: Text
   }) =>
     input.container_runtime !== 'k3s' ||
     input.cgroup_driver !== 'auto' ||
-    input.k3s_kubelet_driver !== null ||
+    input.kube_kubelet_driver !== null ||
     (input.containerd_config_template ?? input.containerd_config_extra ?? null) !== null,
 )
 
@@ -117,17 +116,17 @@ const minorOf = (release: string | null) => (release ?? '').split('.').slice(0, 
 export const k3sDrains = pure(
   (input: {
     k3s_is_node: boolean
-    k3s_members: Hosts
+    kube_members: Hosts
     k3s_changes_release: boolean
     facts: HostFacts
     k3s_upgrade_drain: string
     k3s_from_release: Text
     k3s_release: Text
-    k3s_left_before?: boolean
+    kube_drained_before?: boolean
   }) => {
-    if (!input.k3s_is_node || input.k3s_members.length < 2) return false
+    if (!input.k3s_is_node || input.kube_members.length < 2) return false
     // An interrupted upgrade had drained it.
-    if (input.k3s_left_before === true) return true
+    if (input.kube_drained_before === true) return true
     if (!input.k3s_changes_release || input.facts.k3s.service !== 'active') return false
     const { k3s_upgrade_drain: drain } = input
     return (
@@ -143,13 +142,14 @@ export const k3sCanAsk = pure(
     k3s_is_node: boolean
     k3s_kubectl_host: string
     inventory_hostname: string
-    k3s_is_server: boolean
-    hostvars: HostVars<{ k3s_own_facts: HostFacts | null }>
+    kube_is_server: boolean
+    hostvars: HostVars<{ kube_own_facts: HostFacts | null }>
   }) => {
     if (input.k3s_kubectl_host === input.inventory_hostname) return true
     if (!input.k3s_is_node) return false
     return (
-      !input.k3s_is_server || input.hostvars[input.k3s_kubectl_host]!.k3s_own_facts?.k3s.service === 'active'
+      !input.kube_is_server ||
+      input.hostvars[input.k3s_kubectl_host]!.kube_own_facts?.k3s.service === 'active'
     )
   },
 )

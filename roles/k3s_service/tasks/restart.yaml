@@ -10,7 +10,7 @@
 
 - name: Restart the node
   block:
-    - include_role: { name: k3s_upgrade, tasks_from: leave }
+    - include_role: { name: kube_node, tasks_from: drain }
       when: k3s_drains
 
     - include_tasks: switch.yaml
@@ -30,5 +30,5 @@
     - import_tasks: failed.yaml
 
   always:
-    - include_role: { name: k3s_upgrade, tasks_from: return }
+    - include_role: { name: kube_node, tasks_from: uncordon }
       when: k3s_drains

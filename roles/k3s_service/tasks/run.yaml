@@ -10,9 +10,9 @@
       nodes then join through the first server. If this is a server, check that k3s runs there and that no firewall blocks the port
   when: k3s_joined_at !== null && k3s_loaded.stdout_lines[1] === 'nothing' && !ansible_check_mode
 
-- include_role: { name: k3s_cluster, tasks_from: before-node }
+- include_role: { name: kube_node, tasks_from: before }
   vars: { k3s_node_action: "<%= k3s_changes_release ? 'upgrade' : 'restart' %>" }
-  when: k3s_before_node !== null && k3s_starts && facts.k3s.service === 'active' && !vars.k3s_left_before
+  when: k3s_before_node !== null && k3s_starts && facts.k3s.service === 'active' && !vars.kube_drained_before
 
 - include_tasks: restart.yaml
   when: k3s_starts
@@ -25,6 +25,6 @@
   rescue:
     - import_tasks: failed.yaml
 
-- include_role: { name: k3s_cluster, tasks_from: after-node }
+- include_role: { name: kube_node, tasks_from: after }
   vars: { k3s_node_action: "<%= k3s_changes_release ? 'upgrade' : 'restart' %>" }
   when: k3s_after_node !== null && facts.k3s.role !== null && (k3s_starts || k3s_loaded.stdout_lines[2] !== 'ready')

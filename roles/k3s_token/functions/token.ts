@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import type { Hosts, HostVars, LoopResult, TaskResult, Text } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import type { Hosts, HostVars, LoopResult, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** The server that changes the token: the one of an interrupted run, else one that answers. */
 export const k3sTokenServer = pure(

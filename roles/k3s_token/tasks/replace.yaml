@@ -5,7 +5,7 @@
     mode: '0600'
     force: false
   no_log: true
-  when: k3s_is_server
+  when: kube_is_server
 
 - name: Find the files that hold the old token
   script:
@@ -17,11 +17,11 @@
 
 # k3s reads its passwords only at its start, also on the server where it has written the new token itself.
 - import_tasks: try.yaml
-  when: k3s_is_server && k3s_token_places.stdout === ''
+  when: kube_is_server && k3s_token_places.stdout === ''
 
 - name: Record that k3s must restart
   copy: { content: '', dest: <%= k3s_token_pending_file %>, mode: '0600' }
-  when: k3s_token_places.stdout !== '' || (k3s_is_server && k3s_rotation_problem !== null)
+  when: k3s_token_places.stdout !== '' || (kube_is_server && k3s_rotation_problem !== null)
 
 - name: Replace the token
   script:

@@ -1,16 +1,15 @@
 import { pure } from 'tsplay'
-import type { Settings } from 'tsplay/roles/k3s_cluster/lib/flags.js'
-import { parseRelease } from 'tsplay/roles/k3s_cluster/lib/releases.js'
+import type { HostFacts, ServerRelease } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import { parseRelease } from 'tsplay/roles/k3s_cluster/lib/version.js'
 import type {
-  HostFacts,
   Hosts,
   HostVars,
   LoopResult,
   NodeObject,
-  ServerRelease,
+  Settings,
   TaskResult,
   Text,
-} from 'tsplay/roles/k3s_cluster/lib/types.js'
+} from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** A server whose API answers, as far as it is known; `null` if there can be no cluster yet. */
 export const k3sUpgradeApiHost = pure(
@@ -83,7 +82,7 @@ export const k3sUnknownReleases = pure(
     k3s_release: Text
     k3s_other_releases: readonly ServerRelease[]
     hostvars: HostVars<{ k3s_is_node: boolean }>
-    k3s_upgrade_nodes?: TaskResult
+    kube_node_list?: TaskResult
     k3s_server_versions?: LoopResult<string>
   }): string[] => {
     const { k3s_running: from, k3s_release: to } = input
@@ -94,7 +93,7 @@ export const k3sUnknownReleases = pure(
       ]
     // A new node restarts nothing, so one known server is enough.
     if (from === null && input.k3s_other_releases.length > 0) return []
-    const isListed = (host: string) => input.k3s_upgrade_nodes?.rc === 0 && input.hostvars[host]!.k3s_is_node
+    const isListed = (host: string) => input.kube_node_list?.rc === 0 && input.hostvars[host]!.k3s_is_node
     return (input.k3s_server_versions?.results ?? [])
       .filter(({ item, rc }) => rc !== 0 && !isListed(item))
       .map(

@@ -1,8 +1,8 @@
-import type { Release } from 'tsplay/roles/k3s_cluster/lib/releases.js'
 import {
   type EncryptionState,
   switchProblem,
 } from 'tsplay/roles/k3s_secrets_encryption/lib/secrets-encryption.js'
+import type { Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import { changesEtcd, etcdProblem } from './etcd.js'
 import { encryptsSecrets, type SettingsCheck, settingsProblems } from './matching-settings.js'
 import { notesOn, type Upgrade } from './notes.js'

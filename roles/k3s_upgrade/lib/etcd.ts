@@ -1,5 +1,5 @@
 import { versionCompare } from 'tsplay/kit'
-import { isOlder, type Release } from 'tsplay/roles/k3s_cluster/lib/releases.js'
+import { isOlder, type Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
 
 /** The etcd in releases of k3s, from each release on. Only versions that restrict upgrades are listed. */
 const embedded: readonly (readonly [since: Release, etcd: string])[] = [

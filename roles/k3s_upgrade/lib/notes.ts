@@ -1,5 +1,5 @@
-import { refusesCgroupV1 } from 'tsplay/roles/k3s_cluster/lib/cgroups.js'
-import { isOlder, type Release } from 'tsplay/roles/k3s_cluster/lib/releases.js'
+import { refusesCgroupV1 } from 'tsplay/roles/kube_cluster/lib/cgroups.js'
+import { isOlder, type Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
 
 /** The properties of a node that release notes depend on. */
 export interface Upgrade {

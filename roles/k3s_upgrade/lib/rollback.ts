@@ -1,4 +1,4 @@
-import { minorOf, type Release } from 'tsplay/roles/k3s_cluster/lib/releases.js'
+import { minorOf, type Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import { changesEtcd } from './etcd.js'
 
 /** Why a node whose new release does not start cannot just run the old one again; undefined: it can. */

@@ -1,4 +1,4 @@
-import { isOlder, minorOf, type Release } from 'tsplay/roles/k3s_cluster/lib/releases.js'
+import { isOlder, minorOf, type Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
 
 /** A node, with its releases before and after the change. */
 export interface NodeRelease {

@@ -6,14 +6,14 @@
   when: k3s_api_host !== null
 
 - include_tasks: check-restore.yaml
-  when: k3s_is_server && k3s_running !== null && k3s_running !== k3s_release
+  when: kube_is_server && k3s_running !== null && k3s_running !== k3s_release
 
 - name: Check that the change is possible
   k3s_upgrade_check:
     node: <%= k3s_upgrade_node %>
     place: <%= k3s_upgrade_place %>
     servers: "<%= [...k3s_server_releases, ...k3s_other_releases] %>"
-    settings: "<%= k3s_is_server ? k3s_upgrade_settings : omit %>"
+    settings: "<%= kube_is_server ? k3s_upgrade_settings : omit %>"
     encryption: <%= vars.k3s_encryption_state?.stdout?.trim() || 'none' %>
     problems: "<%= [...k3s_token_problems, ...k3s_unknown_releases] %>"
   register: k3s_upgrade_check

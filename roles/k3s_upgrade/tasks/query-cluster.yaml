@@ -3,7 +3,7 @@
   delegate_to: <%= k3s_api_host %>
   run_once: true
   failed_when: false
-  register: k3s_upgrade_nodes
+  register: kube_node_list
 
 - name: Read the tokens and the configuration of a running server
   slurp: { src: <%= item %> }

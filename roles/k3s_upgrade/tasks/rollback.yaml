@@ -1,5 +1,5 @@
 - name: Check that the old release can run again
-  k3s_rollback_check: { server: <%= k3s_is_server %>, from: <%= k3s_release %>, to: <%= k3s_from_release %> }
+  k3s_rollback_check: { server: <%= kube_is_server %>, from: <%= k3s_release %>, to: <%= k3s_from_release %> }
   register: k3s_rollback
 
 - name: Explain why the new release stays

@@ -1,7 +1,5 @@
 # A server whose API answers, as far as it is known; null where there can be no cluster yet.
 k3s_api_host: <%= k3sUpgradeApiHost({ k3s_api_servers, ansible_play_hosts, ansible_play_hosts_all, hostvars }) %>
-# Better another server than the one that is about to restart.
-k3s_other_api_host: <%= k3s_api_servers.find(host => host !== inventory_hostname && ansible_play_hosts_all.includes(host)) ?? k3s_kubectl_host %>
 k3s_kept_dir: <%= k3s_data_dir %>/server/tsplay
 k3s_snapshot_name: before-<%= (k3s_release ?? '').replace(/[^A-Za-z0-9.]/g, '-') %>
 
@@ -16,7 +14,7 @@ k3s_other_releases: >-
 # What the module k3s_upgrade_check is told of this node and of its servers.
 k3s_upgrade_node:
   name: <%= inventory_hostname %>
-  server: <%= k3s_is_server %>
+  server: <%= kube_is_server %>
   etcd: <%= k3s_is_voter %>
   agent: <%= k3s_is_node %>
   from: <%= k3s_running %>
@@ -39,7 +37,7 @@ k3s_upgrade_place:
   installed: <%= facts.k3s.role %>
   running: <%= facts.k3s.service === 'active' %>
   first: <%= k3s_is_first_server %>
-  running_servers: <%= k3s_running_servers %>
+  running_servers: <%= kube_running_servers %>
   cluster_nodes: "<%= inventory_hostname === k3s_api_host ? [] : Object.keys(k3s_seen_nodes) %>"
   node: "<%= k3s_is_node ? k3s_node_name : null %>"
   node_id: <%= k3s_settings['with-node-id'] === true %>
@@ -54,18 +52,9 @@ k3s_saver: <%= k3sUpgradeSaver({ k3s_has_etcd, inventory_hostname, k3s_server_re
 k3s_saver_dir: <%= hostvars[k3s_saver].k3s_data_dir %>/server
 k3s_saved_token: <%= k3s_saver_dir %>/tsplay/token-<%= hostvars[k3s_saver].facts.k3s.installed %>
 
-# Where this run has started no k3s, the nodes are still as they were when it began.
-k3s_steady_hosts: >-
-  <%= ansible_play_hosts.filter(host => hostvars[host].k3s_loaded?.stdout_lines[2] === 'ready' && !hostvars[host].k3s_started) %>
-k3s_nodes_known: <%= vars.k3s_upgrade_nodes?.rc === 0 && k3s_steady_hosts.length === ansible_play_hosts.length %>
-
-# A node that somebody else has cordoned stays so.
-k3s_node_was: <%= vars.k3s_node_before?.node ?? null %>
-k3s_returns: >-
-  <%= k3s_node_was !== null && (!k3s_node_was.unschedulable || k3s_node_was.labels['tsplay.dev/cordoned'] === 'upgrade') %>
 # Why the version skew cannot be checked.
 k3s_unknown_releases: >-
   <%= k3sUnknownReleases({
-    inventory_hostname, facts, k3s_running, k3s_release, k3s_other_releases, hostvars, k3s_upgrade_nodes: vars.k3s_upgrade_nodes,
+    inventory_hostname, facts, k3s_running, k3s_release, k3s_other_releases, hostvars, kube_node_list: vars.kube_node_list,
     k3s_server_versions: vars.k3s_server_versions
   }) %>

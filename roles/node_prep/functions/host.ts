@@ -1,10 +1,9 @@
 import { pure } from 'tsplay'
 import { combine, versionCompare } from 'tsplay/kit'
-import type { Settings } from 'tsplay/roles/k3s_cluster/lib/flags.js'
-import type { HostFacts, Text } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import type { Settings, SystemFacts, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** Settings of the kernel. accept_ra comes before IPv6 forwarding, which would delete the advertised routes. */
-export const k3sKernelSettings = pure(
+export const kubeKernelSettings = pure(
   (input: {
     node_prep_modules: readonly string[]
     node_prep_has_ipv6: boolean
@@ -31,35 +30,15 @@ export const k3sKernelSettings = pure(
   },
 )
 
-/** Settings of k3s that follow from the host. Those that the user gives elsewhere are left out. */
-export const k3sHostSettings = pure(
-  (input: {
-    node_prep_old_iptables: boolean
-    node_prep_cis: boolean
-    node_prep_is_selinux: boolean
-    k3s_user_config: Settings
-  }) => {
-    const all = {
-      'prefer-bundled-bin': input.node_prep_old_iptables,
-      'protect-kernel-defaults': input.node_prep_cis,
-      selinux: input.node_prep_is_selinux,
-    }
-    return Object.fromEntries(
-      Object.entries(all).filter(([key, value]) => value && input.k3s_user_config[key] === undefined),
-    )
-  },
-)
-
 /** Required packages that a default installation lacks: https://docs.k3s.io/installation/requirements */
-export const k3sHostPackages = pure(
+export const kubeHostPackages = pure(
   (input: {
     node_prep_is_pi: boolean
-    node_prep_os: HostFacts['os']
+    node_prep_os: SystemFacts['os']
     node_prep_version: string
     node_prep_major: number
-    facts: HostFacts
-    node_prep_is_selinux: boolean
-    node_prep_skips_selinux: boolean
+    facts: SystemFacts
+    kube_host_packages: readonly string[]
     node_prep_packages: readonly string[]
   }) => {
     const { node_prep_os: os, node_prep_version: version, node_prep_major: major } = input
@@ -78,10 +57,9 @@ export const k3sHostPackages = pure(
       [apparmor && os.family === 'suse' && major < 16, 'apparmor-parser'],
       [apparmor && os.id === 'debian' && major === 11, 'apparmor'],
       [os.family === 'arch', 'iptables-nft'],
-      [input.node_prep_is_selinux && !input.node_prep_skips_selinux, 'container-selinux', 'k3s-selinux'],
     ]
     const needed = choices.flatMap(([isNeeded, ...packages]) => (isNeeded ? packages : []))
-    return [...new Set([...needed, ...input.node_prep_packages])]
+    return [...new Set([...needed, ...input.kube_host_packages, ...input.node_prep_packages])]
   },
 )
 
@@ -89,14 +67,14 @@ export const k3sHostPackages = pure(
  * Files that may hold the kernel's command line on a Raspberry Pi; the first that exists counts. On Debian 12 and later,
  * /boot/cmdline.txt only says that it has moved.
  */
-export const k3sBootFiles = pure(
+export const kubeBootFiles = pure(
   ({
     node_prep_boot_file: given,
     node_prep_os: os,
     node_prep_major: major,
   }: {
     node_prep_boot_file: Text
-    node_prep_os: HostFacts['os']
+    node_prep_os: SystemFacts['os']
     node_prep_major: number
   }) => {
     if (given !== null) return [given]

@@ -1,2 +1,2 @@
 dependencies:
-  - k3s_cluster
+  - kube_distribution

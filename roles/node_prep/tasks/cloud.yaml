@@ -1,7 +1,7 @@
 # It deletes the routes of pods: https://docs.k3s.io/installation/requirements
 - name: Record that nm-cloud-setup was enabled
   script: >-
-    remember.sh <%= quote(k3s_host_record) %>
+    remember.sh <%= quote(kube_paths.host_record) %>
     <%= node_prep_units.filter(unit => unit.startsWith('nm-cloud-setup')).map(unit => quote('unit ' + unit)).join(' ') %>
 
 - name: Disable nm-cloud-setup

@@ -2,7 +2,7 @@
   file: { path: <%= item %>, state: directory, mode: '0755' }
   loop: <%= unique(node_prep_files.map(file => dirname(file.path))).filter(path => !['/etc/modules-load.d', '/etc/sysctl.d'].includes(path)) %>
 
-- name: Write settings for the kernel, k3s and NetworkManager
+- name: Write settings for the kernel, the service and NetworkManager
   template: { src: lines.ejs, dest: <%= item.path %>, mode: <%= item.mode %>, owner: root, group: root }
   loop: <%= node_prep_files %>
   loop_control: { label: <%= item.path %> }
@@ -15,7 +15,7 @@
   register: node_prep_gone
 
 - name: Record the original kernel settings
-  script: remember.sh <%= quote(k3s_host_record) %> <%= node_prep_before.map(line => quote(line)).join(' ') %>
+  script: remember.sh <%= quote(kube_paths.host_record) %> <%= node_prep_before.map(line => quote(line)).join(' ') %>
   when: node_prep_before.length > 0
 
 - name: Apply kernel settings

@@ -2,7 +2,7 @@
   command: { argv: [modprobe, -a, "<%= item %>"] }
   loop: <%= node_prep_missing.filter(name => node_prep_loadable.includes(name)) %>
 
-- name: Check that the kernel has the features that k3s needs
+- name: Check that the kernel has the features that a node needs
   assert:
     that: node_prep_missing.every(name => node_prep_loadable.includes(name))
     fail_msg: >-

@@ -1,17 +1,4 @@
-- name: Find the repository of k3s-selinux
-  k3s_selinux_repository: { os: <%= node_prep_os %> }
-  when: node_prep_is_selinux
-  register: node_prep_selinux
-
-- name: Add the repository of k3s-selinux
-  yum_repository:
-    name: rancher-k3s-common
-    description: Rancher K3s Common
-    baseurl: <%= node_prep_selinux_repository ?? node_prep_selinux.url %>
-    gpgcheck: true
-    gpgkey: https://rpm.rancher.io/public.key
-    reposdir: "<%= node_prep_os.family === 'suse' ? '/etc/zypp/repos.d' : '/etc/yum.repos.d' %>"
-  when: node_prep_is_selinux && !node_prep_skips_selinux && node_prep_selinux_repository !== ''
+- include_role: { name: kube_distribution, tasks_from: repositories }
 
 - name: Install missing packages
   package: { name: <%= node_prep_all_packages %>, update_cache: true }

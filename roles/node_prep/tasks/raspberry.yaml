@@ -11,5 +11,5 @@
   register: node_prep_boot
 
 - name: Record the change to the kernel command line
-  script: remember.sh <%= quote(k3s_host_record) %> <%= quote('boot ' + node_prep_boot_look.stdout.trim().replace(/ changes$/, '')) %>
+  script: remember.sh <%= quote(kube_paths.host_record) %> <%= quote('boot ' + node_prep_boot_look.stdout.trim().replace(/ changes$/, '')) %>
   when: node_prep_boot_look.stdout.trim().endsWith(' changes')

@@ -1,6 +1,6 @@
 - name: Check that this host may be rebooted
   assert:
-    that: facts.k3s.service !== 'active' && node_prep_reboot
+    that: kube_installed.service !== 'active' && node_prep_reboot
     fail_msg: >-
       this host must reboot to apply the changes: run reboot.yaml, which reboots nodes one at a time, then run this playbook again
 

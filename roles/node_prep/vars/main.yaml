@@ -8,9 +8,6 @@ node_prep_is_old_redhat: <%= node_prep_os.family === 'redhat' && versionCompare(
 node_prep_is_pi: <%= facts.raspberry_pi !== null %>
 node_prep_is_selinux: <%= facts.selinux !== 'disabled' && ['redhat', 'suse'].includes(node_prep_os.family) %>
 
-# The installer's word for it, of k3s-ansible's inventories.
-node_prep_skips_selinux: <%= String(extra_install_envs.INSTALL_K3S_SKIP_SELINUX_RPM ?? false) === 'true' %>
-
 # What the host is asked about: files, and kernel settings with their wanted values.
 node_prep_paths: <%= node_prep_all_files.map(file => file.path).join(' ') %>
 node_prep_pairs: <%= Object.entries(node_prep_wanted).map(([key, value]) => key + '=' + value) %>
@@ -26,36 +23,27 @@ node_prep_iptables: <%= node_prep_said.find(([key]) => key === 'iptables')?.[1] 
 # https://github.com/k3s-io/k3s/issues/3117
 node_prep_old_iptables: <%= /^v1\.8\.[0-4]$/.test(node_prep_iptables) %>
 
-node_prep_has_ipv6: <%= [...k3s_cluster_cidrs, ...k3s_service_cidrs].some(cidr => cidr.includes(':')) %>
+node_prep_has_ipv6: <%= [...kube_networks.pods, ...kube_networks.services].some(cidr => cidr.includes(':')) %>
 # The accept_ra settings of interfaces whose router advertisements the kernel handles.
 node_prep_advertised: <%= node_prep_said.filter(([key]) => key === 'advertised').map(words => words[1]) %>
 node_prep_wanted: >-
-  <%= k3sKernelSettings({ node_prep_modules, node_prep_has_ipv6, node_prep_advertised, node_prep_cis, node_prep_sysctls }) %>
+  <%= kubeKernelSettings({ node_prep_modules, node_prep_has_ipv6, node_prep_advertised, node_prep_cis, node_prep_sysctls }) %>
 
-# What k3s is told in a file of its own: words of the user for the same win.
-node_prep_settings: <%= k3sHostSettings({ node_prep_old_iptables, node_prep_cis, node_prep_is_selinux, k3s_user_config }) %>
-node_prep_drop_in: <%= k3s_config_dir %>/config.yaml.d/05-tsplay-host.yaml
-
-# Names of interfaces that k3s and networks make; NetworkManager would take their addresses away.
+# Names of the interfaces of pod networks; NetworkManager would take their addresses away.
 node_prep_interfaces: [cni*, flannel*, cali*, vxlan.calico, cilium*, lxc*, veth*, kube-*]
 node_prep_unmanaged: <%= 'unmanaged-devices=' + node_prep_interfaces.map(name => 'interface-name:' + name).join(';') %>
 # A file without lines is deleted.
-node_prep_all_files:
-  - path: /etc/modules-load.d/tsplay-k3s.conf
+node_prep_own_files:
+  - path: /etc/modules-load.d/tsplay-<%= kube_distribution %>.conf
     mode: '0644'
     lines: <%= node_prep_loadable %>
-  - path: /etc/sysctl.d/90-tsplay-k3s.conf
+  - path: /etc/sysctl.d/90-tsplay-<%= kube_distribution %>.conf
     mode: '0644'
     lines: <%= Object.entries(node_prep_wanted).map(([key, value]) => `${key} = ${value}`) %>
-  - path: /etc/NetworkManager/conf.d/tsplay-k3s.conf
+  - path: /etc/NetworkManager/conf.d/tsplay-<%= kube_distribution %>.conf
     mode: '0644'
     lines: "<%= node_prep_units.includes('NetworkManager') ? ['[keyfile]', node_prep_unmanaged] : [] %>"
-  - path: <%= node_prep_drop_in %>
-    mode: '0600'
-    lines: "<%= Object.entries(node_prep_settings).map(([key, value]) => `${key}: ${value}`) %>"
-  - path: <%= systemd_dir %>/<%= k3s_unit %>.service.d/10-tsplay-selinux.conf
-    mode: '0644'
-    lines: "<%= node_prep_is_selinux ? ['[Service]', 'ExecStartPre=-/sbin/restorecon -F ' + k3s_binary_path] : [] %>"
+node_prep_all_files: <%= [...node_prep_own_files, ...kube_host_files] %>
 node_prep_files: <%= node_prep_all_files.filter(file => file.lines.length > 0) %>
 # Of an earlier run.
 node_prep_unwanted: >-
@@ -63,13 +51,12 @@ node_prep_unwanted: >-
 
 # Required packages that a default installation lacks: https://docs.k3s.io/installation/requirements
 node_prep_all_packages: >-
-  <%= k3sHostPackages({
-    node_prep_is_pi, node_prep_os, node_prep_version, node_prep_major, facts, node_prep_is_selinux, node_prep_skips_selinux,
-    node_prep_packages
+  <%= kubeHostPackages({
+    node_prep_is_pi, node_prep_os, node_prep_version, node_prep_major, facts, kube_host_packages, node_prep_packages
   }) %>
 # Where the kernel of a Raspberry Pi gets its words from; the first that is there. On Debian 12 and later, /boot/cmdline.txt
 # only says that it has moved.
-node_prep_boot_files: <%= k3sBootFiles({ node_prep_boot_file, node_prep_os, node_prep_major }) %>
+node_prep_boot_files: <%= kubeBootFiles({ node_prep_boot_file, node_prep_os, node_prep_major }) %>
 node_prep_boot_arguments: <%= [node_prep_boot_root, ...node_prep_boot_files].map(word => quote(word)).join(' ') %>
 node_prep_boot_root: ''
 node_prep_counts_memory: <%= facts.cgroup.controllers.includes('memory') %>

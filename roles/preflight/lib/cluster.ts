@@ -1,33 +1,16 @@
 export interface ClusterPlan {
-  readonly release: string | null
-  /** The URL at which the controller did not find the release. */
-  readonly missing_at: string | null
   readonly etcd: boolean
   /** How many servers store etcd's data. */
   readonly voters: number
   readonly is_new: boolean
-  /** The names in `k3s_files`. */
-  readonly files: readonly string[]
 }
 
 /** Problems of the cluster that the inventory describes. */
 export function clusterProblems(cluster: ClusterPlan): readonly string[] {
-  const { release, missing_at, voters, files } = cluster
-  return [
-    ...(cluster.is_new && hasEvenQuorum(cluster)
-      ? [`servers: ${evenQuorum(voters)}: use ${voters - 1} or ${voters + 1} servers`]
-      : []),
-    ...files
-      .filter((name) => !/^[A-Za-z0-9_][A-Za-z0-9._-]*$/.test(name))
-      .map(
-        (name) =>
-          `files: '${name}' in k3s_files is not a file name: use letters, digits, dots, hyphens and underscores`,
-      ),
-    ...(release === null || /^v1\.\d+\.\d+(-[a-z0-9.]+)?\+k3s\d+(-[a-z0-9.]+)?$/.test(release)
-      ? []
-      : [`release: '${release}' is not a release of k3s; a valid name is v1.34.2+k3s1`]),
-    ...(missing_at === null ? [] : [`release: there is no ${release} at ${missing_at}`]),
-  ]
+  const { voters } = cluster
+  return cluster.is_new && hasEvenQuorum(cluster)
+    ? [`servers: ${evenQuorum(voters)}: use ${voters - 1} or ${voters + 1} servers`]
+    : []
 }
 
 /** Warnings about the cluster. */
@@ -38,26 +21,3 @@ export function clusterWarnings(cluster: ClusterPlan): readonly string[] {
 const hasEvenQuorum = ({ etcd, voters }: ClusterPlan): boolean => etcd && voters % 2 === 0
 const evenQuorum = (voters: number): string =>
   `etcd with ${voters} servers survives no more failures than with ${voters - 1}`
-
-const installerVariables: Readonly<Record<string, string>> = {
-  INSTALL_K3S_VERSION: 'k3s_version',
-  INSTALL_K3S_CHANNEL: 'k3s_channel',
-  INSTALL_K3S_CHANNEL_URL: 'k3s_channel_url',
-  INSTALL_K3S_BIN_DIR: 'k3s_bin_dir',
-  INSTALL_K3S_SYSTEMD_DIR: 'systemd_dir',
-  INSTALL_K3S_EXEC: 'extra_server_args and extra_agent_args',
-  GITHUB_URL: 'k3s_mirror',
-}
-
-/** Variables of k3s's installer, which tsplay does not run. */
-export function installerWarnings(names: readonly string[]): readonly string[] {
-  return names
-    .filter(
-      (name) => /^(INSTALL_K3S_|GITHUB_URL$|ARCH$)/.test(name) && name !== 'INSTALL_K3S_SKIP_SELINUX_RPM',
-    )
-    .map((name) => {
-      const ours = installerVariables[name]
-      const instead = ours === undefined ? 'it has no effect' : `use ${ours} instead`
-      return `${name} in extra_install_envs is for k3s's installer, which tsplay does not run: ${instead}`
-    })
-}

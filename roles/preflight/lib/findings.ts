@@ -1,8 +1,9 @@
 /** The context in which the findings of a host are judged. */
 export interface FindingContext {
-  /** k3s is about to start, so it holds its ports itself. */
+  readonly distribution: string
+  /** The service is about to start, so it holds its ports itself. */
   readonly starting: boolean
-  /** k3s is installed: the data is its own. */
+  /** The distribution is installed: the data is its own. */
   readonly installed: boolean
   readonly disk_mb: number
 }
@@ -19,13 +20,13 @@ function problemOf(
   kind: string,
   first: string,
   second: string,
-  { starting, installed, disk_mb }: FindingContext,
+  { distribution, starting, installed, disk_mb }: FindingContext,
 ): string | undefined {
   switch (kind) {
     case 'port':
       return starting
         ? undefined
-        : `ports: k3s needs port ${first}, but ${second || 'another program'} uses it`
+        : `ports: ${distribution} needs port ${first}, but ${second || 'another program'} uses it`
     case 'silent':
       return `reach: ${first} does not answer on port ${second}: check firewalls and routes`
     case 'unreachable':
@@ -39,7 +40,7 @@ function problemOf(
         ? undefined
         : `disk: ${first} MiB are free on ${second}, but a node needs ${disk_mb} MiB`
     case 'readonly':
-      return `disk: ${first} is read-only: set k3s_bin_dir to a writable directory, such as /opt/bin`
+      return `disk: ${first} is read-only: set ${distribution}_bin_dir to a writable directory, such as /opt/bin`
     case 'missing':
       return `kernel: the module ${first} is missing`
     case 'left':

@@ -7,7 +7,6 @@ export interface PreflightFacts {
   readonly cpu: { readonly count: number }
   readonly memory: { readonly total_mb: number; readonly swap_mb: number }
   readonly raspberry_pi: string | null
-  readonly k3s: { readonly role: string | null; readonly service: string | null }
   readonly network: {
     readonly interfaces: readonly {
       readonly name: string
@@ -82,45 +81,43 @@ const isNodeName = (name: string): boolean =>
 const median = (values: readonly number[]): number =>
   [...values].sort((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? 0
 
-/** Checks the requirements of k3s for the machine. */
+/** Checks the requirements of a node for the machine. */
 export function systemProblems(
   facts: PreflightFacts,
   { memory_mb, swap }: HostLimits,
-  kind: { readonly server: boolean },
+  { server, distribution }: { readonly server: boolean; readonly distribution: string },
 ): readonly string[] {
   const { memory, init, arch, cgroup, network } = facts
   const routes = [network.default_ipv4.interface, network.default_ipv6.interface]
   return [
     ...(memory.total_mb >= memory_mb
       ? []
-      : [
-          `memory: ${memory.total_mb} MiB, but ${kind.server ? 'a server' : 'an agent'} needs ${memory_mb} MiB`,
-        ]),
+      : [`memory: ${memory.total_mb} MiB, but ${server ? 'a server' : 'an agent'} needs ${memory_mb} MiB`]),
     ...(swap || memory.swap_mb === 0
       ? []
       : [`swap: ${memory.swap_mb} MiB are in use: run swapoff -a and remove swap from /etc/fstab`]),
     ...(['systemd', 'openrc'].includes(init)
       ? []
-      : [`system: the init is ${init}, but k3s needs systemd or OpenRC`]),
+      : [`system: the init is ${init}, but ${distribution} needs systemd or OpenRC`]),
     ...(['amd64', 'arm64', 'arm', 's390x'].includes(arch)
       ? []
-      : [`system: k3s has no release for ${facts.machine}`]),
+      : [`system: ${distribution} has no release for ${facts.machine}`]),
     // node_prep enables memory accounting on a Raspberry Pi.
     ...requiredControllers(cgroup.version)
       .filter((name) => !cgroup.controllers.includes(name))
       .filter((name) => !(name === 'memory' && facts.raspberry_pi !== null))
       .map(
         (name) =>
-          `cgroup: the kernel has no ${name} controller (cgroup v${cgroup.version}), so k3s would not start: boot with cgroup_enable=${name}`,
+          `cgroup: the kernel has no ${name} controller (cgroup v${cgroup.version}), so ${distribution} would not start: boot with cgroup_enable=${name}`,
       ),
     ...(routes.some((name) => name !== null)
       ? []
       : [
-          'route: no default route, which k3s needs to find its address; one over a dummy interface is enough',
+          `route: no default route, which ${distribution} needs to find its address; one over a dummy interface is enough`,
         ]),
   ]
 }
 
-/** Without these, k3s exits at its start. */
+/** Without these, kubelet exits at its start. */
 const requiredControllers = (version: number | null): readonly string[] =>
   version === 2 ? ['cpu', 'cpuset', 'memory'] : ['memory']

@@ -90,7 +90,7 @@ const familiesOf = (values: readonly string[]): string[] => [
   ...new Set(values.map((value) => (value.includes(':') ? 'IPv6' : 'IPv4'))),
 ]
 
-/** k3s starts only if services and the node have the address families of the pods. Without `nodeIps`, it finds them itself. */
+/** A node starts only if services and the node have the address families of the pods. Without `nodeIps`, it finds them itself. */
 export function familyProblems({ cluster, service }: ClusterNetworks, nodeIps: readonly string[]): string[] {
   const pods = familiesOf(cluster)
   const services = familiesOf(service).join(' and ')

@@ -1,18 +1,12 @@
-import {
-  flannelBackend,
-  listenersOf,
-  type NodeKind,
-  type PortSettings,
-  singlePorts,
-} from 'tsplay/roles/k3s_cluster/lib/ports.js'
+import { type NodePorts, singlePorts } from 'tsplay/roles/kube_cluster/lib/ports.js'
 
 /** A node that a new one connects to. */
 export interface Peer {
   readonly address: string
-  readonly kind: NodeKind
+  readonly ports: Pick<NodePorts, 'server' | 'etcd' | 'agent'>
 }
 
-/** The ports and peers to probe before k3s is installed. */
+/** The ports and peers to probe before a host becomes a node. */
 export interface PreflightTargets {
   /** Ports that must be free, as `6443/tcp`. */
   readonly ports: readonly string[]
@@ -22,19 +16,14 @@ export interface PreflightTargets {
 }
 
 /** A new node needs its own ports, and connects to the servers' API; servers also to etcd and to every kubelet. */
-export function preflightTargets(
-  kind: NodeKind,
-  settings: PortSettings,
-  peers: readonly Peer[],
-): PreflightTargets {
-  const isServer = (of: NodeKind) => of.apiServer || of.etcd
+export function preflightTargets(own: NodePorts, peers: readonly Peer[]): PreflightTargets {
   return {
-    ports: listenersOf(kind, settings).flatMap(({ port }) => singlePorts(port)),
-    peers: peers.flatMap(({ address, kind: peer }) => [
-      ...(isServer(peer) ? [`${address}/${settings.api}`] : []),
-      ...(kind.etcd && peer.etcd ? [`${address}/2379`, `${address}/2380`] : []),
-      ...(isServer(kind) && peer.agent ? [`${address}/10250`] : []),
+    ports: own.listeners.flatMap(({ port }) => singlePorts(port)),
+    peers: peers.flatMap(({ address, ports: peer }) => [
+      ...(peer.server ? [`${address}/${own.api}`] : []),
+      ...(own.etcd && peer.etcd ? [`${address}/2379`, `${address}/2380`] : []),
+      ...(own.server && peer.agent ? [`${address}/10250`] : []),
     ]),
-    kernelModule: kind.agent ? flannelBackend(settings.flannel).kernelModule : null,
+    kernelModule: own.agent ? own.kernel_module : null,
   }
 }

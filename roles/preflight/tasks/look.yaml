@@ -1,7 +1,7 @@
-- include_role: { name: firewall, tasks_from: flannel-conf }
+- include_role: { name: kube_distribution, tasks_from: ports }
 
 - name: Plan what to check on the host
-  k3s_preflight_targets: { network: <%= k3s_network %>, peers: <%= preflight_peers %> }
+  kube_preflight_targets: { ports: <%= kube_ports %>, peers: <%= preflight_peers %> }
   register: preflight_targets
 
 - name: Check ports, disk space, kernel modules and connections

@@ -1,8 +1,8 @@
 import { pure } from 'tsplay'
 import { toYaml } from 'tsplay/kit'
 import { k3sChannelRelease } from 'tsplay/roles/k3s_cluster/functions/release-choice.js'
-import type { Settings } from 'tsplay/roles/k3s_cluster/lib/flags.js'
-import type { HostFacts, PodSecurity, ServiceFile, Text } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import type { HostFacts, PodSecurity, ServiceFile } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 // No shipped role calls these: their logic is in vars/. Copies of the roles of earlier releases do.
 
@@ -137,5 +137,32 @@ export const k3sRuntimeFiles = pure(
     ]
       .filter(({ content }) => content.trim() !== '')
       .map(({ content, dest }) => ({ content: `${input.container_runtime_header}\n${content}`, dest }))
+  },
+)
+
+/** The settings that a node reads only when it registers. */
+export const k3sRegistration = pure(
+  (input: { k3s_labels: readonly string[]; k3s_node_taints: readonly string[] | null }) => ({
+    ...(input.k3s_labels.length === 0 ? {} : { 'node-label+': input.k3s_labels }),
+    ...((input.k3s_node_taints ?? []).length === 0 ? {} : { 'node-taint+': input.k3s_node_taints }),
+  }),
+)
+
+export const k3sRuntimePackages = pure(
+  (input: {
+    container_runtime: string
+    docker_packages: readonly string[]
+    containerd_packages: readonly string[]
+    crio_packages: readonly string[]
+    k3s_snapshotter: Text
+  }) => {
+    const { container_runtime: runtime } = input
+    if (runtime === 'k3s') return input.k3s_snapshotter === 'fuse-overlayfs' ? ['fuse-overlayfs'] : []
+    const packages: Readonly<Record<string, readonly string[]>> = {
+      docker: input.docker_packages,
+      containerd: input.containerd_packages,
+      crio: input.crio_packages,
+    }
+    return packages[runtime] ?? []
   },
 )

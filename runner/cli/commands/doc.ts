@@ -4,7 +4,7 @@ import { loadLibrary } from '../../library/load.js'
 import { docText } from '../../modules/kit/doc.js'
 import type { AnyModule } from '../../modules/kit/module.js'
 import { allModules, type Library } from '../../modules/library.js'
-import { findModule } from '../../modules/registry.js'
+import { canonicalName } from '../../modules/registry.js'
 import { directiveDocs } from '../../plan/read/directives.js'
 import { diskFiles } from '../../syntax/files.js'
 
@@ -38,7 +38,7 @@ function documented(library: Library): ReadonlyMap<string, Documented> {
 }
 
 function find(name: string, all: ReadonlyMap<string, Documented>): AnyModule {
-  const found = all.get(findModule(name)?.name ?? name.replace(/^ansible\.builtin\./, ''))
+  const found = all.get(canonicalName(name))
   if (found) return found as AnyModule
   const near = didYouMean(name, all.keys())
   throw new InputError([

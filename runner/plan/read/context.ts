@@ -7,7 +7,7 @@ import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
 import { isNull } from '../../syntax/read.js'
 import type { Layer } from '../../vars/layers.js'
 import type { Handler, Keywords, PlanNode, RoleInfo } from '../plays.js'
-import type { Role } from './role/types.js'
+import type { SharedParts } from './role/types.js'
 
 /** Lets includes that ship wait until a host comes to them. */
 export interface Deferral {
@@ -28,8 +28,8 @@ export interface Reader {
   readonly rolePaths: readonly string[]
   /** Folders that hold collections, after the one beside the playbook. */
   readonly collectionPaths: readonly string[]
-  /** Roles that were read without a mistake, by their folder and the files that were asked for. */
-  readonly roles: Map<string, Role>
+  /** Roles that were read without a mistake, by their folder and their files of variables. */
+  readonly roles: Map<string, SharedParts>
   /** Absent where everything is read at once. */
   readonly deferral?: Deferral | undefined
   /** Reads `import_…` and `include_…`: tasks and what they bring in hold each other. */

@@ -5,6 +5,7 @@ import { validateArgumentSpecModule } from '../../modules/control/validate-argum
 import type { Span } from '../../source.js'
 import type { MappingNode, Node } from '../../syntax/node.js'
 import { toPlain } from '../../syntax/read.js'
+import type { Layer } from '../../vars/layers.js'
 import { variablesFromNode } from '../../vars/variables.js'
 import type { Block, Handler, Included, PlanNode, RoleAsk, Task } from '../plays.js'
 import { type ParseContext, type PlayParts, type Reader, staticContext } from './context.js'
@@ -53,7 +54,12 @@ export interface ReadRole {
 }
 
 /** An entry of a play's `roles:` or of a role's dependencies: a name, or a mapping with `role` and its variables. */
-export function readRoleEntry(node: Node, context: ParseContext, reader: Reader): ReadRole {
+export function readRoleEntry(
+  node: Node,
+  context: ParseContext,
+  reader: Reader,
+  dependents: readonly string[] = [],
+): ReadRole {
   const mapping = node.kind === 'mapping' ? node : undefined
   const nameNode = mapping ? (nodeOf(mapping, 'role') ?? nodeOf(mapping, 'name')) : node
   const name = nameNode && staticText(nameNode, 'the name of a role', staticContext(context), reader)
@@ -68,7 +74,7 @@ export function readRoleEntry(node: Node, context: ParseContext, reader: Reader)
     layers: params ? [...context.layers, { name: 'role-params', vars: params }] : context.layers,
   })
   const ask = { key: `${role.path} ${entryKey(node)}`, again: role.allowDuplicates }
-  return readRoleTasks(role, ask, node.span, inner, reader)
+  return readRoleTasks(role, ask, node.span, inner, reader, true, dependents)
 }
 
 /** Asks are the same with the same parameters, tags and conditions (Ansible's rule), and other keywords (tsplay's). */
@@ -89,26 +95,26 @@ function roleParameters(mapping: MappingNode, reader: Reader) {
   return variablesFromNode({ ...mapping, entries }, 'role-params', reader.report)
 }
 
+/** @param dependents the roles that led here through `dependencies` alone */
 function readRoleTasks(
   role: Role,
   ask: RoleAsk,
   span: Span,
   context: ParseContext,
   reader: Reader,
-  isValidated = true,
+  isValidated: boolean,
+  dependents: readonly string[] = [],
 ): ReadRole {
-  if (context.chain.includes(role.path)) {
+  const chain = [...dependents, role.path]
+  if (dependents.includes(role.path)) {
     reader.report({
       code: 'cycle',
-      message: `role '${role.name}' depends on itself: ${[...context.chain, role.path].join(' → ')}`,
+      message: `role '${role.name}' depends on itself: ${chain.join(' → ')}`,
       span,
     })
     return { nodes: [], roles: [] }
   }
-  const chain = [...context.chain, role.path]
-  const dependencies = role.dependencies.map((node) =>
-    readRoleEntry(node, extendContext(context, { chain }), reader),
-  )
+  const dependencies = role.dependencies.map((node) => readRoleEntry(node, context, reader, chain))
   const before = dependencies.flatMap((found) => found.roles)
   const inner = extendContext(context, {
     role: {
@@ -117,9 +123,8 @@ function readRoleTasks(
       parents: context.role ? [context.role, ...context.role.parents] : [],
       ask,
     },
-    layers: [...context.layers, ...[...before, role].flatMap(ownVariables)],
+    layers: withRoles(context.layers, [...before, role]),
     dir: role.tasks ? dirname(role.tasks) : role.path,
-    chain,
   })
   const order = reader.nextId()
   const block = [
@@ -132,6 +137,12 @@ function readRoleTasks(
 
 /** Nearer ones come later and win: an outer role's, those of the dependencies, the role's own. */
 const ownVariables = (role: Role) => [role.defaults, role.vars]
+
+/** A role that is included again keeps only its last place, which is the one that wins. */
+function withRoles(outer: readonly Layer[], roles: readonly Role[]): Layer[] {
+  const all = [...outer, ...roles.flatMap(ownVariables)]
+  return all.filter(({ vars }, at) => all.findLastIndex((other) => other.vars === vars) === at)
+}
 
 /** The task that checks a role's variables before its first task, tagged `always` as Ansible does. */
 function specCheck(role: Role, span: Span, inner: ParseContext, reader: Reader): Task[] {
@@ -178,7 +189,7 @@ export function addRoleHandlers(
   const context = play.context()
   const inner = extendContext(context, {
     role: { name: role.name, path: role.path, parents: [] },
-    layers: [...context.layers, ...[...before, role].flatMap(ownVariables)],
+    layers: withRoles(context.layers, [...before, role]),
     dir: dirname(role.handlers),
     handler: true,
   })

@@ -16,6 +16,7 @@ import { isHandedDown, takesKeyword } from './include-keywords.js'
 import { extendContext, inheritKeywords } from './inherit.js'
 import { isLoop } from './keywords.js'
 import { roleFolder } from './role/find.js'
+import { readRole } from './role/role.js'
 import { staticText } from './static-text.js'
 import { checkFields, checkKeys, nodeOf } from './structure.js'
 import { ownLayers, readTaskFile, taskFrame } from './tasks.js'
@@ -251,10 +252,11 @@ function taskFile(file: string, inner: ParseContext, reader: Reader): string {
 
 /** Does it include what it stands in? That ends by a condition that is only known in the run. */
 function isWithin(request: Request, names: Names, inner: ParseContext, reader: Reader): boolean {
-  const path = request.isRole ? roleFolder(names.name!, inner, reader) : taskFile(names.file!, inner, reader)
+  if (!request.isRole) return inner.chain.includes(taskFile(names.file!, inner, reader))
   // A role of a collection that a host may never need: it is looked for when one gets there.
-  if (path === undefined) return inner.isConditional === true && isJinja(request.span.file)
-  return inner.chain.includes(path)
+  if (roleFolder(names.name!, inner, reader) === undefined)
+    return inner.isConditional === true && isJinja(request.span.file)
+  return inner.chain.includes(readRole(names.name!, request.span, inner, reader, names)?.tasks ?? '')
 }
 
 /** Reads in the run: mistakes are those of the task that includes. @throws InputError */

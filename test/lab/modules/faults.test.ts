@@ -87,9 +87,7 @@ test('every module that writes a file, or renames one, is here', () => {
   const modules = fileURLToPath(new URL('../../../runner/modules/', import.meta.url))
   const uses = readdirSync(modules, { recursive: true, encoding: 'utf8' }).filter((one) => {
     // A module is a file of its subject's folder; what several share is a folder deeper.
-    const source = /^(?!kubernetes)[a-z]+\/[^/]+\.ts$/.test(one)
-      ? readFileSync(join(modules, one), 'utf8')
-      : ''
+    const source = /^[a-z]+\/[^/]+\.ts$/.test(one) ? readFileSync(join(modules, one), 'utf8') : ''
     return /defineModule/.test(source) && /(lib\/(apply|write)|edit\/text-file)\.js|mv -f/.test(source)
   })
   const listed = new Set([...ofKeys, ...[...writers, ...inEtc].map(({ module }) => module as string)])

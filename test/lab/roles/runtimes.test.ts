@@ -202,9 +202,9 @@ describe('runtimes of the distribution', () => {
     const order = changed.events.flatMap((event) =>
       event.type === 'host_finished' && event.result.status === 'changed' ? [event.task.name] : [],
     )
-    expect(order.filter((name) => /^(Drain the node|Stop k3s|Restart Docker|Start k3s)$/.test(name))).toEqual(
-      ['Drain the node', 'Stop k3s', 'Restart Docker', 'Start k3s'],
-    )
+    expect(
+      order.filter((name) => /^(Drain the node|Stop the service|Restart Docker|Start k3s)$/.test(name)),
+    ).toEqual(['Drain the node', 'Stop the service', 'Restart Docker', 'Start k3s'])
     expect(await pods()).not.toMatch(/ agent-1 /)
     const driver = () => lab.exec('agent-1', "sudo docker info -f '{{.CgroupDriver}}'")
     expect((await driver()).stdout.trim()).toBe('cgroupfs')

@@ -26,14 +26,14 @@ const refused = async (...words: string[]): Promise<string> => {
   return failures(run)
 }
 
-/** The tasks that ran on a host, by role or name; what was skipped did not, nor did the look at a role's arguments. */
+/** The tasks that ran on a host, by role or name; without skipped tasks, includes and checks of arguments. */
 const tasksOn = (run: Played, host: string): string[] => [
   ...new Set(
     run.events.flatMap((event) =>
       event.type === 'host_finished' &&
       event.result.host === host &&
       event.result.status !== 'skipped' &&
-      !['validate_argument_spec', 'group_by'].includes(event.task.module)
+      !['validate_argument_spec', 'group_by', 'include_role'].includes(event.task.module)
         ? [event.task.role ?? event.task.name]
         : [],
     ),
@@ -86,7 +86,9 @@ describe('what cannot be', () => {
     const modules = refused.events.flatMap((event) =>
       event.type === 'task_started' ? [event.task.module] : [],
     )
-    expect(modules.filter((name) => !['k3s_scale_plan', 'validate_argument_spec'].includes(name))).toEqual([])
+    expect(modules.filter((name) => !['kube_scale_plan', 'validate_argument_spec'].includes(name))).toEqual(
+      [],
+    )
   })
 })
 
@@ -132,8 +134,8 @@ describe('a pool', () => {
     const joined = await scale('pool=gpu', 'replicas=1')
     expect(wrong(joined)).toBe('')
     expect(await cluster()).toEqual(['agent-1 Ready', 'agent-2 Ready', 'server-1 Ready'])
-    expect(tasksOn(joined, 'agent-1')).toEqual(['Gather facts', 'k3s_remove', 'firewall'])
-    expect(tasksOn(joined, 'server-3')).toEqual(['Check whether an interrupted run has left k3s there'])
+    expect(tasksOn(joined, 'agent-1')).toEqual(['Gather facts', 'kube_remove', 'firewall'])
+    expect(tasksOn(joined, 'server-3')).toEqual(['Check whether an interrupted run has left an installation'])
     expect(joined.output).toMatch(/gpu: 0 of 0 nodes Ready/)
     expect(joined.output).toMatch(/gpu: 1 of 1 nodes Ready: agent-2/)
   })

@@ -29,8 +29,12 @@ it('docs/operate.md describes each playbook once, with a command, and no other',
     expect(playbooks).toContain(name)
 })
 
-it('each role is named in docs/operate.md or docs/configure.md', () => {
-  const words = new Set(`${operate}${configure}`.match(/\w+/g))
+it('each role is named in docs/operate.md, docs/configure.md or docs/architecture.md', () => {
+  const words = new Set(
+    `${operate}${configure}${readFileSync(new URL('../../../docs/architecture.md', import.meta.url), 'utf8')}`.match(
+      /\w+/g,
+    ),
+  )
   expect(roles.filter((role) => !words.has(role))).toEqual([])
 })
 

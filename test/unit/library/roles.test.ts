@@ -80,8 +80,8 @@ it('refuses names that are taken', async () => {
 it('uses the edited function of a copied role, which imports from other shipped roles', async () => {
   const dir = temporaryFolder()
   cpSync(join(root, 'roles/k3s_reset'), join(dir, 'roles/k3s_reset'), { recursive: true })
-  cpSync(join(root, 'roles/k3s_scale'), join(dir, 'roles/k3s_scale'), { recursive: true })
-  appendFileSync(join(dir, 'roles/k3s_scale/lib/scale.ts'), '// Edited.\n')
+  cpSync(join(root, 'roles/kube_scale'), join(dir, 'roles/kube_scale'), { recursive: true })
+  appendFileSync(join(dir, 'roles/kube_scale/lib/scale.ts'), '// Edited.\n')
   const file = join(dir, 'roles/k3s_reset/functions/reset.ts')
   writeFileSync(file, readFileSync(file, 'utf8').replace("'k3s-agent'", "'edited'"))
   const call = printing('k3sResetServices({ k3s_reset_ours: [] }).join()')

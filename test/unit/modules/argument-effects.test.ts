@@ -2,8 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { expect, test } from 'vitest'
 import { argumentsOf } from '../../../runner/modules/kit/doc.js'
-import { findModule, modules } from '../../../runner/modules/registry.js'
 import { refusedFor } from '../../support/hostile.js'
+import { findModule, modules } from '../../support/library.js'
 
 /** Arguments that no code reads, as `argument` or `module.argument`, by the reason why the result is right all the same. */
 const harmless: Readonly<Record<string, string>> = {
@@ -25,11 +25,13 @@ const harmless: Readonly<Record<string, string>> = {
 }
 const excused = new Set(Object.values(harmless).flatMap((names) => names.split(' ')))
 
-const root = resolve(import.meta.dirname, '../../../runner/modules')
+const root = resolve(import.meta.dirname, '../../..')
 const sources = new Map(
-  readdirSync(root, { recursive: true, encoding: 'utf8' })
-    .filter((path) => path.endsWith('.ts') && !/^(control|kit)\//.test(path))
-    .map((path) => [join(root, path), readFileSync(join(root, path), 'utf8')]),
+  ['runner/modules', 'roles'].flatMap((top) =>
+    readdirSync(join(root, top), { recursive: true, encoding: 'utf8' })
+      .filter((path) => path.endsWith('.ts') && !/^(control|kit)\//.test(path))
+      .map((path) => [join(root, top, path), readFileSync(join(root, top, path), 'utf8')] as const),
+  ),
 )
 
 /** The code of a file and of all that it imports, without comments and sentences. */
@@ -44,8 +46,8 @@ function codeOf(entry: string): string {
     .replace(/^\s*(\/\/|\/?\*).*|'[^'\n]*'/gm, (text) => (/^'\w+'$/.test(text) ? text : ''))
 }
 
-// yum_repository writes all its arguments to the file, whatever their names.
-const checked = Object.values(modules).filter(({ name }) => name !== 'yum_repository')
+// yum_repository writes all its arguments to the file, whatever their names. The k3s modules are not public.
+const checked = Object.values(modules).filter(({ name }) => !/^(yum_repository$|k3s_)/.test(name))
 
 test.each(checked)('$name reads each of its arguments', (module) => {
   const code = codeOf(

@@ -220,7 +220,7 @@ const mistakes: readonly Mistake[] = [
     'a role that includes itself for ever',
     'import_role: { name: k3s_binary }',
     'k3s_binary',
-    /depends on itself/,
+    /imports itself/,
   ),
   {
     what: 'files that import each other',

@@ -118,3 +118,26 @@ describe('argument specs that cannot be', () => {
     expect(ran.exitCode).toBe(1)
   })
 })
+
+it('lets a role import its own task file, and include a role that depends on it', async () => {
+  const files = {
+    'roles/a/tasks/outer.yaml':
+      '- import_role: { name: a, tasks_from: inner }\n- include_role: { name: b }\n',
+    'roles/a/tasks/inner.yaml': '- debug: { msg: inner }\n',
+    'roles/b/meta/main.yaml': 'dependencies: [a]\n',
+    'roles/b/tasks/main.yaml': '- debug: { msg: b }\n',
+  }
+  const playbook =
+    '- hosts: h1\n  gather_facts: false\n  tasks: [import_role: { name: a, tasks_from: outer }]\n'
+  expect((await play(playbook, { files })).messages).toEqual(['h1: inner', 'h1: b'])
+})
+
+it('refuses roles that depend on each other', async () => {
+  const files = {
+    'roles/a/meta/main.yaml': 'dependencies: [b]\n',
+    'roles/b/meta/main.yaml': 'dependencies: [a]\n',
+  }
+  expect((await play('- hosts: h1\n  roles: [a]\n', { files })).stderr).toContain(
+    "role 'a' depends on itself",
+  )
+})

@@ -1,11 +1,8 @@
-import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { play } from '../../support/playbook.js'
+import { variableFiles } from './variables.js'
 
-const roles = fileURLToPath(new URL('../../../roles/', import.meta.url))
-const variables = ['k3s_cluster/defaults', 'k3s_cluster/vars', 'k3s_agent/vars'].map(
-  (folder) => `${roles}${folder}/main.yaml`,
-)
+const variables = variableFiles('k3s_agent')
 
 /** The batches of agents, each written as its zone: a small letter for one that does not run yet. */
 async function batches(agents: string, atOnce: number | string): Promise<number[]> {
@@ -17,7 +14,7 @@ async function batches(agents: string, atOnce: number | string): Promise<number[
     k3s_agent_places: places,
     k3s_agents_at_once: atOnce,
     k3s_agents: places.map((_, index) => `a${index}`),
-    k3s_wanted_labels: {},
+    kube_wanted_labels: {},
     k3s_zone_label: 'zone',
   }
   const ran = await play(

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { k3sFirewallPlanModule } from '../../../roles/firewall/library/k3s_firewall_plan.js'
+import { kubeFirewallPlanModule } from '../../../roles/firewall/library/kube_firewall_plan.js'
 import { type Given, onEach } from './variables.js'
 
 const comment = 'tsplay k3s'
@@ -55,8 +55,8 @@ interface Plan {
 /** What the role plans for host a. */
 function planned(hosts: Readonly<Record<'a' | 'b', Given>>, read: object = {}): Plan {
   const cluster = onEach(['k3s_cluster', 'firewall'], hosts, 'firewall_cluster').a
-  const args = k3sFirewallPlanModule.args.parse({ cluster, comment, ...read })
-  return (k3sFirewallPlanModule.run(args, {} as never) as { fields: unknown }).fields as Plan
+  const args = kubeFirewallPlanModule.args.parse({ cluster, comment, ...read })
+  return (kubeFirewallPlanModule.run(args, {} as never) as { fields: unknown }).fields as Plan
 }
 
 /** Whom server a lets in, by port, in a run that does not see server b. */

@@ -1,17 +1,10 @@
-import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { settingsProblems } from '../../../roles/k3s_upgrade/lib/matching-settings.js'
 import { runningConfig, type ServerFiles } from '../../../roles/k3s_upgrade/lib/running-config.js'
 import { play } from '../../support/playbook.js'
+import { variableFiles } from './variables.js'
 
-const roles = fileURLToPath(new URL('../../../roles/', import.meta.url))
-const files = [
-  'k3s_cluster/defaults',
-  'k3s_cluster/vars',
-  'firewall/defaults',
-  'firewall/vars',
-  'k3s_upgrade/vars',
-].map((folder) => `${roles}${folder}/main.yaml`)
+const files = [...new Set(['firewall', 'k3s_upgrade'].flatMap(variableFiles))]
 const inventory = JSON.stringify({
   k3s_cluster: {
     children: { server: { hosts: { s1: {}, s2: {} } }, agent: { hosts: { a1: {} } } },

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { afterAll, describe, expect, it } from 'vitest'
 import { shells } from '../../support/cases.js'
 import { play, temporaryFolder } from '../../support/playbook.js'
+import { variableFiles } from './variables.js'
 
 const roles = fileURLToPath(new URL('../../../roles/', import.meta.url))
 const bootScript = `${roles}node_prep/files/boot.sh`
@@ -19,6 +20,7 @@ const host = {
   k3s_cluster_cidrs: ['10.42.0.0/16'],
   k3s_service_cidrs: ['10.43.0.0/16'],
   k3s_user_config: {},
+  k3s_server_settings: {},
   extra_install_envs: {},
   k3s_config_dir: '/etc/rancher/k3s',
   k3s_binary_path: '/usr/local/bin/k3s',
@@ -29,7 +31,7 @@ const host = {
 
 /** Variables of the role by their names, as values, for each host that is given. */
 async function values(names: readonly string[], ...hosts: readonly object[]): Promise<unknown[][]> {
-  const files = ['node_prep/defaults', 'node_prep/vars'].map((folder) => `${roles}${folder}/main.yaml`)
+  const files = variableFiles('node_prep')
   const vars = Object.fromEntries(Object.keys(host).map((name) => [name, `<%= item.${name} %>`]))
   const task = {
     debug: { msg: `<%= toJson([${names.join(', ')}]) %>` },
@@ -97,7 +99,7 @@ it('takes for each system the packages and the boot file that it needs', async (
 
 it('knows old iptables, what the kernel has built in, and whom NetworkManager must leave alone', async () => {
   const look = { stdout_lines: ['iptables v1.8.4', 'loadable br_netfilter', 'unit NetworkManager'] }
-  const names = ['node_prep_settings', 'node_prep_files']
+  const names = ['k3s_host_settings', 'node_prep_files']
   const cis = { node_prep_look: look, node_prep_cis: true }
   const own = { node_prep_look: look, k3s_user_config: { 'prefer-bundled-bin': false } }
   const newer = { node_prep_look: { stdout_lines: ['iptables v1.8.9'] } }

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { k3sPreflightModule } from '../../../roles/preflight/library/k3s_preflight.js'
+import { settingsProblems } from '../../../roles/k3s_distribution/lib/settings.js'
+import { kubePreflightModule } from '../../../roles/preflight/library/kube_preflight.js'
 import { type Given, onEach } from './variables.js'
 
 /** What `setup` finds on a host that can be a node. */
@@ -50,7 +51,7 @@ function problems(given: Partial<Record<'s' | 'a' | 'b', Host>>, vars: Record<st
     const others = Object.values(args.find(([name]) => name === 'identity')![1])
     const findings = (hosts[host] as Given).vars?.preflight_look as { stdout_lines: string[] } | undefined
     const all = { ...own, others, findings: findings?.stdout_lines ?? [] }
-    const result = k3sPreflightModule.run(k3sPreflightModule.args.parse(all), {} as never)
+    const result = kubePreflightModule.run(kubePreflightModule.args.parse(all), {} as never)
     return (result as { fields: { problems: string[] } }).fields.problems
   }
   return { s: check('s'), a: check('a'), b: check('b') }
@@ -63,7 +64,6 @@ const variables = {
   host: 'preflight_host',
   limits: 'preflight_limits',
   cluster: 'preflight_cluster',
-  problems: 'preflight_reported',
   skip: 'preflight_skip',
 }
 const fine = { s: [], a: [], b: [] }
@@ -241,8 +241,8 @@ function networks(cidrs: string) {
 }
 
 it('refuses names of files that lead elsewhere', () => {
-  const files = { 'audit.yaml': 'a', '../k3s.yaml': 'b', '': 'c', '.hidden': 'd' }
-  expect(problems({}, { k3s_files: files }).a).toEqual([
+  const files = ['audit.yaml', '../k3s.yaml', '', '.hidden']
+  expect(settingsProblems({ release: null, missing_at: null, files })).toEqual([
     expect.stringMatching(/^files: '\.\.\/k3s\.yaml' in k3s_files is not a file name/),
     expect.stringMatching(/^files: '' in k3s_files is not/),
     expect.stringMatching(/^files: '\.hidden' in k3s_files/),

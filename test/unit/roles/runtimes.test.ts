@@ -6,8 +6,11 @@ import { describe, expect, it } from 'vitest'
 import { runtimeProblems } from '../../../roles/k3s_cluster/lib/runtime.js'
 import { shells } from '../../support/cases.js'
 import { play, temporaryFolder } from '../../support/playbook.js'
+import { variableFiles } from './variables.js'
 
 const roles = fileURLToPath(new URL('../../../roles/', import.meta.url))
+
+const runtimeFiles = [...variableFiles('container_runtime'), `${roles}k3s_distribution/vars/runtime.yaml`]
 
 /** What the role cgroup_driver asks hosts and its defaults. */
 const asked = {
@@ -19,18 +22,17 @@ const asked = {
   k3s_args: '',
   k3s_node_config: {},
   systemd_dir: '/etc/systemd/system',
-  k3s_cgroup_driver: 'systemd',
+  kube_cgroup_driver: 'systemd',
   containerd_cni_bin_dir: '/k3s/cni',
   containerd_cni_conf_dir: '/k3s/net.d',
 }
 
 /** A variable of roles, as JSON, where others are given. */
 async function value(
-  folders: readonly string[],
+  files: readonly string[],
   name: string,
   given: Record<string, unknown>,
 ): Promise<unknown> {
-  const files = folders.map((folder) => `${roles}${folder}/main.yaml`)
   const ran = await play(
     `- hosts: web\n  gather_facts: false\n  vars_files: [${files.join(', ')}]\n  tasks:\n    - debug: { msg: "<%= toJson(${name}) %>" }\n`,
     { args: ['-e', JSON.stringify({ ...asked, ...given })] },
@@ -41,7 +43,7 @@ async function value(
 
 describe('the settings of a containerd', () => {
   const settings = (text: string, more: Record<string, unknown> = {}) =>
-    value(['cgroup_driver/vars'], 'cgroup_containerd_wanted', {
+    value(variableFiles('cgroup_driver'), 'cgroup_containerd_wanted', {
       cgroup_containerd_file: { text },
       ...more,
     })
@@ -130,7 +132,7 @@ disabled_plugins = [
     ],
   ])('tell the driver %s', async (driver, stdout) => {
     const given = { cgroup_answer: { rc: 0, stdout } }
-    expect(await value(['cgroup_driver/vars'], 'cgroup_driver_now', given)).toBe(driver)
+    expect(await value(variableFiles('cgroup_driver'), 'cgroup_driver_now', given)).toBe(driver)
   })
 })
 
@@ -162,7 +164,12 @@ describe('what the k3s of a host is told of its runtime', () => {
     ],
   ])('%s', (_, files, said) => {
     const dir = temporaryFolder(files)
-    const words = [`${roles}cgroup_driver/files/probe.sh`, `${dir}/etc`, `${dir}/data`, `${dir}/service`]
+    const words = [
+      `${roles}k3s_distribution/files/runtime-in-use.sh`,
+      `${dir}/etc`,
+      `${dir}/data`,
+      `${dir}/service`,
+    ]
     for (const { name, argv, env, close } of shells()) {
       const [program = '', ...args] = argv
       const { status, stdout, stderr } = spawnSync(program, [...args, ...words], { encoding: 'utf8', env })
@@ -175,7 +182,7 @@ describe('what the k3s of a host is told of its runtime', () => {
 it('docker keeps the settings that are there', async () => {
   const text = '{"log-driver":"journald","exec-opts":["native.cgroupdriver=cgroupfs","isolation=x"]}'
   const given = { cgroup_docker_file: { text } }
-  expect(await value(['cgroup_driver/vars'], 'cgroup_docker_wanted', given)).toEqual({
+  expect(await value(variableFiles('cgroup_driver'), 'cgroup_docker_wanted', given)).toEqual({
     'log-driver': 'journald',
     'exec-opts': ['isolation=x', 'native.cgroupdriver=systemd'],
   })
@@ -194,11 +201,7 @@ describe("k3s's own containerd", () => {
   }
   const files = async (given: Record<string, unknown>) => {
     const all = { ...cluster, ...given }
-    const found = await value(
-      ['container_runtime/defaults', 'container_runtime/vars'],
-      'container_runtime_files',
-      all,
-    )
+    const found = await value(runtimeFiles, 'container_runtime_files', all)
     return Object.fromEntries(
       (found as { dest: string; content: string }[]).map(({ dest, content }) => [dest, content]),
     )
@@ -250,7 +253,7 @@ describe("k3s's own containerd", () => {
     ]
     const found = [...written, '/data/server/manifests/registries.yaml']
     const unwanted = (given: object) =>
-      value(['container_runtime/defaults', 'container_runtime/vars'], 'container_runtime_unwanted', {
+      value(runtimeFiles, 'container_runtime_unwanted', {
         ...cluster,
         container_runtime_found: { stdout_lines: found },
         ...given,
@@ -312,7 +315,7 @@ it.each([
   [{ 'kubelet-arg': '--cgroup-driver=systemd' }, 'systemd'],
   [{}, null],
 ])('the driver that kubelet is told by %j', async (k3s_settings, driver) => {
-  const found = await value(['k3s_cluster/defaults', 'k3s_cluster/vars'], 'k3s_kubelet_driver', {
+  const found = await value(variableFiles('k3s_cluster'), 'kube_kubelet_driver', {
     k3s_settings,
   })
   expect(found).toBe(driver)

@@ -28,15 +28,15 @@ const answer = { answered: true, nodes: [known('s1', true), known('a1', false)],
 const playbook = `- hosts: k3s_cluster
   gather_facts: false
   tasks:
-    - set_fact: { k3s_cluster_info: ${JSON.stringify(answer)} }
+    - set_fact: { kube_cluster_info: ${JSON.stringify(answer)} }
       when: "['s1', 's2'].includes(inventory_hostname)"
-    - import_role: { name: k3s_scale }
-      vars: { k3s_answers: "<%= ['s1', 's2'].map(host => combine(hostvars[host].k3s_cluster_info, { host })) %>", k3s_external_database: true }
-    - import_role: { name: k3s_remove, tasks_from: plan }
-      vars: { k3s_remove_names: <%= k3s_scale_removals %> }
-- hosts: <%= groups.k3s_leave ?? [] %>
+    - import_role: { name: kube_scale }
+      vars: { kube_answers: "<%= ['s1', 's2'].map(host => combine(hostvars[host].kube_cluster_info, { host })) %>", k3s_external_database: true }
+    - import_role: { name: kube_remove, tasks_from: plan }
+      vars: { k3s_remove_names: <%= kube_scale_removals %> }
+- hosts: <%= groups.kube_leave ?? [] %>
   tasks: [{ fail: { msg: nobody leaves } }]
-- hosts: <%= groups.k3s_join ?? [] %>
+- hosts: <%= groups.kube_join ?? [] %>
   gather_facts: false
   tasks: [{ debug: { msg: joins } }]
 `

@@ -9,7 +9,7 @@ describe('the files of the service', () => {
     k3s_env_file: '/units/k3s.env',
     k3s_config_dir: '/etc/k',
     k3s_registration_file: '00.yaml',
-    k3s_is_server: true,
+    kube_is_server: true,
     k3s_pod_security: null,
     k3s_admission_file: '/etc/k/psa.yaml',
     k3s_files: {},
@@ -36,6 +36,6 @@ describe('the files of the service', () => {
       '/etc/k/psa.yaml',
       '/etc/k/files/audit.yaml',
     ])
-    expect(files({ ...given, k3s_is_server: false })).not.toContain('/etc/k/psa.yaml')
+    expect(files({ ...given, kube_is_server: false })).not.toContain('/etc/k/psa.yaml')
   })
 })

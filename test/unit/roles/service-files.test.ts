@@ -14,7 +14,7 @@ async function rendered(template: string, vars: Record<string, unknown>): Promis
   const all = {
     k3s_binary_path: '/usr/local/bin/k3s',
     k3s_unit: 'k3s',
-    k3s_is_server: true,
+    kube_is_server: true,
     k3s_args: '',
     k3s_env_file: '/etc/rancher/k3s/k3s.env',
     k3s_openrc: true,

@@ -1,6 +1,7 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect } from 'vitest'
+import { parse } from 'yaml'
 import { constant } from '../../../runner/expression/index.js'
 import type { MappingNode } from '../../../runner/syntax/node.js'
 import type { Layer } from '../../../runner/vars/layers.js'
@@ -11,11 +12,21 @@ import { read } from '../syntax/support.js'
 
 const folder = fileURLToPath(new URL('../../../roles/', import.meta.url))
 
-/** The variables of a role as it has them, of its defaults and its vars. */
+/** The files of a role's defaults and vars, after those of its dependencies. */
+export function variableFiles(role: string): string[] {
+  const meta = `${folder}${role}/meta/main.yaml`
+  const dependencies: string[] = existsSync(meta) ? parse(readFileSync(meta, 'utf8')).dependencies : []
+  const own = ['defaults', 'vars'].flatMap((kind) => {
+    const main = `${folder}${role}/${kind}/main`
+    return existsSync(main) ? readdirSync(main).map((file) => `${main}/${file}`) : [`${main}.yaml`]
+  })
+  return [...dependencies.flatMap(variableFiles), ...own.filter(existsSync)]
+}
+
 const layersOf = (role: string): Layer[] =>
-  (['role-defaults', 'role-vars'] as const).map((name) => {
-    const main = `${folder}${role}/${name === 'role-vars' ? 'vars' : 'defaults'}/main`
-    const { node } = read(readFileSync(existsSync(main) ? `${main}/main.yaml` : `${main}.yaml`, 'utf8'))
+  variableFiles(role).map((file) => {
+    const name = file.includes('/defaults/') ? 'role-defaults' : 'role-vars'
+    const { node } = read(readFileSync(file, 'utf8'))
     return { name, vars: variablesFromNode(node as MappingNode, name, () => expect.unreachable()) }
   })
 

@@ -28,13 +28,10 @@ k3s_fixed_files:
   - { src: logrotate.ejs, dest: '/etc/logrotate.d/<%= k3s_unit %>', mode: '0644', read: false, used: <%= k3s_openrc %> }
   - { src: environment.ejs, dest: <%= k3s_env_file %>, mode: '0600', read: true, used: true }
   - { src: registration.yaml.ejs, dest: '<%= k3s_config_dir %>/config.yaml.d/<%= k3s_registration_file %>', mode: '0600', read: false, used: true }
-  - { src: psa.yaml.ejs, dest: <%= k3s_admission_file %>, mode: '0600', read: true, used: '<%= k3s_is_server && k3s_pod_security !== null %>' }
+  - { src: psa.yaml.ejs, dest: <%= k3s_admission_file %>, mode: '0600', read: true, used: '<%= kube_is_server && k3s_pod_security !== null %>' }
 k3s_given_files: >-
   <%= Object.entries(k3s_files).map(([name, content]) => ({ src: 'file.ejs', dest: `${k3s_files_dir}/${name}`, mode: '0600', read: true, content })) %>
 k3s_service_files: <%= [...k3s_fixed_files.filter(file => file.used), ...k3s_given_files] %>
-k3s_registration: <%= k3sRegistration({ k3s_labels, k3s_node_taints }) %>
-# A node may not give itself labels of kubernetes.io and k8s.io but for these: it would not start. The API gives it the others.
-k3s_labels: <%= k3sLabels({ k3s_wanted_labels }) %>
 
 # kube-apiserver's admission configuration: the Pod Security Standard of namespaces that name none.
 k3s_admission: <%= k3sAdmission({ k3s_pod_security }) %>
@@ -54,18 +51,18 @@ k3s_starts: <%= k3s_restart || vars.k3s_started_early === true || k3s_loaded.std
 # k3s keeps its own containerd and kubelet in step, unless the user overrides one.
 k3s_drivers_may_differ: >-
   <%= k3sDriversMayDiffer({
-    container_runtime, cgroup_driver, k3s_kubelet_driver, containerd_config_template: vars.containerd_config_template,
+    container_runtime, cgroup_driver, kube_kubelet_driver, containerd_config_template: vars.containerd_config_template,
     containerd_config_extra: vars.containerd_config_extra
   }) %>
 # A node that runs one release, or ran it until an upgrade failed or was cut, and shall run another.
 k3s_changes_release: <%= k3sChangesRelease({ k3s_from_release, k3s_left_release, k3s_release, facts }) %>
 k3s_drains: >-
   <%= k3sDrains({
-    k3s_is_node, k3s_members, k3s_changes_release, facts, k3s_upgrade_drain, k3s_from_release, k3s_release,
-    k3s_left_before: vars.k3s_left_before
+    k3s_is_node, kube_members, k3s_changes_release, facts, k3s_upgrade_drain, k3s_from_release, k3s_release,
+    kube_drained_before: vars.kube_drained_before
   }) %>
 # The first servers of a cluster may have no API that could be asked yet.
-k3s_can_ask: <%= k3sCanAsk({ k3s_is_node, k3s_kubectl_host, inventory_hostname, k3s_is_server, hostvars }) %>
+k3s_can_ask: <%= k3sCanAsk({ k3s_is_node, k3s_kubectl_host, inventory_hostname, kube_is_server, hostvars }) %>
 
 k3s_failure: >-
   <%= k3sFailure({

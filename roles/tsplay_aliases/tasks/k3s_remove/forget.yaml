@@ -3,4 +3,4 @@
   run_once: false
 
 - name: Set the former variables of the result
-  set_fact: { k3s_left: <%= k3s_removed_nodes %>, k3s_kept: <%= k3s_not_removed %> }
+  set_fact: { k3s_left: <%= kube_removed_nodes %>, k3s_kept: <%= kube_not_removed %> }

@@ -1,1 +1,1 @@
-- import_tasks: update-server-url.yaml
+- import_role: { name: kube_distribution, tasks_from: update-server-url }

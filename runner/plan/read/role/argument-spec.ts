@@ -7,7 +7,7 @@ import { isConverted } from '../../../vars/typed.js'
 import type { Reader } from '../context.js'
 import { checkFields, nodeOf } from '../structure.js'
 import { readOptions } from './options.js'
-import type { ArgumentSpec, Options } from './types.js'
+import type { ArgumentSpec, EntryPoints, Options } from './types.js'
 
 /** What may be said of an entry point; all but its options document it. */
 const entryPointFields = [
@@ -21,13 +21,11 @@ const entryPointFields = [
   'examples',
 ]
 
-/** The entry point is the file of tasks that is run: `main`, or what `tasks_from` names (Ansible's rule). */
-export function readArgumentSpec(
+export function readArgumentSpecs(
   rolePath: string,
   meta: MappingNode | undefined,
-  tasksFrom: string | undefined,
   reader: Reader,
-): ArgumentSpec | undefined {
+): EntryPoints | undefined {
   const own = ['argument_specs.yaml', 'argument_specs.yml']
     .map((name) => resolve(rolePath, 'meta', name))
     .find((candidate) => reader.files.isFile(candidate))
@@ -37,9 +35,12 @@ export function readArgumentSpec(
   if (file && mapping) checkFields(mapping, ['argument_specs'], 'argument specs', reader)
   const listed = mapping && nodeOf(mapping, 'argument_specs')
   const specs = listed && !isNull(listed) ? asMapping(listed, "'argument_specs'", reader.report) : undefined
-  if (!specs) return undefined
+  return specs?.entries.map(({ key, value }) => [key, optionsOf(key, value, reader)] as const)
+}
+
+/** The entry point is the file of tasks that is run: `main`, or what `tasks_from` names (Ansible's rule). */
+export function specFor(all: EntryPoints, tasksFrom: string | undefined): ArgumentSpec {
   const entryPoint = basename(tasksFrom ?? 'main').replace(/\.(?:ya?ml|json)$/, '')
-  const all = specs.entries.map(({ key, value }) => [key, optionsOf(key, value, reader)] as const)
   const secrets = all.flatMap(([, options]) =>
     Object.entries(options).flatMap(([name, option]) => (option.no_log ? [name] : [])),
   )

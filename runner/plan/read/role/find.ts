@@ -18,10 +18,22 @@ function roleFolders({ playbookDir, role }: Near, reader: Reader): string[] {
 /** The folder of a role, where there is one. `namespace.collection.role` is in a collection. */
 export function roleFolder(name: string, near: Near, reader: Reader): string | undefined {
   const names = [name, ...(near.collections ?? []).map((collection) => `${collection}.${name}`)]
-  return [
+  const found = [
     ...names.flatMap((each) => collectionPaths(each, 'roles', near.playbookDir, reader.collectionPaths)),
     ...roleFolders(near, reader).map((folder) => resolve(folder, name)),
   ].find((candidate) => reader.files.isDirectory(candidate))
+  if (found) return found
+  const renamed = newName(name, reader)
+  return renamed && roleFolder(renamed, near, reader)
+}
+
+/** The directory with the former names of the shipped roles and of their task files. It is the last of the role paths. */
+export const aliasFolder = ({ rolePaths }: Reader): string =>
+  resolve(rolePaths.at(-1) ?? '', 'tsplay_aliases')
+
+function newName(name: string, reader: Reader): string | undefined {
+  const names = JSON.parse(reader.files.read(`${aliasFolder(reader)}/roles.json`)?.text ?? '{}') as object
+  return new Map<string, string>(Object.entries(names)).get(name)
 }
 
 /** The role that a playbook names, by its name or, where it stands so in a file, by a path. Reports one that is not there. */

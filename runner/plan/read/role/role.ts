@@ -1,4 +1,4 @@
-import { basename, resolve } from 'node:path'
+import { basename, dirname, resolve } from 'node:path'
 import { type Diagnostic, didYouMean, type Report } from '../../../errors.js'
 import { isJinja } from '../../../expression/language.js'
 import { filesBelow } from '../../../inventory/vars-files.js'
@@ -11,9 +11,9 @@ import { loadVariables } from '../../../vars/load.js'
 import type { Reader } from '../context.js'
 import { decideRole } from '../language.js'
 import { checkFields, expectList, nodeOf } from '../structure.js'
-import { readArgumentSpec } from './argument-spec.js'
-import { findRole, type Near } from './find.js'
-import type { Role } from './types.js'
+import { readArgumentSpecs, specFor } from './argument-spec.js'
+import { aliasFolder, findRole, type Near } from './find.js'
+import type { Role, SharedParts } from './types.js'
 
 /** Which files of a role are taken in place of `main`. */
 export interface RoleFiles {
@@ -23,7 +23,7 @@ export interface RoleFiles {
   readonly handlers_from?: string
 }
 
-/** Finds a role by name and reads its `defaults`, `vars` and `meta`, once however many plays it is in. */
+/** Finds a role by name and reads its `defaults`, `vars` and `meta`, once however often it is used. */
 export function readRole(
   name: string,
   span: Span,
@@ -33,42 +33,45 @@ export function readRole(
 ): Role | undefined {
   const path = findRole(name, span, near, reader)
   if (!path) return undefined
-  const key = JSON.stringify([path, from])
-  const known = reader.roles.get(key)
-  if (known) return known
-  decideRole(path, reader.files, isJinja(span.file))
-  let isClean = true
-  const report: Report = (diagnostic) => {
-    isClean = false
-    reader.report(diagnostic)
+  const key = JSON.stringify([path, from.vars_from, from.defaults_from])
+  const { specs, defaults, ...shared } = reader.roles.get(key) ?? readShared(key, path, span, reader, from)
+  const ownName = name.includes('/') ? basename(name) : name
+  const spec = specs && specFor(specs, from.tasks_from)
+  const file = (folder: Folder) => roleFile(path, folder, from[`${folder}_from`], span, reader)
+  return {
+    ...shared,
+    name: ownName,
+    path,
+    defaults: spec ? { ...defaults, types: spec.types } : defaults,
+    spec,
+    tasks: formerTasks(path, ownName, from.tasks_from, reader) ?? file('tasks'),
+    handlers: file('handlers'),
   }
-  const role = roleIn(path, name.includes('/') ? basename(name) : name, span, { ...reader, report }, from)
-  if (isClean) reader.roles.set(key, role)
-  return role
 }
 
 /** What a role says of itself; `galaxy_info` and `collections` are for others than who runs it. */
 export const metaFields = ['dependencies', 'allow_duplicates', 'argument_specs', 'galaxy_info', 'collections']
 
-function roleIn(path: string, name: string, span: Span, reader: Reader, from: RoleFiles): Role {
+function readShared(key: string, path: string, span: Span, outer: Reader, from: RoleFiles): SharedParts {
+  decideRole(path, outer.files, isJinja(span.file))
+  let isClean = true
+  const report: Report = (diagnostic) => {
+    isClean = false
+    outer.report(diagnostic)
+  }
+  const reader = { ...outer, report }
   const meta = metaOf(path, reader)
   if (meta) checkFields(meta, metaFields, "a role's meta", reader)
   const duplicates = meta && nodeOf(meta, 'allow_duplicates')
-  const file = (folder: Folder): string | undefined =>
-    roleFile(path, folder, from[`${folder}_from`], span, reader)
-  const spec = readArgumentSpec(path, meta, from.tasks_from, reader)
-  const defaults = layerOf(variableFiles(path, 'defaults', from, span, reader), 'role-defaults', reader)
-  return {
-    name,
-    path,
-    defaults: spec ? { ...defaults, types: spec.types } : defaults,
+  const parts = {
+    specs: readArgumentSpecs(path, meta, reader),
+    defaults: layerOf(variableFiles(path, 'defaults', from, span, reader), 'role-defaults', reader),
     vars: layerOf(variableFiles(path, 'vars', from, span, reader), 'role-vars', reader),
     dependencies: expectList(meta && nodeOf(meta, 'dependencies'), "'dependencies'", reader),
-    spec,
-    allowDuplicates: (duplicates && asBoolean(duplicates, "'allow_duplicates'", reader.report)) ?? false,
-    tasks: file('tasks'),
-    handlers: file('handlers'),
+    allowDuplicates: (duplicates && asBoolean(duplicates, "'allow_duplicates'", report)) ?? false,
   }
+  if (isClean) reader.roles.set(key, parts)
+  return parts
 }
 
 /** `galaxy_info` is for Ansible Galaxy: that YAML reads `min_ansible_version: 2.10` as 2.1 changes nothing in a run. */
@@ -84,6 +87,14 @@ function metaOf(path: string, reader: Reader): MappingNode | undefined {
 
 const isWithin = (inner: Span, outer: Span): boolean => inner.start >= outer.start && inner.end <= outer.end
 
+/** The task file for a former name of a shipped role, or of one of its task files. */
+function formerTasks(path: string, role: string, wanted = 'main', reader: Reader): string | undefined {
+  const aliases = aliasFolder(reader)
+  const file = resolve(aliases, 'tasks', role, `${wanted.replace(/\.yaml$/, '')}.yaml`)
+  const isShipped = basename(path) !== role || dirname(path) === dirname(aliases)
+  return isShipped && reader.files.isFile(file) ? file : undefined
+}
+
 type Folder = 'tasks' | 'vars' | 'defaults' | 'handlers'
 
 /** `main`, or the file that is asked for by name, which must be there. */
@@ -95,10 +106,7 @@ function roleFile(
   reader: Reader,
 ): string | undefined {
   if (wanted === undefined) return mainFile(rolePath, folder, reader)
-  const formerNames = resolve(rolePath, '../tsplay_aliases', folder, basename(rolePath))
-  const candidates = [resolve(rolePath, folder), formerNames].flatMap((dir) =>
-    ['', '.yaml', '.yml', '.json'].map((end) => resolve(dir, `${wanted}${end}`)),
-  )
+  const candidates = ['', '.yaml', '.yml', '.json'].map((end) => resolve(rolePath, folder, `${wanted}${end}`))
   const found = candidates.find((candidate) => reader.files.isFile(candidate))
   if (found) return found
   const known = (reader.files.list(resolve(rolePath, folder)) ?? []).map((entry) =>

@@ -15,6 +15,13 @@ export interface Role extends Pick<RoleInfo, 'name' | 'path'> {
   readonly handlers: string | undefined
 }
 
+/** The parts of a role that are the same for all its task files. */
+export interface SharedParts extends Pick<Role, 'defaults' | 'vars' | 'dependencies' | 'allowDuplicates'> {
+  readonly specs: EntryPoints | undefined
+}
+
+export type EntryPoints = readonly (readonly [name: string, options: Options])[]
+
 /** A role's arguments as `meta/argument_specs.yaml` (or `meta/main.yaml`) describes one of its entry points. */
 export interface ArgumentSpec {
   readonly options: Options

@@ -1,24 +1,22 @@
 import { expect, it } from 'vitest'
-import { k3sPauseImage } from '../../../../roles/cgroup_driver/functions/release.js'
-import { k3sVerifyImage } from '../../../../roles/k3s_verify/functions/verify.js'
+import { kubePauseImage } from '../../../../roles/cgroup_driver/functions/release.js'
+import { k3sVerifyImage } from '../../../../roles/k3s_distribution/functions/images.js'
 import { vars } from './given.js'
 
+const kube_runtime = { pause_image: 'docker.io/rancher/mirrored-pause:3.6' }
+
 it.each([
-  [{}, '', ''],
-  [{ airgap_dir: '/srv' }, '', 'docker.io/rancher/mirrored-pause:3.6'],
-  [
-    { airgap_dir: '/srv' },
-    'sandbox_image = "registry.k8s.io/pause:3.8"',
-    'docker.io/rancher/mirrored-pause:3.6',
-  ],
-  [{ airgap_dir: '/srv' }, "  sandbox = 'example.com/pause:1'", ''],
-  [{ airgap_dir: '/srv', k3s_pause_image: 'own' }, '', 'own'],
+  [{ kube_runtime: { pause_image: '' } }, '', ''],
+  [{ kube_runtime }, '', 'docker.io/rancher/mirrored-pause:3.6'],
+  [{ kube_runtime }, 'sandbox_image = "registry.k8s.io/pause:3.8"', 'docker.io/rancher/mirrored-pause:3.6'],
+  [{ kube_runtime }, "  sandbox = 'example.com/pause:1'", ''],
+  [{ kube_runtime, k3s_pause_image: 'own' }, '', 'own'],
 ])('chooses the pause image for %j and the configuration %j', (given, text, image) => {
-  expect(k3sPauseImage(vars({ ...given, cgroup_containerd_file: { text } }))).toBe(image)
+  expect(kubePauseImage(vars({ ...given, cgroup_containerd_file: { text } }))).toBe(image)
 })
 
 it('verifies with the busybox that the nodes have', () => {
   const image = 'docker.io/rancher/mirrored-library-busybox:1.36.1'
   const stdout = JSON.stringify({ items: [{ status: { images: [{ names: ['other:1', image] }] } }] })
-  expect(k3sVerifyImage(vars({ k3s_server_settings: {}, k3s_verify_nodes: { stdout } }))).toBe(image)
+  expect(k3sVerifyImage(vars({ k3s_server_settings: {}, kube_verify_nodes: { stdout } }))).toBe(image)
 })

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import {
-  k3sAllowsSsh,
-  k3sLoadBalancers,
-  k3sMissingRules,
-  k3sOutdatedRules,
-  k3sUnknownPeers,
+  kubeAllowsSsh,
+  kubeLoadBalancers,
+  kubeMissingRules,
+  kubeOutdatedRules,
+  kubeUnknownPeers,
 } from '../../../../roles/firewall/functions/firewall.js'
 import {
   k3sCharts,
@@ -14,23 +14,25 @@ import {
 import { k3sMajorityStopped } from '../../../../roles/k3s_cluster/functions/cluster.js'
 import { k3sServerSwitches } from '../../../../roles/k3s_cluster/functions/server.js'
 import {
-  k3sAnswerErrors,
-  k3sAnswers,
   k3sLeavingAddresses,
   k3sNewServer,
-  k3sNodeHosts,
-  k3sOutsideServers,
   k3sRemoveArguments,
-} from '../../../../roles/k3s_remove/functions/remove.js'
+} from '../../../../roles/k3s_distribution/functions/remove.js'
 import {
   k3sResetRest,
   k3sResetServices,
   k3sResetUnknown,
 } from '../../../../roles/k3s_reset/functions/reset.js'
-import { k3sNotCleaned } from '../../../../roles/k3s_scale/functions/remove.js'
 import { k3sAdmission } from '../../../../roles/k3s_service/functions/server.js'
 import { k3sTokenReport, k3sTokenServer } from '../../../../roles/k3s_token/functions/token.js'
-import { k3sPodsAreDone } from '../../../../roles/k3s_verify/functions/verify.js'
+import {
+  kubeAnswerErrors,
+  kubeAnswers,
+  kubeNodeHosts,
+  kubeOutsideServers,
+} from '../../../../roles/kube_remove/functions/remove.js'
+import { kubeNotCleaned } from '../../../../roles/kube_scale/functions/remove.js'
+import { kubePodsAreDone } from '../../../../roles/kube_verify/functions/verify.js'
 import { vars } from './given.js'
 
 it('a server has the switches of its inventory', () => {
@@ -74,16 +76,16 @@ it('the admission has a mode and a version for each level', () => {
 })
 
 it('servers outside the run are asked if none of it answers', () => {
-  const hostvars = { s1: { k3s_cluster_info: { answered: false, error: 'down' } }, s2: {} }
-  const given = { k3s_api_servers: ['s1', 's2'], hostvars, ansible_play_hosts_all: ['s1'] }
-  expect(k3sOutsideServers(vars(given))).toEqual(['s2'])
-  expect(k3sAnswerErrors(vars(given))).toEqual({ s1: 'down' })
+  const hostvars = { s1: { kube_cluster_info: { answered: false, error: 'down' } }, s2: {} }
+  const given = { kube_api_servers: ['s1', 's2'], hostvars, ansible_play_hosts_all: ['s1'] }
+  expect(kubeOutsideServers(vars(given))).toEqual(['s2'])
+  expect(kubeAnswerErrors(vars(given))).toEqual({ s1: 'down' })
   const outside = { results: [{ item: 's2', answered: true }] }
-  expect(k3sAnswers(vars({ ...given, k3s_outside_info: outside }))).toEqual([
+  expect(kubeAnswers(vars({ ...given, kube_outside_info: outside }))).toEqual([
     { item: 's2', answered: true, host: 's2' },
   ])
-  const answers = { ...hostvars, s1: { k3s_cluster_info: { answered: true } } }
-  expect(k3sOutsideServers(vars({ ...given, hostvars: answers }))).toEqual([])
+  const answers = { ...hostvars, s1: { kube_cluster_info: { answered: true } } }
+  expect(kubeOutsideServers(vars({ ...given, hostvars: answers }))).toEqual([])
 })
 
 const leaving = {
@@ -101,11 +103,11 @@ const removal = {
 }
 
 it('a node that leaves', () => {
-  expect(k3sRemoveArguments(vars({ k3s_removal: removal, k3s_not_drained: [] }))).toEqual([
+  expect(k3sRemoveArguments(vars({ kube_removal: removal, kube_not_drained: [] }))).toEqual([
     'n2=n2-1=10.0.0.2',
   ])
-  expect(k3sRemoveArguments(vars({ k3s_removal: removal, k3s_not_drained: ['n2'] }))).toEqual([])
-  const given = { k3s_removal: removal, k3s_addresses: { s2: '10.0.0.2' }, hostvars: { s2: {} } }
+  expect(k3sRemoveArguments(vars({ kube_removal: removal, kube_not_drained: ['n2'] }))).toEqual([])
+  const given = { kube_removal: removal, kube_addresses: { s2: '10.0.0.2' }, hostvars: { s2: {} } }
   expect(k3sLeavingAddresses(vars(given))).toEqual(['n2', '10.0.0.2', 's2'])
 })
 
@@ -113,33 +115,35 @@ it.each([
   ['s1', 's3'],
   ['s3', 's1'],
 ])('%s joins through %s from now on', (host, expected) => {
-  expect(k3sNewServer(vars({ k3s_removal: removal, inventory_hostname: host }))).toBe(expected)
+  expect(k3sNewServer(vars({ kube_removal: removal, inventory_hostname: host }))).toBe(expected)
 })
 
 it('the hosts of the cluster afterwards', () => {
   const given = {
-    groups: { server: ['s1', 's2', 's3', 's4'], k3s_join: ['a1'] },
+    groups: { server: ['s1', 's2', 's3', 's4'], kube_join: ['a1'] },
     server_group: 'server',
-    k3s_agents: ['a1', 'a2'],
-    k3s_removed_nodes: [{ host: 's2' }],
-    hostvars: { s1: {}, s3: {}, s4: { k3s_agentless: true }, a1: {}, a2: {} },
-    k3s_removal: removal,
+    kube_agents: ['a1', 'a2'],
+    kube_removed_nodes: [{ host: 's2' }],
+    hostvars: Object.fromEntries(
+      ['s1', 's3', 's4', 'a1', 'a2'].map((host) => [host, { kube_is_node: host !== 's4' }]),
+    ),
+    kube_removal: removal,
   }
-  expect(k3sNodeHosts(vars(given))).toEqual(['s1', 's3', 's4', 'a1'])
-  const hostvars = { a1: { k3s_leaving_facts: { unreachable: true } }, a2: {} }
-  expect(k3sNotCleaned(vars({ k3s_scale: { leave: ['a1'], idle: ['a2'] }, hostvars }))).toEqual(['a1'])
+  expect(kubeNodeHosts(vars(given))).toEqual(['s1', 's3', 's4', 'a1'])
+  const hostvars = { a1: { kube_leaving_facts: { unreachable: true } }, a2: {} }
+  expect(kubeNotCleaned(vars({ kube_scale: { leave: ['a1'], idle: ['a2'] }, hostvars }))).toEqual(['a1'])
 })
 
 it('rules of nftables are written once, but for the first', () => {
   const close = [1, 2, 3].map((at) => ({ comment: `c${at}`, rule: `r${at}` }))
   const present = { rules: [close[0]!, close[1]!, { comment: 'c3', rule: 'old' }] }
   const plan = { nftables: { close } }
-  expect(k3sMissingRules(vars({ firewall_plan: plan, firewall_nft_now: present }))).toEqual([
+  expect(kubeMissingRules(vars({ firewall_plan: plan, firewall_nft_now: present }))).toEqual([
     close[0],
     close[2],
   ])
   const written = { results: [{}, { rules: [...close, { comment: 'gone', rule: 'r' }] }] }
-  expect(k3sOutdatedRules(vars({ firewall_plan: plan, firewall_nft: written }))).toEqual(['gone'])
+  expect(kubeOutdatedRules(vars({ firewall_plan: plan, firewall_nft: written }))).toEqual(['gone'])
 })
 
 it.each([
@@ -150,7 +154,7 @@ it.each([
   [{ app: '', port: '2222', direction: 'out' }, false],
 ])('whether ufw lets SSH in on 2222: %j', (rule, expected) => {
   const rules = [{ action: 'allow', direction: 'in', ...rule }]
-  expect(k3sAllowsSsh(vars({ firewall_now: { rules }, firewall_ssh_port: 2222 }))).toBe(expected)
+  expect(kubeAllowsSsh(vars({ firewall_now: { rules }, firewall_ssh_port: 2222 }))).toBe(expected)
 })
 
 it('load balancers and nodes are known by addresses', () => {
@@ -163,12 +167,12 @@ it('load balancers and nodes are known by addresses', () => {
     server_group: 'server',
     hostvars: { s1: { ansible_host: '10.0.0.1' } },
   }
-  expect(k3sLoadBalancers(vars(given))).toEqual(['10.0.0.9'])
+  expect(kubeLoadBalancers(vars(given))).toEqual(['10.0.0.9'])
   const peers = [
     { host: 'a', node_ips: [], address: 'a', facts: null },
     { host: 'b', node_ips: ['fd00::1'], address: 'b', facts: null },
   ]
-  expect(k3sUnknownPeers(vars({ firewall_peers: peers }))).toEqual(['a'])
+  expect(kubeUnknownPeers(vars({ firewall_peers: peers }))).toEqual(['a'])
 })
 
 it('a reset names what is left, and what it does not know', () => {
@@ -230,7 +234,7 @@ it.each([
   ['clients', 'client', 'Failed', true],
 ])('in the stage of %s, a %s that is %s is done: %s', (stage, app, phase, expected) => {
   const pods = [{ status: { phase }, metadata: { labels: { app } } }]
-  expect(k3sPodsAreDone(vars({ k3s_verify_stage: stage, k3s_verify_pods: pods }))).toBe(expected)
+  expect(kubePodsAreDone(vars({ kube_verify_stage: stage, kube_verify_pods: pods }))).toBe(expected)
 })
 
 it('a manifest is a file, a URL or objects', () => {

@@ -73,7 +73,7 @@ describe('a change of the release', () => {
   const node = {
     ...change,
     k3s_is_node: true,
-    k3s_members: ['a', 'b'],
+    kube_members: ['a', 'b'],
     k3s_changes_release: true,
     k3s_upgrade_drain: 'auto',
   }
@@ -86,24 +86,24 @@ describe('a change of the release', () => {
       true,
     ],
     ['drains never', { k3s_upgrade_drain: 'never' }, false],
-    ['does not drain the only node', { k3s_members: ['a'] }, false],
-    ['drains again after an interruption', { k3s_left_before: true, k3s_changes_release: false }, true],
-    ['does not drain a server without an agent', { k3s_is_node: false, k3s_left_before: true }, false],
+    ['does not drain the only node', { kube_members: ['a'] }, false],
+    ['drains again after an interruption', { kube_drained_before: true, k3s_changes_release: false }, true],
+    ['does not drain a server without an agent', { k3s_is_node: false, kube_drained_before: true }, false],
   ])('%s', (_, given, expected) => {
     expect(k3sDrains(vars({ ...node, ...given }))).toBe(expected)
   })
 })
 
 it.each([
-  [{ k3s_kubectl_host: 'a', k3s_is_server: true }, true],
-  [{ k3s_kubectl_host: 'b', k3s_is_server: false }, true],
-  [{ k3s_kubectl_host: 'b', k3s_is_server: true }, true],
-  [{ k3s_kubectl_host: 'c', k3s_is_server: true }, false],
-  [{ k3s_kubectl_host: 'b', k3s_is_server: true, k3s_is_node: false }, false],
+  [{ k3s_kubectl_host: 'a', kube_is_server: true }, true],
+  [{ k3s_kubectl_host: 'b', kube_is_server: false }, true],
+  [{ k3s_kubectl_host: 'b', kube_is_server: true }, true],
+  [{ k3s_kubectl_host: 'c', kube_is_server: true }, false],
+  [{ k3s_kubectl_host: 'b', kube_is_server: true, k3s_is_node: false }, false],
 ])('whether a server can be asked about a node: %j', (given, expected) => {
   const hostvars = {
-    b: { k3s_own_facts: { k3s: { service: 'active' } } },
-    c: { k3s_own_facts: { k3s: { service: null } } },
+    b: { kube_own_facts: { k3s: { service: 'active' } } },
+    c: { kube_own_facts: { k3s: { service: null } } },
   }
   expect(k3sCanAsk(vars({ inventory_hostname: 'a', k3s_is_node: true, hostvars, ...given }))).toBe(expected)
 })
@@ -112,10 +112,10 @@ it.each([
   [{}, false],
   [{ container_runtime: 'docker' }, true],
   [{ cgroup_driver: 'systemd' }, true],
-  [{ k3s_kubelet_driver: 'systemd' }, true],
+  [{ kube_kubelet_driver: 'systemd' }, true],
   [{ containerd_config_extra: '[a]' }, true],
 ])('whether kubelet and the runtime may have different drivers: %j', (given, expected) => {
-  const usual = { container_runtime: 'k3s', cgroup_driver: 'auto', k3s_kubelet_driver: null }
+  const usual = { container_runtime: 'k3s', cgroup_driver: 'auto', kube_kubelet_driver: null }
   expect(k3sDriversMayDiffer(vars({ ...usual, ...given }))).toBe(expected)
 })
 

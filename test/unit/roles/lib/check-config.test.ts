@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { checkConfigFindings } from '../../../../roles/preflight/lib/check-config.js'
+import { checkConfigFindings } from '../../../../roles/k3s_distribution/lib/check-config.js'
 
 it('takes the failures of k3s check-config, in colours too, without those of firewalls', () => {
   const output = `

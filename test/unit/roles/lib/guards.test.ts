@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest'
 import { k3sStartsEarly } from '../../../../roles/k3s_cluster/functions/cluster.js'
-import { type KnownNode, membersProblem } from '../../../../roles/k3s_cluster/lib/node-list.js'
+import { membersProblem } from '../../../../roles/k3s_cluster/lib/node-list.js'
 import { databaseCopies, withRelease } from '../../../../roles/k3s_restore/lib/saved-data.js'
 import { k3sRotationProblem } from '../../../../roles/k3s_token/functions/token.js'
 import { k3sOtherReleases, k3sUnknownReleases } from '../../../../roles/k3s_upgrade/functions/upgrade.js'
+import type { KnownNode } from '../../../../roles/kube_cluster/lib/cluster-view.js'
 import { vars } from '../functions/given.js'
 
 it.each([
@@ -32,12 +33,12 @@ it('refuses an upgrade while the release of a server is unknown', () => {
   const given = {
     k3s_running: 'v1.33.1+k3s1',
     k3s_release: 'v1.34.1+k3s1',
-    k3s_upgrade_nodes: { rc: 0 },
+    kube_node_list: { rc: 0 },
     k3s_server_versions: { results: [{ item: 'node' }, { item: 'agentless' }] },
     hostvars: { node: { k3s_is_node: true }, agentless: { k3s_is_node: false } },
   }
   expect(k3sUnknownReleases(vars(given))).toEqual([expect.stringContaining('server agentless')])
-  expect(k3sUnknownReleases(vars({ ...given, k3s_upgrade_nodes: { rc: 1 } }))).toHaveLength(2)
+  expect(k3sUnknownReleases(vars({ ...given, kube_node_list: { rc: 1 } }))).toHaveLength(2)
   expect(k3sUnknownReleases(vars({ ...given, k3s_release: given.k3s_running }))).toEqual([])
 })
 
@@ -59,7 +60,7 @@ it('starts nodes together only if all servers are known to be new', () => {
   }
   const beside = (first: object | null) =>
     k3sStartsEarly(
-      vars({ ...given, hostvars: { s1: { k3s_own_facts: first }, s2: { k3s_own_facts: facts } } }),
+      vars({ ...given, hostvars: { s1: { kube_own_facts: first }, s2: { kube_own_facts: facts } } }),
     )
   expect([facts, { ...facts, k3s: { role: 'server' } }, null].map(beside)).toEqual([true, false, false])
 })

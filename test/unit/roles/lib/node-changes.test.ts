@@ -1,10 +1,21 @@
 import { describe, expect, it } from 'vitest'
-import {
-  type NodeObject,
-  nodeChanges,
-  nodeLine,
-  type WantedNode,
-} from '../../../../roles/k3s_upgrade/lib/node-changes.js'
+import { kubeNodeChanges } from '../../../../roles/kube_cluster/functions/labels.js'
+import type { NodeObject } from '../../../../roles/kube_cluster/lib/types.js'
+import { kubeNodeLines } from '../../../../roles/kube_node/functions/nodes.js'
+
+interface WantedNode {
+  labels: Record<string, unknown>
+  taints?: string[]
+}
+
+const nodeChanges = (node: NodeObject, { labels, taints }: WantedNode) =>
+  kubeNodeChanges({
+    kube_listed_nodes: [node],
+    kube_node_name: 'a1',
+    kube_wanted_labels: labels,
+    k3s_node_taints: taints ?? null,
+  })
+const nodeLine = (node: NodeObject) => kubeNodeLines({ kube_listed_nodes: [node] })[0]
 
 const node = (labels: Record<string, string>, taints: [string, string, string][] = []): NodeObject => ({
   metadata: { name: 'a1', labels },
@@ -24,6 +35,7 @@ describe('a node beside the inventory', () => {
   it.each<[WantedNode, ReturnType<typeof nodeChanges>['labels'], boolean]>([
     [{ labels: { pool: 'gpu', rack: null } }, {}, false],
     [{ labels: { pool: 'cpu', rack: 'r7' } }, { pool: 'cpu', rack: 'r7' }, true],
+    [{ labels: { rack: 7 } }, { rack: '7' }, true],
     [{ labels: { pool: null } }, { pool: null }, true],
     [{ labels: {}, taints: ['own:NoExecute', 'gpu=true:NoSchedule'] }, {}, false],
     [{ labels: {}, taints: ['gpu=true:NoSchedule'] }, {}, true],

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { beyondSize, sizesProblem, spareWithoutApi } from '../../../../roles/k3s_remove/lib/pool-sizes.js'
-import { planScale } from '../../../../roles/k3s_scale/lib/scale.js'
+import { beyondSize, sizesProblem, spareWithoutApi } from '../../../../roles/kube_remove/lib/pool-sizes.js'
+import { planScale } from '../../../../roles/kube_scale/lib/scale.js'
 
 const agents = ['a', 'b', 'c']
 const groups = { server: ['s'], agent: agents, gpu: agents, empty: [] }

@@ -4,8 +4,8 @@ import {
   flannelName,
   listenersOf,
   type PortSettings,
-  singlePorts,
 } from '../../../../roles/k3s_cluster/lib/ports.js'
+import { singlePorts } from '../../../../roles/kube_cluster/lib/ports.js'
 
 const settings: PortSettings = { api: 6443, loadBalancer: 6444, flannel: {}, registry: null, kubeProxy: true }
 const server = { apiServer: true, etcd: true, agent: true }

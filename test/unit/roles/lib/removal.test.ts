@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type ClusterNode, viewCluster } from '../../../../roles/k3s_cluster/lib/cluster-view.js'
 import { membersWithoutNode, parseMembers, parseNodes } from '../../../../roles/k3s_cluster/lib/node-list.js'
-import { quorumOf, restartProblem } from '../../../../roles/k3s_cluster/lib/quorum.js'
-import { planRemoval } from '../../../../roles/k3s_remove/lib/removal.js'
-import { reportRemoval } from '../../../../roles/k3s_remove/lib/removal-report.js'
+import { type ClusterNode, viewCluster } from '../../../../roles/kube_cluster/lib/cluster-view.js'
+import { quorumOf, restartProblem } from '../../../../roles/kube_cluster/lib/quorum.js'
+import { planRemoval } from '../../../../roles/kube_remove/lib/removal.js'
+import { reportRemoval } from '../../../../roles/kube_remove/lib/removal-report.js'
 
 const server = (name: string, more: Partial<ClusterNode> = {}): ClusterNode => ({
   name,
@@ -121,6 +121,7 @@ describe('a removal', () => {
     const removed = [server('s1'), agent('a1'), agent('a9', { host: null })]
     const nodes = [server('s2'), server('s3')]
     const lines = reportRemoval({
+      distribution: 'k3s',
       nodes,
       answering: ['s2'],
       removed,
@@ -131,7 +132,7 @@ describe('a removal', () => {
     expect(lines).toMatch(
       /host of a1\. When that host starts again, it joins the cluster again: run reset\.yaml --limit a1/,
     )
-    expect(lines).toMatch(/host of a9\..*k3s-uninstall\.sh/)
+    expect(lines).toMatch(/host of a9\..*uninstall k3s on its host/)
     expect(lines).toMatch(/api_endpoint s1 is the address of the removed s1/)
     expect(lines).toMatch(/two members/)
   })

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { selinuxFolder } from '../../../../roles/node_prep/lib/selinux.js'
+import { selinuxFolder } from '../../../../roles/k3s_distribution/lib/selinux.js'
 
 it.each([
   ['rocky', '8', '', 'centos/8'],

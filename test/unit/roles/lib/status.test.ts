@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { type ClusterItem, type HostView, statusOf } from '../../../../roles/k3s_status/lib/status.js'
-import { statusLines, statusRows } from '../../../../roles/k3s_status/lib/status-text.js'
+import { type ClusterItem, type HostView, statusOf } from '../../../../roles/kube_status/lib/status.js'
+import { statusLines, statusRows } from '../../../../roles/kube_status/lib/status-text.js'
 
 const release = 'v1.34.2+k3s1'
 const look = (host: string, state = 'active') =>
@@ -27,7 +27,7 @@ const node = (name: string, conditions: Record<string, boolean>, more = {}): Clu
   ...more,
 })
 const status = (hosts: HostView[], items: ClusterItem[] | null, asked = true) =>
-  statusOf({ cluster: 'c', hosts, items, asked, minDays: 30, now: new Date(0) })
+  statusOf({ distribution: 'k3s', cluster: 'c', hosts, items, asked, minDays: 30, now: new Date(0) })
 
 it('finds nothing wrong in a cluster that is as the inventory says', () => {
   const state = status(
@@ -36,7 +36,7 @@ it('finds nothing wrong in a cluster that is as the inventory says', () => {
   )
   expect(state.problems).toEqual([])
   expect(state.etcd).toEqual({ members: 1, voting: 1, quorum: 1 })
-  expect(statusLines(state, { asked: true, database: false })).toEqual([
+  expect(statusLines(state, { distribution: 'k3s', asked: true, database: false })).toEqual([
     'nodes: 2 of 2 are Ready',
     'etcd: 1 of 1 members vote (quorum: 1)',
     'pods: all are running',
@@ -84,7 +84,7 @@ it('names nodes, voters and pods that are not well', () => {
     'pod n/Pending: Pending',
   ])
   expect(statusRows(state)[1]).toEqual(['s1', 'etcd', 'NotReady,cordoned', release, 'learns', '-'])
-  expect(statusLines(state, { asked: true, database: false })).toEqual([
+  expect(statusLines(state, { distribution: 'k3s', asked: true, database: false })).toEqual([
     'nodes: 1 of 2 are Ready',
     'etcd: 0 of 1 members vote (quorum: 1)',
     'pods: 2 not running',
@@ -103,7 +103,9 @@ it('names nodes, voters and pods that are not well', () => {
 it('does not call servers dead that --limit leaves out', () => {
   const state = status([view('a1')], null, false)
   expect(state.problems).toEqual([])
-  expect(statusLines(state, { asked: false, database: false })[0]).toMatch(/--limit excludes all servers/)
+  expect(statusLines(state, { distribution: 'k3s', asked: false, database: false })[0]).toMatch(
+    /--limit excludes all servers/,
+  )
   expect(status([view('s1')], null).problems).toEqual(['no server answers'])
   const stopped = view('s1', { look: look('s1').replace('state active', 'state inactive') })
   expect(status([stopped, view('a1')], null).problems).toEqual([

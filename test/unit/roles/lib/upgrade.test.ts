@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { refusesCgroupV1 } from '../../../../roles/k3s_cluster/lib/cgroups.js'
 import { type ChangeRequest, checkChange, type NodeChange } from '../../../../roles/k3s_upgrade/lib/check.js'
 import { etcdOf, etcdProblem } from '../../../../roles/k3s_upgrade/lib/etcd.js'
 import { notesOn } from '../../../../roles/k3s_upgrade/lib/notes.js'
 import { rollbackProblem } from '../../../../roles/k3s_upgrade/lib/rollback.js'
 import { skewProblems } from '../../../../roles/k3s_upgrade/lib/version-skew.js'
+import { refusesCgroupV1 } from '../../../../roles/kube_cluster/lib/cgroups.js'
 
 const node: NodeChange = {
   name: 's1',

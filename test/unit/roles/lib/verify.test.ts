@@ -3,7 +3,8 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { promisify } from 'node:util'
 import { describe, expect, it } from 'vitest'
-import { k3sVerifyModule } from '../../../../roles/k3s_verify/library/k3s_verify.js'
+import { k3sPorts } from '../../../../roles/k3s_cluster/functions/ports.js'
+import { kubeVerifyModule } from '../../../../roles/kube_verify/library/kube_verify.js'
 
 const node = (name: string, address: string, ready = 'True') => ({
   kind: 'Node',
@@ -45,17 +46,17 @@ interface Created {
 }
 /** What the module says at a stage, for objects that the cluster has by then. */
 function verify(stage: string, objects: readonly object[], more: object = {}) {
-  const args = k3sVerifyModule.args.parse({
+  const args = kubeVerifyModule.args.parse({
     stage,
     namespace: 'verify',
     image: 'busybox',
     checks: ['pods', 'services', 'names', 'node-ports'],
-    network: { api_server: true, etcd: true, agent: true },
+    ports: k3sPorts({ k3s_network: { api_server: true, etcd: true, agent: true } }),
     nodes,
     objects,
     ...more,
   })
-  return (k3sVerifyModule.run(args, {} as never) as { fields: { objects: Created[]; problems: string[] } })
+  return (kubeVerifyModule.run(args, {} as never) as { fields: { objects: Created[]; problems: string[] } })
     .fields
 }
 

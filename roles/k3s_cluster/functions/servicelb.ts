@@ -1,0 +1,29 @@
+import { pure } from 'tsplay'
+
+const prefix = 'svccontroller.k3s.cattle.io'
+
+/**
+ * Labels by which ServiceLB chooses its hosts: it uses those that have them, so the others must lose them. A host in several
+ * pools has a label for each.
+ */
+export const k3sServicelbLabels = pure(
+  (input: {
+    k3s_servicelb_chosen: boolean
+    k3s_servicelb: boolean | null
+    k3s_servicelb_used: boolean
+    k3s_servicelb_pools: readonly string[]
+    k3s_servicelb_shared: readonly string[]
+  }) => {
+    if (!input.k3s_servicelb_chosen && input.k3s_servicelb !== false) return {}
+    const { k3s_servicelb_used: isUsed, k3s_servicelb_pools: pools } = input
+    const shared = input.k3s_servicelb_shared.map((pool) => [
+      `lbpool.${prefix}/${pool}`,
+      isUsed && pools.length > 1 && pools.includes(pool) ? 'true' : null,
+    ])
+    return {
+      [`${prefix}/enablelb`]: isUsed ? 'true' : null,
+      [`${prefix}/lbpool`]: isUsed && pools.length === 1 ? pools[0] : null,
+      ...Object.fromEntries(shared),
+    }
+  },
+)

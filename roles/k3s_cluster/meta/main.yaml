@@ -1,0 +1,3 @@
+dependencies:
+  - kube_cluster
+  - tsplay_aliases

@@ -1,0 +1,95 @@
+import { dirname } from 'node:path'
+import { pure } from 'tsplay'
+import { toYaml } from 'tsplay/kit'
+import type { Hosts, HostVars, Settings, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+
+const partsOf = (release: string): readonly number[] =>
+  (/^v1\.(\d+)\.(\d+)/.exec(release) ?? [0, 99, 0]).slice(1).map(Number)
+
+/** Whether a k3s has containerd 2, which reads another template. */
+export const k3sHasContainerd2 = pure(({ k3s_release: release }: { k3s_release: Text }) => {
+  if (release === null) return true
+  const [minor = 0, patch = 0] = partsOf(release)
+  return minor > 32 || (minor === 32 && patch >= 2) || (minor === 31 && patch >= 6)
+})
+
+/** The template of the configuration of containerd; `null`: that of k3s. */
+export const k3sContainerdTemplate = pure(
+  ({
+    containerd_config_template: template,
+    containerd_config_extra: extra,
+  }: {
+    containerd_config_template: Text
+    containerd_config_extra: Text
+  }) => template ?? (extra === null ? null : `{{ template "base" . }}\n\n${extra.trimEnd()}\n`),
+)
+
+/** Settings of k3s about its runtime, in a file of their own. Those that the user gives elsewhere are left out. */
+export const k3sRuntimeSettings = pure(
+  (input: {
+    container_runtime: string
+    k3s_snapshotter: Text
+    k3s_default_runtime: Text
+    k3s_pause_image: Text
+    k3s_user_config: Settings
+  }) => {
+    const isOwn = input.container_runtime === 'k3s'
+    const all = {
+      snapshotter: isOwn ? input.k3s_snapshotter : null,
+      'default-runtime': isOwn ? input.k3s_default_runtime : null,
+      'pause-image': input.k3s_pause_image,
+    }
+    const used = Object.entries(all).filter(
+      ([key, value]) => value !== null && input.k3s_user_config[key] === undefined,
+    )
+    return Object.fromEntries(used)
+  },
+)
+
+/** Files of earlier runs that are no longer wanted. */
+export const k3sRuntimeUnwanted = pure(
+  (input: {
+    container_runtime_places: readonly string[]
+    container_runtime_files: readonly { dest: string; content: string }[]
+    container_runtime_found?: TaskResult
+  }) => {
+    const wanted = new Set(input.container_runtime_files.map(({ dest }) => dest))
+    return (input.container_runtime_found?.stdout_lines ?? []).filter(
+      (path) => input.container_runtime_places.includes(path) && !wanted.has(path),
+    )
+  },
+)
+
+export const k3sRuntimeFolders = pure(
+  (input: {
+    container_runtime_files: readonly { dest: string; content: string }[]
+    registry_files: readonly unknown[]
+    k3s_config_dir: string
+  }) => {
+    const registries = input.registry_files.length === 0 ? [] : [`${input.k3s_config_dir}/registries.d`]
+    const all = new Set([...input.container_runtime_files.map(({ dest }) => dirname(dest)), ...registries])
+    return [...all].map((path) => ({ path, mode: path.startsWith('/etc') ? '0755' : '0700' }))
+  },
+)
+
+/** The RuntimeClass of NVIDIA, which k3s brings from v1.29 on: https://github.com/k3s-io/k3s/issues/8700 */
+export const k3sNvidiaClass = pure(
+  (input: {
+    k3s_is_first_server: boolean
+    k3s_nodes: Hosts
+    hostvars: HostVars<{ nvidia_runtime?: boolean }>
+    k3s_release: Text
+  }) => {
+    const isWanted =
+      input.k3s_is_first_server &&
+      input.k3s_nodes.some((host) => input.hostvars[host]!.nvidia_runtime === true)
+    if (!isWanted || input.k3s_release === null || partsOf(input.k3s_release)[0]! >= 29) return ''
+    const runtimeClass = {
+      apiVersion: 'node.k8s.io/v1',
+      kind: 'RuntimeClass',
+      metadata: { name: 'nvidia' },
+      handler: 'nvidia',
+    }
+    return `${toYaml(runtimeClass)}\n`
+  },
+)

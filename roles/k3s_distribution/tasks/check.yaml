@@ -1,0 +1,49 @@
+- include_role: { name: k3s_cluster, tasks_from: release }
+  when: k3s_release_undecided
+
+- include_role: { name: k3s_cluster, tasks_from: node-network }
+
+- include_role: { name: k3s_cluster, tasks_from: check-runtime }
+
+# By the controller, once. If it cannot reach the server, the hosts find out when they download.
+- name: Check that the release exists
+  uri:
+    url: <%= k3s_release_sums %>
+    method: HEAD
+    status_code: [200, 404]
+    timeout: 10
+  delegate_to: localhost
+  become: false
+  run_once: true
+  check_mode: false
+  changed_when: false
+  failed_when: false
+  vars:
+    k3s_release_sums: "<%= k3sReleaseUrl({ k3s_release, k3s_mirror: vars.k3s_mirror }) %>/sha256sum-<%= facts.arch %>.txt"
+  when:
+    - k3s_release !== null && (vars.airgap_dir ?? null) === null && !preflight_skip.includes('release')
+    - preflight_hosts.some(host => hostvars[host].facts.k3s.installed !== hostvars[host].k3s_release)
+  register: k3s_release_found
+
+# k3s unpacks its programs when it is first used: on a host where it has not, nothing is written for this.
+- name: Run k3s check-config
+  shell: |
+    [ -e <%= quote(k3s_data_dir) %>/data/current ] || exit 0
+    exec <%= quote(k3s_binary_path) %> check-config 2>&1
+  timeout: 60
+  check_mode: false
+  changed_when: false
+  failed_when: false
+  when: preflight_check_config && facts.k3s.installed !== null
+  register: k3s_config_checked
+
+- name: Check the settings of k3s
+  k3s_settings_check:
+    release: <%= k3s_release %>
+    missing_at: "<%= k3s_release_found.status === 404 ? k3sReleaseUrl({ k3s_release, k3s_mirror: vars.k3s_mirror }) : null %>"
+    files: <%= Object.keys(k3s_files) %>
+    installer_variables: <%= Object.keys(extra_install_envs) %>
+    check_config: <%= k3s_config_checked.stdout ?? '' %>
+    runtime_problems: <%= k3s_runtime_check.problems %>
+    network_problem: <%= vars.k3s_node_network?.problem ?? null %>
+  register: kube_check

@@ -1,0 +1,6 @@
+- name: Read the members of etcd that are not nodes
+  k3s_cluster_info: { kubectl: <%= k3s_kubectl %>, port: <%= k3s_listen_port %>, agentless: true, timeout: 10 }
+  delegate_to: <%= k3s_api_servers.find(host => kube_status_running.includes(host)) ?? k3s_kubectl_host %>
+  run_once: true
+  when: k3s_has_agentless_members && kube_status_answered !== null
+  register: kube_status_members

@@ -1,0 +1,15 @@
+# A server that is down does not stop the run.
+- name: Read the nodes from the servers
+  k3s_cluster_info: { kubectl: <%= k3s_kubectl %>, port: <%= k3s_listen_port %>, agentless: <%= k3s_has_agentless_members %> }
+  when: k3s_api_servers.includes(inventory_hostname)
+  ignore_unreachable: true
+  register: kube_cluster_info
+
+# Servers that --limit leaves out are not down.
+- name: Read the nodes from a server outside this run
+  k3s_cluster_info: { kubectl: <%= k3s_kubectl %>, port: <%= k3s_listen_port %>, agentless: <%= k3s_has_agentless_members %> }
+  delegate_to: <%= item %>
+  loop: <%= kube_outside_servers %>
+  run_once: true
+  ignore_unreachable: true
+  register: kube_outside_info

@@ -1,0 +1,13 @@
+# A runtime that was installed later needs a restart of k3s; one in another directory would not be found then either.
+- name: Check whether the running k3s has found it
+  shell: |
+    config=<%= quote(k3s_data_dir) %>/agent/etc/containerd/config.toml
+    if [ -f "$config" ] && ! grep -q nvidia-container-runtime "$config"; then
+      for folder in /usr/local/nvidia/toolkit /usr/local/nvidia/bin /usr/local/bin /usr/bin; do
+        if [ -x "$folder/nvidia-container-runtime" ]; then echo unseen; break; fi
+      done
+    fi
+  check_mode: false
+  changed_when: false
+  register: k3s_nvidia
+  when: container_runtime === 'k3s' && containerd_config_template === null && facts.k3s.service === 'active'

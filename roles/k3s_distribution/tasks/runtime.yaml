@@ -1,0 +1,43 @@
+- include_role: { name: k3s_cluster, tasks_from: check-runtime }
+
+- name: Check that the runtime can be installed
+  assert:
+    that: k3s_runtime_check.problems.length === 0
+    fail_msg: <%= k3s_runtime_check.problems.join('; ') %>
+
+- name: Check the keys of registries_config_yaml
+  assert:
+    that: container_runtime_registry_keys.length === 0
+    fail_msg: >-
+      k3s would ignore <%= container_runtime_registry_keys.join(', ') %> in registries_config_yaml: valid keys are
+      mirrors and configs
+
+- name: Create the directories of the configuration
+  file: { path: <%= item.path %>, state: directory, mode: <%= item.mode %> }
+  loop: <%= container_runtime_folders %>
+  loop_control: { label: <%= item.path %> }
+
+- name: Copy the certificates of registries
+  copy: { src: <%= item %>, dest: '<%= k3s_config_dir %>/registries.d/<%= basename(item) %>', mode: '0600', owner: root, group: root }
+  loop: <%= registry_files %>
+  register: container_runtime_certificates
+
+# Registries may hold passwords.
+- name: Write registries.yaml, settings and the template of containerd
+  copy: { content: <%= item.content %>, dest: <%= item.dest %>, mode: '0600', owner: root, group: root }
+  loop: <%= container_runtime_files %>
+  loop_control: { label: <%= item.dest %> }
+  no_log: true
+  register: k3s_runtime_files
+
+- name: Find files that this role has written
+  inspect:
+    script: grep -lF -e "$@" 2>/dev/null || true
+    argv: "<%= [container_runtime_header, '--', ...container_runtime_places] %>"
+  when: facts.k3s.role !== null
+  register: container_runtime_found
+
+- name: Delete outdated files
+  file: { path: <%= item %>, state: absent }
+  loop: <%= container_runtime_unwanted %>
+  register: k3s_runtime_gone

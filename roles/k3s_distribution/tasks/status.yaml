@@ -1,0 +1,13 @@
+- name: Query the host
+  script: status.sh <%= quote(k3s_binary_path) %> <%= quote(k3s_data_dir) %>
+  timeout: 30
+  check_mode: false
+  changed_when: false
+  register: kube_status_probe
+
+- name: Compare the files with what the running k3s has read
+  include_role: { name: k3s_service, tasks_from: loaded.yaml }
+  vars: { k3s_config: {}, k3s_release_path: <%= k3s_binary_path %> }
+
+- name: Keep the digests of the files
+  set_fact: { kube_digests: "<%= (k3s_loaded.stdout_lines ?? []).slice(0, 2) %>" }

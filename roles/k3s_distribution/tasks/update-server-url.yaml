@@ -1,0 +1,33 @@
+# On a node that stays: if it joined through a server that leaves, its configuration gets another one. A running k3s knows all
+# servers and needs no restart for that: the changed file counts as loaded.
+- name: Gather the facts of k3s
+  setup: {}
+
+- include_role: { name: k3s_service, tasks_from: loaded }
+  vars: { k3s_config: {} }
+
+- name: Replace the server that leaves
+  replace:
+    path: <%= k3s_config_dir %>/config.yaml
+    regexp: <%= k3s_leaving_url %>
+    replace: \g<before><%= k3s_new_server_address %>
+  diff: false
+  register: k3s_server_url
+
+- name: Remember what k3s had loaded
+  set_fact:
+    k3s_loaded_before: >-
+      <%= k3s_server_url.changed && k3s_loaded.stdout_lines[0] === k3s_loaded.stdout_lines[1] ? k3s_loaded.stdout_lines[0] : '' %>
+
+- name: Count the new configuration as loaded
+  when: k3s_loaded_before !== '' && !ansible_check_mode
+  block:
+    - include_role: { name: k3s_service, tasks_from: loaded }
+      vars: { k3s_config: {} }
+
+    - name: Record the new configuration as loaded
+      replace:
+        path: <%= k3s_config_dir %>/.tsplay-loaded
+        regexp: ^<%= k3s_loaded_before %>$
+        replace: <%= k3s_loaded.stdout_lines[0] %>
+      diff: false

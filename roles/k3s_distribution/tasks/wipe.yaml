@@ -1,0 +1,1 @@
+- include_role: { name: k3s_reset }

@@ -1,0 +1,46 @@
+container_runtime_registries: >-
+  <%= typeof registries_config_yaml === 'object' ? container_runtime_registries_text : registries_config_yaml %>
+container_runtime_registries_text: >-
+  <%= registries_config_yaml === null ? '' : toYaml(registries_config_yaml) + '\n' %>
+container_runtime_registry_keys: >-
+  <%= Object.keys(fromYaml(container_runtime_registries) ?? {}).filter(key => !['mirrors', 'configs', 'auths'].includes(key)) %>
+
+# containerd 2 and its templates came with these releases; an older k3s reads the other name, in the older form.
+container_runtime_v2: <%= k3sHasContainerd2({ k3s_release }) %>
+container_runtime_template: <%= k3sContainerdTemplate({ containerd_config_template, containerd_config_extra }) %>
+
+# What k3s is told in a file of its own: words of the user for the same win.
+container_runtime_settings: >-
+  <%= k3sRuntimeSettings({ container_runtime, k3s_snapshotter, k3s_default_runtime, k3s_pause_image, k3s_user_config }) %>
+container_runtime_drop_in: <%= k3s_config_dir %>/config.yaml.d/05-tsplay-runtime.yaml
+
+container_runtime_templates: >-
+  <%= ['config-v3.toml.tmpl', 'config.toml.tmpl'].map(name => k3s_data_dir + '/agent/etc/containerd/' + name) %>
+container_runtime_template_file: >-
+  <%= container_runtime_templates[container_runtime_v2 ? 0 : 1] %>
+# Their first line is what the role knows them by when they are no longer asked for; without it they are somebody's own.
+container_runtime_header: '# Written by tsplay.'
+container_runtime_registries_file: <%= k3s_config_dir %>/registries.yaml
+container_runtime_class_file: <%= k3s_data_dir %>/server/manifests/tsplay-runtime-class.yaml
+container_runtime_places: >-
+  <%= [container_runtime_registries_file, container_runtime_drop_in, ...container_runtime_templates, container_runtime_class_file] %>
+# A file without content is not written.
+container_runtime_all_files:
+  - dest: <%= container_runtime_registries_file %>
+    content: <%= container_runtime_registries %>
+  - dest: <%= container_runtime_template_file %>
+    content: "<%= container_runtime === 'k3s' ? container_runtime_template ?? '' : '' %>"
+  - dest: <%= container_runtime_drop_in %>
+    content: >-
+      <%= Object.keys(container_runtime_settings).length > 0 ? toYaml(container_runtime_settings) + '\n' : '' %>
+  - dest: <%= container_runtime_class_file %>
+    content: <%= container_runtime_class %>
+container_runtime_used_files: <%= container_runtime_all_files.filter(file => file.content.trim() !== '') %>
+container_runtime_files: >-
+  <%= container_runtime_used_files.map(file => ({ content: container_runtime_header + '\n' + file.content, dest: file.dest })) %>
+container_runtime_unwanted: >-
+  <%= k3sRuntimeUnwanted({ container_runtime_places, container_runtime_files, container_runtime_found: vars.container_runtime_found }) %>
+container_runtime_folders: <%= k3sRuntimeFolders({ container_runtime_files, registry_files, k3s_config_dir }) %>
+
+# From v1.29 on k3s brings the RuntimeClass of every runtime that it may find: https://github.com/k3s-io/k3s/issues/8700
+container_runtime_class: <%= k3sNvidiaClass({ k3s_is_first_server, k3s_nodes, hostvars, k3s_release }) %>

@@ -1,5 +1,0 @@
-- name: Check that all nodes were removed
-  assert:
-    that: k3s_not_removed.length === 0
-    fail_msg: "these nodes were not removed and still work: <%= k3s_not_removed.join('; ') %>"
-  run_once: true

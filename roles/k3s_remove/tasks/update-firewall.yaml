@@ -1,9 +1,0 @@
-# On the nodes of the cluster: they accept those that join, and no longer those that left.
-- name: Gather the facts that the rules need
-  setup: {}
-
-- import_role: { name: firewall }
-  vars:
-    firewall_nodes: <%= k3s_node_hosts %>
-    firewall_gone: >-
-      <%= k3s_removed_nodes.flatMap(node => [...node.addresses, ...(node.host === null ? [] : [hostvars[node.host].ansible_host ?? node.host])]) %>

@@ -1,0 +1,21 @@
+# Settings of every distribution. The names that begin with k3s_ are older than this role.
+server_group: server
+agent_group: agent
+api_endpoint: <%= vars[kube_distribution + '_default_endpoint'] %>
+api_port: 6443
+cluster_context: k3s-ansible
+container_runtime: <%= vars[kube_distribution + '_runtime_default'] %>
+cgroup_driver: auto
+
+k3s_node_ip: null
+k3s_node_labels: {}
+k3s_node_taints: null
+k3s_zone_label: topology.kubernetes.io/zone
+k3s_zone: null
+k3s_region: null
+k3s_pool_sizes: {}
+
+k3s_upgrade_drain: auto
+k3s_drain: {}
+k3s_before_node: null
+k3s_after_node: null

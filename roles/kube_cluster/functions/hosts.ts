@@ -1,0 +1,18 @@
+import { pure } from 'tsplay'
+import type { Hosts, HostVars, Installed } from '../lib/types.js'
+
+/** Other servers that this run has seen running. */
+export const kubeRunningServers = pure(
+  (input: {
+    kube_distribution: string
+    kube_servers: Hosts
+    inventory_hostname: string
+    ansible_play_hosts: Hosts
+    hostvars: HostVars<{ facts: Readonly<Record<string, Installed>> }>
+  }) =>
+    input.kube_servers.filter((host) => {
+      if (host === input.inventory_hostname || !input.ansible_play_hosts.includes(host)) return false
+      const { role, service } = input.hostvars[host]!.facts[input.kube_distribution]!
+      return role === 'server' && service === 'active'
+    }),
+)

@@ -1,0 +1,74 @@
+import { pure } from 'tsplay'
+import { combine } from 'tsplay/kit'
+import type { NodeObject, Taint, Text } from '../lib/types.js'
+
+/** All labels of a node; `null` removes one. `k3s_node_labels` wins over the variables for single labels. */
+export const kubeWantedLabels = pure(
+  (input: {
+    k3s_zone: Text
+    k3s_zone_label: string
+    k3s_region: Text
+    kube_own_labels: Readonly<Record<string, string | null>>
+    k3s_node_labels: Readonly<Record<string, unknown>>
+  }) =>
+    combine(
+      input.k3s_zone === null ? {} : { [input.k3s_zone_label]: input.k3s_zone },
+      input.k3s_region === null ? {} : { 'topology.kubernetes.io/region': input.k3s_region },
+      input.kube_own_labels,
+      input.k3s_node_labels,
+    ),
+)
+
+const reserved = /^([^/]+\.)?(kubernetes|k8s)\.io\//
+const allowed =
+  /^(([^/]+\.)?(kubelet|node)\.kubernetes\.io\/|topology\.kubernetes\.io\/(zone|region)$|kubernetes\.io\/(hostname|arch|os)$)/
+
+const needsApi = (key: string): boolean => reserved.test(key) && !allowed.test(key)
+
+/** The labels that only the API can set. */
+export const kubeApiLabels = pure(
+  ({ kube_wanted_labels: labels }: { kube_wanted_labels: Readonly<Record<string, unknown>> }) =>
+    Object.fromEntries(Object.entries(labels).filter(([key]) => needsApi(key))),
+)
+
+/** The labels that a node may register with. With a reserved label, kubelet would not start. */
+export const kubeKubeletLabels = pure(
+  ({ kube_wanted_labels: labels }: { kube_wanted_labels: Readonly<Record<string, unknown>> }) =>
+    Object.entries(labels)
+      .filter(([key, value]) => value !== null && !needsApi(key))
+      .map(([key, value]) => `${key}=${value}`),
+)
+
+/** The label that marks a node that an upgrade has cordoned. */
+const cordonedBy = 'tsplay.dev/cordoned'
+
+/** Kubernetes sets these taints itself, to report conditions. */
+const isCondition = ({ key }: Taint): boolean => /^node(\.cloudprovider)?\.kubernetes\.io\//.test(key)
+
+const asText = ({ key, value, effect }: Taint): string => `${key}${value ? `=${value}` : ''}:${effect}`
+
+/** How a node differs from the inventory. One that an interrupted upgrade has left cordoned becomes schedulable. */
+export const kubeNodeChanges = pure(
+  (input: {
+    kube_listed_nodes: readonly Pick<NodeObject, 'metadata' | 'spec'>[]
+    kube_node_name: string
+    kube_wanted_labels: Readonly<Record<string, unknown>>
+    k3s_node_taints: readonly string[] | null
+  }) => {
+    const node = input.kube_listed_nodes.find(({ metadata }) => metadata.name === input.kube_node_name)
+    if (node === undefined) return { labels: {}, schedulable: false, differs: false }
+    const { labels = {} } = node.metadata
+    const schedulable = labels[cordonedBy] === 'upgrade'
+    const changed = Object.entries(input.kube_wanted_labels)
+      .map(([key, value]) => [key, value === null ? null : String(value)] as const)
+      .filter(([key, value]) => (labels[key] ?? null) !== value)
+    if (schedulable) changed.push([cordonedBy, null])
+    const taints = (node.spec?.taints ?? []).filter((taint) => !isCondition(taint)).map(asText)
+    const wanted = input.k3s_node_taints ?? taints
+    return {
+      labels: Object.fromEntries(changed),
+      schedulable,
+      differs: changed.length > 0 || wanted.toSorted().join() !== taints.toSorted().join(),
+    }
+  },
+)

@@ -1,0 +1,122 @@
+/** A host's facts, as far as the shipped roles decide by them. */
+export interface SystemFacts {
+  readonly init: string
+  readonly arch: string
+  readonly hostname: string
+  readonly apparmor: boolean
+  readonly selinux: string
+  readonly raspberry_pi: string | null
+  readonly cmdline: string
+  readonly cgroup: { readonly version: 1 | 2 | null; readonly controllers: readonly string[] }
+  readonly os: {
+    readonly id: string
+    readonly family: string
+    readonly version: string
+    readonly major: string
+  }
+  readonly network?: NetworkFacts
+}
+
+/** The fact group of a distribution. */
+export interface Installed {
+  readonly role: 'server' | 'agent' | null
+  readonly service: string | null
+  readonly installed: string | null
+}
+
+export interface NetworkFacts {
+  readonly default_ipv4?: { readonly address?: string | null }
+  readonly default_ipv6?: { readonly address?: string | null }
+}
+
+/** The registered result of a command or of `slurp`. */
+export interface TaskResult {
+  readonly changed?: boolean
+  readonly rc?: number
+  readonly stdout?: string
+  readonly stderr?: string
+  readonly stdout_lines?: readonly string[]
+  readonly text?: string
+  readonly content?: string
+}
+
+/** Of a loop. */
+export interface LoopResult<Item = unknown> {
+  readonly results?: readonly (TaskResult & { readonly item: Item })[]
+}
+
+export interface Taint {
+  readonly key: string
+  readonly value?: string
+  readonly effect: string
+}
+
+/** A node, as `kubectl get nodes -o json` prints it. */
+export interface NodeObject {
+  readonly metadata: {
+    readonly name: string
+    readonly labels: Readonly<Record<string, string>>
+    readonly annotations?: Readonly<Record<string, string>>
+  }
+  readonly spec?: { readonly taints?: readonly Taint[] }
+  readonly status: {
+    readonly nodeInfo: { readonly kubeletVersion: string }
+    readonly conditions?: readonly { readonly type: string; readonly status: string }[]
+  }
+}
+
+/** A node that leaves the cluster. */
+export interface LeavingNode {
+  readonly ready: boolean
+  readonly cordoned: boolean
+  readonly version: Text
+  readonly name: string
+  readonly host: string | null
+  readonly server: boolean
+  readonly addresses: readonly string[]
+  readonly member: { readonly name: string; readonly address: string } | null
+}
+
+export type Text = string | null
+
+/** `hostvars`, with the variables that a function reads of each host. */
+export type HostVars<Variables> = Readonly<Record<string, Variables>>
+
+export type Hosts = readonly string[]
+
+export interface FirewallPeer {
+  readonly host: string
+  readonly node_ips: readonly string[]
+  readonly address: string
+  readonly facts: NetworkFacts | null
+}
+
+export interface NftRule {
+  readonly comment: string
+  readonly rule: string
+}
+
+export interface UfwRule {
+  readonly action: string
+  readonly direction: string
+  readonly app: string
+  readonly port: string
+}
+
+/** The result of the module kube_removal_plan. */
+export interface Removal {
+  readonly api_host: string
+  readonly answering: Hosts
+  readonly nodes: readonly { readonly host: string }[]
+  readonly leave: readonly LeavingNode[]
+}
+
+/** The answer of a server in the step `nodes` of a distribution. */
+export interface ClusterInfo {
+  readonly answered?: boolean
+  readonly error?: string
+  readonly msg?: string
+}
+
+/** Settings by name, as in a configuration file. */
+export type Settings = Readonly<Record<string, unknown>>

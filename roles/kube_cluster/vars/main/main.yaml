@@ -1,0 +1,41 @@
+# Derived from the settings and the record: not meant to be set.
+# The pattern of plays for the whole cluster. A missing group of servers is an error.
+kube_hosts: <%= [server_group, ...kube_agents] %>
+kube_members: <%= [...kube_servers, ...kube_agents] %>
+kube_is_server: <%= kube_servers.includes(inventory_hostname) %>
+# Other servers that this run has seen running.
+kube_running_servers: <%= kubeRunningServers({ kube_distribution, kube_servers, inventory_hostname, ansible_play_hosts, hostvars }) %>
+# Null where this run has not gathered them.
+kube_own_facts: >-
+  <%= 'facts' in hostvars[inventory_hostname] ? hostvars[inventory_hostname].facts : null %>
+
+# The sizes of all pools, from k3s_pool_sizes of any host, and the hosts that playbooks/pools.yaml has found spare.
+kube_declared_sizes: <%= kubePoolSizes({ groups, hostvars, server_group, agent_group }) %>
+kube_spare: <%= groups.kube_spare ?? [] %>
+# The hosts by what scale.yaml and remove-node.yaml do with them. Idle hosts are not nodes, and do not join.
+kube_joining: <%= groups.kube_join ?? [] %>
+kube_joining_servers: <%= kube_joining.filter(host => groups[server_group].includes(host)) %>
+kube_joining_agents: <%= kube_joining.filter(host => !groups[server_group].includes(host)) %>
+kube_leaving: <%= groups.kube_leave ?? [] %>
+kube_staying: <%= groups.kube_stay ?? [] %>
+kube_future_nodes: <%= [...kube_joining, ...kube_staying] %>
+# Joining hosts are checked together with the nodes that stay.
+kube_checked_nodes: "<%= kube_joining.length > 0 ? kube_future_nodes : [] %>"
+kube_former_nodes: <%= [...kube_leaving, ...groups.kube_idle ?? []] %>
+
+# The address of each node in the inventory.
+kube_addresses: >-
+  <%= Object.fromEntries(kube_nodes.map(host => [host, hostvars[host].k3s_node_ip ?? hostvars[host].ansible_host ?? host])) %>
+# All names and addresses of each server in the inventory.
+kube_server_names: >-
+  <%= Object.fromEntries(kube_servers.map(host => [host, unique([kube_addresses[host], hostvars[host].ansible_host ?? host, host])])) %>
+# The server that api_endpoint names; null for a load balancer or a virtual address.
+kube_endpoint_server: <%= kube_servers.find(host => kube_server_names[host].includes(api_endpoint)) ?? null %>
+
+# Whether the node uses the runtime that its distribution includes.
+kube_own_runtime: <%= container_runtime === kube_distribution %>
+# The cgroup driver that the user sets for kubelet, and the one that kubelet and runtime must agree on.
+kube_kubelet_driver: <%= kubeKubeletDriver({ kube_kubelet }) %>
+kube_cgroup_driver: <%= kubeCgroupDriver({ cgroup_driver, kube_own_runtime, kube_kubelet_driver, kube_own_facts }) %>
+
+kube_wanted_labels: <%= kubeWantedLabels({ k3s_zone, k3s_zone_label, k3s_region, kube_own_labels, k3s_node_labels }) %>

@@ -1,0 +1,3 @@
+# The role with the record of each distribution.
+dependencies:
+  - k3s_cluster

@@ -1,0 +1,2 @@
+- include_role: { name: k3s_distribution, tasks_from: update-server-url, vars_from: update-server-url }
+  when: kube_distribution === 'k3s'

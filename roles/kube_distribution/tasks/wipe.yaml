@@ -1,0 +1,2 @@
+- include_role: { name: k3s_distribution, tasks_from: wipe }
+  when: kube_distribution === 'k3s'

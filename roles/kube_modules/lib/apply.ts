@@ -1,0 +1,75 @@
+import { type ApplyHost, ModuleFailure } from 'tsplay'
+import { type Completed, joinWords, outputText, type ResultFields, shellScript } from 'tsplay/kit'
+import { kubectlFunction, kubectlLine, retryFunction } from './args.js'
+import { heldPods, heldText } from './budgets.js'
+import { readNode } from './node.js'
+import type { NodeArgs } from './node-args.js'
+import type { NodeStep } from './plan.js'
+
+const script = shellScript(
+  'apply-node',
+  'apply',
+  ['kubectl', 'name', 'steps', 'cordoned', 'timeout'],
+  `# shellcheck disable=SC2317 # retry calls it
+${kubectlFunction}${retryFunction}# shellcheck disable=SC2317 # the steps call it
+held() {
+  kube get pods --all-namespaces --field-selector "spec.nodeName=$name" -o json "--request-timeout=\${timeout}s"
+  echo '=== budgets'
+  kube get poddisruptionbudgets --all-namespaces -o json "--request-timeout=\${timeout}s"
+}
+# In the background, because the script is killed a second after the signal.
+# shellcheck disable=SC2317 # the trap calls it
+give_up() {
+  (
+    trap '' HUP INT TERM
+    for node in $cordoned; do kube uncordon "$node"; done
+  ) >/dev/null 2>&1 &
+  exit 143
+}
+[ -z "$cordoned" ] || trap give_up HUP INT TERM
+eval "$steps"
+echo '=== node'
+retry kube get node "$name" -o json 2>/dev/null
+exit 0`,
+)
+
+/** @throws ModuleFailure with what kubectl said, and which step it was */
+export async function applyNode(
+  host: ApplyHost,
+  args: NodeArgs,
+  steps: readonly NodeStep[],
+): Promise<ResultFields> {
+  const { name } = args
+  if (steps.length === 0) throw new ModuleFailure(`the cluster has no node ${name}`)
+  const lines = steps.map(({ words, drains }, at) => {
+    const failed = `${drains ? 'held 2>/dev/null; ' : ''}exit ${at + 1}`
+    return `retry kube ${joinWords(words)} >&2 || { ${failed}; }`
+  })
+  const longest = (args.drain?.timeout ?? 0) + args.timeout * (steps.length + 3) + 60
+  const values = {
+    kubectl: kubectlLine(args.kubectl),
+    name,
+    cordoned: args.uncordon_if_killed.join(' '),
+    steps: lines.join('\n'),
+    timeout: `${Math.ceil(args.timeout)}`,
+  }
+  const completed = await host.run(script(values, { timeoutMs: longest * 1000 }))
+  if (completed.code !== 0) throw stepFailure(args, steps[completed.code - 1], completed)
+  const json = outputText(completed.stdout).split('=== node\n')[1] ?? ''
+  const node = json.trim() === '' ? null : readNode(json)
+  return { node, exists: node !== null, msg: outputText(completed.stderr) }
+}
+
+function stepFailure(args: NodeArgs, step: NodeStep | undefined, { code, ...output }: Completed) {
+  const stderr = outputText(output.stderr)
+  const said = stderr.split('\n').slice(-8).join('\n')
+  const doing = `could not ${step?.doing ?? `change node ${args.name}`}`
+  const [pods = '', budgets = ''] = outputText(output.stdout).split('=== budgets\n')
+  const held = step?.drains ? heldPods(stderr, pods, budgets) : []
+  if (held.length === 0) return new ModuleFailure(`${doing}: ${said}`, { rc: code, stderr })
+  const advice =
+    'Add replicas on other nodes so that the budget allows an eviction, or change the options of the drain (k3s_drain in the k3s playbooks): ' +
+    'a longer timeout, a pod_selector without these pods, or disable_eviction to ignore budgets.'
+  const message = `${doing} within ${args.drain?.timeout} s:\n${heldText(held)}\n${advice}\nkubectl printed: ${said}`
+  return new ModuleFailure(message, { rc: code, stderr, held })
+}

@@ -1,0 +1,41 @@
+import { ModuleFailure } from 'tsplay'
+import { fromYaml } from 'tsplay/kit'
+import type { KubeObject } from './manifest.js'
+
+/** For objects that do not set these fields. */
+type Defaults = Readonly<Partial<Record<'apiVersion' | 'kind' | 'name', string | undefined>>>
+
+/**
+ * Objects of Kubernetes out of what people write: YAML with one or more documents, a mapping, or a list of either.
+ * @throws ModuleFailure for what is no object
+ */
+export function readDefinitions(value: unknown, where: string, defaults: Defaults = {}): KubeObject[] {
+  if (value === null || value === undefined) return []
+  if (Array.isArray(value)) return value.flatMap((one) => readDefinitions(one, where, defaults))
+  if (typeof value === 'string') {
+    const documents = value.split(/^---(?:[ \t].*)?$/m).filter((part) => part.trim() !== '')
+    return documents.flatMap((part) => readDefinitions(parsed(part, where), where, defaults))
+  }
+  const object = value as Partial<KubeObject>
+  if (typeof object !== 'object')
+    throw new ModuleFailure(`${where}: ${JSON.stringify(value)} is not a Kubernetes object`)
+  const { apiVersion = defaults.apiVersion, kind = defaults.kind } = object
+  if (kind === 'List' || (`${kind}`.endsWith('List') && Array.isArray(object.items)))
+    return readDefinitions(object.items, where, { ...defaults, apiVersion, kind: kind!.slice(0, -4) })
+  const name = object.metadata?.name ?? defaults.name
+  if (!isWord(apiVersion) || !isWord(kind) || !isWord(name))
+    throw new ModuleFailure(`${where}: an object needs apiVersion, kind and metadata.name`)
+  return [{ ...object, apiVersion, kind, metadata: { ...object.metadata, name } }]
+}
+
+const isWord = (value: unknown): value is string => typeof value === 'string' && /^[^-]/.test(value)
+
+function parsed(text: string, where: string): unknown {
+  try {
+    const value = fromYaml(text)
+    if (typeof value === 'string') throw new Error('text is not a Kubernetes object; use src for a file')
+    return value
+  } catch (error) {
+    throw new ModuleFailure(`${where}: ${(error as Error).message.replace('fromYaml: ', '')}`)
+  }
+}

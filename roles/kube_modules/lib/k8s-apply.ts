@@ -1,0 +1,124 @@
+import { ModuleFailure } from 'tsplay'
+import { outputLines, type ResultFields } from 'tsplay/kit'
+import { type Client, getObjects, kubectlFailure, objectWords, printedObjects, runKubectl } from './client.js'
+import { hideFields } from './hidden-fields.js'
+import type { K8sArgs } from './k8s-args.js'
+import { type KubeObject, labelOf } from './manifest.js'
+import type { ObjectPlan } from './object-plan.js'
+import { isReady, poll } from './readiness.js'
+import { send } from './write.js'
+
+/** The result for one object, with the fields of kubernetes.core. */
+interface ObjectResult {
+  readonly changed: boolean
+  readonly method: string
+  readonly result: KubeObject | undefined
+  readonly warnings?: readonly string[]
+  readonly duration?: number
+  readonly error?: { readonly msg: string }
+}
+
+function methodOf({ strategy: { verb }, live }: ObjectPlan): string {
+  if (verb === 'apply' || verb === 'delete') return verb
+  if (!live) return 'create'
+  return verb === 'patch' ? 'update' : verb
+}
+
+const isSkipped = (args: K8sArgs, { live }: ObjectPlan): boolean => args.state === 'patched' && !live
+
+/** The result without writing. */
+export function plannedResult(args: K8sArgs, plan: ObjectPlan): ObjectResult {
+  const { changed, predicted, live, object } = plan
+  if (isSkipped(args, plan))
+    return {
+      changed,
+      method: 'update',
+      result: undefined,
+      warnings: [`${labelOf(object)} does not exist, and state: patched does not create it`],
+    }
+  return { changed, method: methodOf(plan), result: changed ? (predicted ?? live ?? object) : live }
+}
+
+/** The fields of the task. Entries of `results` also have the fields of their objects. */
+export function taskFields(args: K8sArgs, results: readonly ObjectResult[]): ResultFields {
+  const shown = results.map((one) => ({ ...one, result: hideFields(one.result ?? {}, args.hidden_fields) }))
+  if (shown.length !== 1) return { result: { results: shown.map((one) => ({ ...one.result, ...one })) } }
+  const { changed: _changed, ...fields } = shown[0]!
+  return fields
+}
+
+/** Whether `wait` has to wait for an object in this state. */
+export function isPending(args: K8sArgs, plan: ObjectPlan, live: KubeObject | undefined): boolean {
+  if (!args.wait || isSkipped(args, plan)) return false
+  // A controller may create a new object of the same name.
+  if (args.state === 'absent') return live !== undefined && live.metadata.uid === plan.live?.metadata.uid
+  return !live || !isReady(live, args.wait_condition)
+}
+
+/** Writes all objects before it waits for any, because a workload may need an object that follows it. */
+export async function applyPlans(
+  client: Client,
+  args: K8sArgs,
+  plans: readonly ObjectPlan[],
+): Promise<ResultFields> {
+  const results: ObjectResult[] = plans.map((plan) => ({
+    ...plannedResult(args, plan),
+    changed: false,
+    result: plan.live,
+  }))
+  const fields = (): ResultFields => ({
+    ...taskFields(args, results),
+    changed: results.some((one) => one.changed),
+    stdout_lines: plans.filter((_plan, at) => results[at]!.changed).map(outputLine),
+  })
+  const step = async (at: number, action: Promise<Partial<ObjectResult>>): Promise<void> => {
+    try {
+      results[at] = { ...results[at]!, ...(await action) }
+    } catch (error) {
+      if (!(error instanceof ModuleFailure)) throw error
+      if (!args.continue_on_error) throw new ModuleFailure(error.message, { ...error.fields, ...fields() })
+      results[at] = { ...results[at]!, error: { msg: error.message } }
+    }
+  }
+  for (const [at, plan] of plans.entries()) if (plan.changed) await step(at, write(client, plan))
+  for (const [at, plan] of plans.entries())
+    if (!results[at]!.error && isPending(args, plan, results[at]!.result))
+      await step(at, wait(client, args, plan))
+  return fields()
+}
+
+/** The line that kubectl prints for a change. */
+function outputLine({ object: { apiVersion, kind, metadata }, live, strategy }: ObjectPlan): string {
+  const resource = [kind.toLowerCase(), ...apiVersion.split('/').slice(0, -1)].join('.')
+  if (strategy.verb === 'delete') return `${resource} "${metadata.name}" deleted`
+  return `${resource}/${metadata.name} ${live ? 'configured' : 'created'}`
+}
+
+async function write(client: Client, plan: ObjectPlan): Promise<Partial<ObjectResult>> {
+  const { object, live, strategy } = plan
+  const verb = methodOf(plan) === 'create' ? 'create' : strategy.verb
+  const options = verb === 'delete' ? ['--wait=false'] : ['-o', 'json']
+  let completed = await send(client, [{ object, strategy: { ...strategy, verb } }], options)
+  // Another host, a controller or an earlier object of this task has created it since the probe.
+  if (verb === 'create' && completed.stderr.includes('(AlreadyExists)'))
+    completed = await send(client, [plan], options)
+  if (completed.code !== 0) throw kubectlFailure(verb, completed, [object, live ?? object])
+  if (verb === 'delete') return { changed: true }
+  // The next object may be of the new kind. If this wait fails, writing that object reports it.
+  if (object.kind === 'CustomResourceDefinition' && !live)
+    await runKubectl(client, ['wait', ...objectWords(object), '--for=condition=Established', '--timeout=10s'])
+  const warnings = outputLines(completed.stderr).flatMap((line) => /^Warning: (.*)/.exec(line)?.[1] ?? [])
+  return { changed: true, result: printedObjects(completed)[0], ...(warnings.length > 0 && { warnings }) }
+}
+
+async function wait(client: Client, args: K8sArgs, plan: ObjectPlan): Promise<Partial<ObjectResult>> {
+  const start = Date.now()
+  const read = async () => (await getObjects(client, [plan.object]))[0]
+  const result = await poll(client.host, args, read, (live) => !isPending(args, plan, live))
+  if (!isPending(args, plan, result)) return { result, duration: Math.round((Date.now() - start) / 1000) }
+  const goal = args.state === 'absent' ? 'deleted' : 'ready'
+  const status = JSON.stringify(hideFields(result, args.hidden_fields)?.status ?? {})
+  throw new ModuleFailure(
+    `waited ${args.wait_timeout} s for ${labelOf(plan.object)} to be ${goal}; its status: ${status}`,
+  )
+}

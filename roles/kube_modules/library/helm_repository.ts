@@ -1,0 +1,131 @@
+import { type Change, defineModule, ModuleFailure, z } from 'tsplay'
+import { bool, mustRun, name, outputText, reveal, secretLine, shellScript, withoutEffect } from 'tsplay/kit'
+import { helmBinary, useKubeconfig } from '../lib/connection.js'
+
+const args = z
+  .strictObject({
+    name: name
+      .refine((v) => /^[A-Za-z0-9][A-Za-z0-9_.-]*$/.test(v), 'is not the name of a repository')
+      .describe('Name of the repository.'),
+    repo_url: name
+      .refine((v) => URL.canParse(v), 'must be a URL')
+      .optional()
+      .describe('URL of the repository.'),
+    repo_username: name
+      .refine((v) => !v.startsWith('-'), 'must not begin with a dash')
+      .optional()
+      .describe('User name of the repository.'),
+    repo_password: secretLine.optional().describe('Password of the repository.'),
+    repo_state: z
+      .enum(['present', 'absent'])
+      .default('present')
+      .describe('`present` adds or changes it, `absent` removes it.'),
+    force_update: bool
+      .default(false)
+      .describe(
+        'Replace a repository with another URL. With credentials or TLS settings, replace it in every run.',
+      ),
+    pass_credentials: bool.default(false).describe('Also send the password to other servers.'),
+    insecure_skip_tls_verify: bool.default(false).describe('Do not verify the TLS certificate.'),
+    binary_path: helmBinary,
+    ...withoutEffect('kubeconfig', 'context', 'validate_certs'),
+  })
+  .superRefine((value, context) => {
+    if (reveal(value.repo_password ?? '') !== '' && value.repo_username === undefined)
+      context.addIssue({ code: 'custom', message: 'needs repo_username', path: ['repo_password'] })
+    if (value.repo_state === 'present' && value.repo_url === undefined)
+      context.addIssue({ code: 'custom', message: 'is required', path: ['repo_url'] })
+  })
+
+type Args = z.output<typeof args>
+
+// Without any repository helm ends with 1 and says so.
+const probeScript = shellScript(
+  'probe-helm-repositories',
+  'probe',
+  ['binary', 'kubeconfig'],
+  `${useKubeconfig}if said=$(helm repo list -o json 2>&1); then printf '%s\\n' "$said"
+else
+  case $said in *'no repositories'*) echo '[]' ;; *) printf '%s\\n' "$said" >&2; exit 1 ;; esac
+fi`,
+)
+
+const applyScript = shellScript(
+  'apply-helm-repository',
+  'apply',
+  ['binary', 'kubeconfig', 'name', 'url', 'user', 'options'],
+  `${useKubeconfig}if [ -z "$url" ]; then helm repo remove "$name" >&2; exit; fi
+eval "set -- $options"
+if [ -n "$user" ]; then set -- "$@" --username "$user" --password-stdin; fi
+helm repo add "$@" "$name" "$url" >&2`,
+)
+
+/** Repositories of charts. */
+export const helmRepository = defineModule({
+  name: 'helm_repository',
+  doc: {
+    summary: 'Manage Helm repositories',
+    examples: [
+      '- name: Add a repository\n  helm_repository: { name: jetstack, repo_url: https://charts.jetstack.io }',
+    ],
+  },
+  args,
+  aliases: {
+    repo_name: 'name',
+    url: 'repo_url',
+    username: 'repo_username',
+    password: 'repo_password',
+    state: 'repo_state',
+    force: 'force_update',
+    kube_context: 'context',
+    kubeconfig_path: 'kubeconfig',
+    verify_ssl: 'validate_certs',
+  },
+  async probe(host, args: Args): Promise<ReadonlyMap<string, string>> {
+    const printed = outputText(
+      (await host.query(probeScript({ binary: args.binary_path, kubeconfig: '' }))).stdout,
+    )
+    const found = JSON.parse(printed.slice(printed.indexOf('['))) as { name: string; url: string }[]
+    return new Map(found.map((one) => [one.name, one.url]))
+  },
+  diff(args, known): Change<undefined> | undefined {
+    const { name, repo_url = '', repo_state, force_update } = args
+    const now = known.get(name)
+    if (repo_state === 'absent') {
+      if (now === undefined) return undefined
+      return { summary: [`remove the repository ${name}`], data: undefined }
+    }
+    // helm does not show these settings, so they cannot be compared.
+    const hasSettings =
+      args.repo_username !== undefined || args.pass_credentials || args.insecure_skip_tls_verify
+    if (!(force_update && hasSettings) && now?.replace(/\/+$/, '') === repo_url.replace(/\/+$/, ''))
+      return undefined
+    if (now !== undefined && !force_update)
+      throw new ModuleFailure(
+        `the repository ${name} has the URL ${now}`,
+        {},
+        'force_update: true replaces it',
+      )
+    return {
+      summary: [`add the repository ${name}`],
+      differences: [{ subject: name, before: now === undefined ? '' : `${now}\n`, after: `${repo_url}\n` }],
+      data: undefined,
+    }
+  },
+  async apply(host, args) {
+    const { name, repo_url, repo_username: user = '', repo_password: password = '', repo_state } = args
+    const options = [
+      ...(args.force_update ? ['--force-update'] : []),
+      ...(args.pass_credentials ? ['--pass-credentials'] : []),
+      ...(args.insecure_skip_tls_verify ? ['--insecure-skip-tls-verify'] : []),
+    ].join(' ')
+    const url = repo_state === 'absent' ? '' : repo_url!
+    const script = applyScript(
+      { binary: args.binary_path, kubeconfig: '', name, url, user, options },
+      { stdin: reveal(password), timeoutMs: 300_000 },
+    )
+    await mustRun(host, script, `${url === '' ? 'remove' : 'add'} the repository ${name}`)
+    return {}
+  },
+  result: ({ name, repo_url = null }) => ({ name, repo_url }),
+})

@@ -1,0 +1,91 @@
+import { defineModule, ModuleFailure, type ProbeHost, z } from 'tsplay'
+import { nameList, type ResultFields, withoutEffect } from 'tsplay/kit'
+import { apiName } from '../lib/args.js'
+import { getKind } from '../lib/client.js'
+import { clientOf, connectionArgs } from '../lib/connection.js'
+import { hiddenFields, hideFields } from '../lib/hidden-fields.js'
+import { type KubeObject, resourceWord } from '../lib/manifest.js'
+import { isReady, poll, waitArgs } from '../lib/readiness.js'
+
+const args = z.strictObject({
+  kind: apiName.describe('Kind of the objects.'),
+  api_version: apiName.default('v1').describe('API version of the kind.'),
+  name: apiName.optional().describe('Name of one object.'),
+  namespace: apiName.optional().describe('Namespace. Default: all, or with `name` that of the context.'),
+  label_selectors: nameList.default([]).describe('Return only objects with these labels, such as `app=web`.'),
+  field_selectors: nameList
+    .default([])
+    .describe('Return only objects with these fields, such as `status.phase=Running`.'),
+  ...connectionArgs,
+  hidden_fields: hiddenFields,
+  ...waitArgs,
+  ...withoutEffect('persist_config'),
+})
+
+type Args = z.output<typeof args>
+
+/** Undefined if the cluster does not have the kind. */
+type Found = readonly KubeObject[] | undefined
+
+function read(host: ProbeHost, args: Args): Promise<Found> {
+  const { name, namespace, label_selectors: labels, field_selectors: fields } = args
+  const words = [resourceWord({ apiVersion: args.api_version, kind: args.kind })]
+  if (namespace !== undefined) words.push('-n', namespace)
+  else if (name === undefined) words.push('--all-namespaces')
+  if (name !== undefined && labels.length + fields.length === 0) words.push('--ignore-not-found', name)
+  else {
+    const selected = name === undefined ? fields : [...fields, `metadata.name=${name}`]
+    if (labels.length > 0) words.push(`--selector=${labels.join(',')}`)
+    if (selected.length > 0) words.push(`--field-selector=${selected.join(',')}`)
+  }
+  return getKind(clientOf(host, args), words)
+}
+
+const areReady = (args: Args, found: Found = []): boolean =>
+  found.length > 0 && found.every((one) => isReady(one, args.wait_condition))
+
+const subjectOf = ({ kind, name = 'objects' }: Args): string => `${kind} ${name}`
+
+const fieldsOf = (args: Args, found: Found): ResultFields => ({
+  resources: (found ?? []).map((one) => hideFields(one, args.hidden_fields)),
+  api_found: found !== undefined,
+})
+
+/** What the cluster has. */
+export const k8sInfo = defineModule({
+  name: 'k8s_info',
+  doc: {
+    summary: 'Read Kubernetes objects',
+    description: 'Runs the `kubectl` of the host, or the one in k3s. Returns the objects as `resources`.',
+    examples: [
+      '- name: Read the running pods\n  k8s_info: { kind: Pod, namespace: shop, field_selectors: status.phase=Running }\n  register: pods',
+    ],
+  },
+  args,
+  aliases: { api: 'api_version', version: 'api_version', verify_ssl: 'validate_certs' },
+  neverChanges: true,
+  canOverlap: true,
+  probe: read,
+  diff: (args, found) =>
+    args.wait && !areReady(args, found)
+      ? { summary: [`wait for ${subjectOf(args)}`], waits: true, data: undefined }
+      : undefined,
+  async apply(host, args) {
+    const found = await poll(
+      host,
+      args,
+      () => read(host, args),
+      (now) => areReady(args, now),
+    )
+    if (areReady(args, found)) return fieldsOf(args, found)
+    const pending = (found ?? [])
+      .filter((one) => !isReady(one, args.wait_condition))
+      .map((one) => one.metadata.name)
+    const seen = pending.length > 0 ? `not ready: ${pending.join(', ')}` : 'none exists'
+    throw new ModuleFailure(
+      `waited ${args.wait_timeout} s for ${subjectOf(args)}; ${seen}`,
+      fieldsOf(args, found),
+    )
+  },
+  result: fieldsOf,
+})

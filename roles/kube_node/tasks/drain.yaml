@@ -1,0 +1,26 @@
+# The label marks a node that an upgrade has cordoned: should this run be interrupted, a later one uncordons it.
+- name: Read the state of the node
+  k8s_node: { name: <%= kube_node_name %>, kubectl: <%= kube_kubectl %> }
+  delegate_to: <%= kube_other_api_host %>
+  register: kube_node_before
+
+- name: Mark the node as being upgraded
+  k8s_node: { name: <%= kube_node_name %>, kubectl: <%= kube_kubectl %>, labels: { tsplay.dev/cordoned: upgrade } }
+  delegate_to: <%= kube_other_api_host %>
+  when: kube_node_before.node !== null && !kube_node_before.node.unschedulable
+
+- name: Drain the node
+  k8s_node: { name: <%= kube_node_name %>, kubectl: <%= kube_kubectl %>, drain: <%= k3s_drain %> }
+  delegate_to: <%= kube_other_api_host %>
+  when: kube_node_before.node !== null
+  # Nothing would start these pods on another node. Here they keep running while the service restarts, and so do the others then.
+  failed_when: >-
+    kube_node_drained.failed && (k3s_upgrade_drain === 'always' || !/declare no controller/.test(kube_node_drained.stderr ?? ''))
+  register: kube_node_drained
+
+- name: Show why the pods stay
+  debug:
+    msg: >-
+      <%= kube_node_name %> was not drained: <%= /declare no controller[^:]*: *([^\n]*)/.exec(kube_node_drained.stderr)?.[1].replace(/\]?, continuing.*/, '') %>
+      would be deleted for good. Its pods keep running while <%= kube_distribution %> is upgraded. With k3s_drain: { force: true }, nodes are drained anyway
+  when: "!ansible_check_mode && /declare no controller/.test(kube_node_drained.stderr ?? '')"

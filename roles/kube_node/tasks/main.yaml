@@ -1,0 +1,18 @@
+# Labels and taints that a node did not register with, and nodes that an interrupted upgrade left cordoned.
+- include_tasks: read-nodes.yaml
+  when: "!kube_node_list_current"
+
+- name: Set the labels and taints of the node
+  k8s_node:
+    name: <%= kube_node_name %>
+    kubectl: <%= kube_kubectl %>
+    labels: <%= kube_node_changes.labels %>
+    taints: <%= k3s_node_taints ?? omit %>
+    schedulable: "<%= kube_node_changes.schedulable ? true : omit %>"
+  delegate_to: <%= kube_api_servers[0] %>
+  when: kube_node_changes.differs
+
+- name: Show the nodes
+  debug: { msg: "<%= kubeNodeLines({ kube_listed_nodes }) %>" }
+  run_once: true
+  when: kube_node_list.rc === 0

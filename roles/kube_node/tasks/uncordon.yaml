@@ -1,0 +1,8 @@
+- name: Uncordon the node
+  k8s_node:
+    name: <%= kube_node_name %>
+    kubectl: <%= kube_kubectl %>
+    schedulable: true
+    labels: { tsplay.dev/cordoned: null }
+  delegate_to: <%= kube_other_api_host %>
+  when: kube_returns

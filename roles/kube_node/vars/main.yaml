@@ -1,0 +1,12 @@
+kube_listed_nodes: "<%= vars.kube_node_list?.rc === 0 ? fromJson(vars.kube_node_list.stdout).items : [] %>"
+kube_node_changes: <%= kubeNodeChanges({ kube_listed_nodes, kube_node_name, kube_wanted_labels, k3s_node_taints }) %>
+
+# Another server than the one that is about to restart, if there is one.
+kube_other_api_host: <%= kube_api_servers.find(host => host !== inventory_hostname && ansible_play_hosts_all.includes(host)) ?? kube_kubectl_host %>
+# A node that somebody else has cordoned stays so.
+kube_node_was: <%= vars.kube_node_before?.node ?? null %>
+kube_returns: >-
+  <%= kube_node_was !== null && (!kube_node_was.unschedulable || kube_node_was.labels['tsplay.dev/cordoned'] === 'upgrade') %>
+
+kube_hooks: >-
+  <%= kubeHooks({ k3s_before_node, k3s_after_node, inventory_dir: vars.inventory_dir }) %>

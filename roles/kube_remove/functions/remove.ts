@@ -1,0 +1,90 @@
+import { pure } from 'tsplay'
+import type { ClusterInfo, Hosts, HostVars, Removal, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+
+/** The results of the servers that answered, in the order of the inventory. */
+export const kubeAnswers = pure(
+  (input: {
+    kube_api_servers: Hosts
+    hostvars: HostVars<{ kube_cluster_info?: ClusterInfo }>
+    kube_outside_info?: { results?: readonly (ClusterInfo & { item: string })[] }
+  }) => {
+    const inside = input.kube_api_servers.map((host) => ({
+      ...input.hostvars[host]!.kube_cluster_info,
+      host,
+    }))
+    const outside = (input.kube_outside_info?.results ?? []).map(({ item, ...info }) => ({
+      ...info,
+      item,
+      host: item,
+    }))
+    return [...inside, ...outside].filter(({ answered }) => answered === true)
+  },
+)
+
+/** Why the others did not. */
+export const kubeAnswerErrors = pure(
+  (input: { kube_api_servers: Hosts; hostvars: HostVars<{ kube_cluster_info?: ClusterInfo }> }) => {
+    const errors = input.kube_api_servers.map((host) => {
+      const info = input.hostvars[host]!.kube_cluster_info
+      return [host, info?.error ?? info?.msg] as const
+    })
+    return Object.fromEntries(errors.filter(([, error]) => error))
+  },
+)
+
+/** Servers to ask if none of this run answers. */
+export const kubeOutsideServers = pure(
+  ({
+    kube_api_servers: servers,
+    hostvars,
+    ansible_play_hosts_all: own,
+  }: {
+    kube_api_servers: Hosts
+    hostvars: HostVars<{ kube_cluster_info?: ClusterInfo }>
+    ansible_play_hosts_all: Hosts
+  }) =>
+    servers.some((host) => hostvars[host]!.kube_cluster_info?.answered === true)
+      ? []
+      : servers.filter((host) => !own.includes(host)),
+)
+
+/** The hosts of the inventory, to find them among the nodes. */
+export const kubeInventoryHosts = pure(
+  (input: {
+    kube_nodes: Hosts
+    kube_servers: Hosts
+    hostvars: HostVars<{ ansible_host?: string; kube_is_node: boolean }>
+    kube_addresses: Readonly<Record<string, string>>
+  }) =>
+    input.kube_nodes.map((name) => {
+      const server = input.kube_servers.includes(name)
+      const addresses = [
+        ...String(input.kube_addresses[name]).split(','),
+        input.hostvars[name]!.ansible_host ?? name,
+      ]
+      return {
+        name,
+        server,
+        agent: !server || input.hostvars[name]!.kube_is_node,
+        addresses: [...new Set(addresses)],
+      }
+    }),
+)
+
+/** The hosts of the cluster after the change. A server without an agent may be down and unknown: it counts. */
+export const kubeNodeHosts = pure(
+  (input: {
+    groups: Readonly<Record<string, Hosts>>
+    server_group: string
+    kube_agents: Hosts
+    kube_removed_nodes: readonly { host: Text }[]
+    hostvars: HostVars<{ kube_is_node: boolean }>
+    kube_removal: Removal
+  }) => {
+    const removed = input.kube_removed_nodes.map(({ host }) => host)
+    const nodes = [...(input.groups.kube_join ?? []), ...input.kube_removal.nodes.map(({ host }) => host)]
+    return [...(input.groups[input.server_group] ?? []), ...input.kube_agents].filter(
+      (host) => !removed.includes(host) && (!input.hostvars[host]!.kube_is_node || nodes.includes(host)),
+    )
+  },
+)

@@ -1,0 +1,52 @@
+import { type PoolRequest, poolsOf } from './pool.js'
+
+/** `k3s_pool_sizes`, as pairs of a group and its number of nodes. */
+export type PoolSizes = readonly (readonly [string, number])[]
+
+type Groups = PoolRequest['groups']
+
+/** Why the declared sizes are not possible, or contradict `replicas`. */
+export function sizesProblem(
+  sizes: PoolSizes,
+  request: Omit<PoolRequest, 'servers' | 'serverGroup'>,
+): string | undefined {
+  const { groups, pool, replicas } = request
+  const pools = poolsOf(request)
+  const overlap = (a: string, b: string) => groups[a]!.some((host) => groups[b]?.includes(host))
+  for (const [at, [name, size]] of sizes.entries()) {
+    const count = groups[name]?.length
+    if (count === undefined || (count > 0 && !pools.includes(name)))
+      return `k3s_pool_sizes: no pool is called ${name}; pools are groups of agents: ${pools.join(', ') || 'none'}`
+    if (size < 0 || size > count)
+      return `k3s_pool_sizes: ${name} cannot have ${size} nodes. Use a number from 0 to ${count}, or add hosts to the group`
+    const other = sizes.slice(at + 1).find(([each]) => overlap(name, each))
+    if (other)
+      return `k3s_pool_sizes: ${name}=${size} and ${other.join('=')} apply to the same hosts: remove one of them`
+    if (pool !== null && replicas !== null && overlap(name, pool) && (pool !== name || replicas !== size))
+      return `replicas=${replicas} contradicts the inventory, where ${name} has the size ${size}: change k3s_pool_sizes, and run scale.yaml without replicas`
+  }
+  return undefined
+}
+
+/** The hosts beyond the size of their pool. Nodes keep their places, and other hosts fill the rest in inventory order. */
+export const beyondSize = (sizes: PoolSizes, groups: Groups, nodes: readonly string[]): string[] =>
+  sizes.flatMap(([name, size]) =>
+    groups[name]!.toSorted((a, b) => Number(nodes.includes(b)) - Number(nodes.includes(a))).slice(size),
+  )
+
+/**
+ * The spare hosts while no server answers. In an existing cluster, a host that was not reached may be a node, so no empty host
+ * takes its place.
+ * @param installed whether the distribution is configured, for each host that was reached
+ */
+export function spareWithoutApi(
+  sizes: PoolSizes,
+  groups: Groups,
+  installed: Readonly<Record<string, boolean>>,
+): string[] {
+  const exists = Object.values(installed).includes(true)
+  const rank = (host: string) => (installed[host] ? 0 : exists && installed[host] === undefined ? 1 : 2)
+  return sizes
+    .flatMap(([name, size]) => groups[name]!.toSorted((a, b) => rank(a) - rank(b)).slice(size))
+    .filter((host) => !installed[host])
+}

@@ -1,0 +1,32 @@
+import { defineControl, z } from 'tsplay'
+import { bool, name, text } from 'tsplay/kit'
+import { answersArgument, hostsArgument, viewOf } from 'tsplay/roles/kube_cluster/lib/cluster-args.js'
+import { reportRemoval } from '../lib/removal-report.js'
+
+export const kubeRemovalReportModule = defineControl({
+  name: 'kube_removal_report',
+  doc: {
+    summary: 'Show the nodes of a cluster after a removal, and the remaining steps',
+    examples: [
+      '- kube_removal_report: { answers: "<%= kube_answers %>", hosts: "<%= kube_inventory_hosts %>", removed: "<%= kube_removed_nodes %>", distribution: k3s, endpoint: 10.0.0.10 }',
+    ],
+  },
+  args: z.strictObject({
+    answers: answersArgument,
+    hosts: hostsArgument,
+    removed: z
+      .array(z.looseObject({ name, host: name.nullable(), server: bool, addresses: z.array(text) }))
+      .describe('The removed nodes, from `leave` of `kube_removal_plan`.'),
+    unreachable: z
+      .array(name)
+      .default([])
+      .describe('Hosts that were unreachable, so the distribution is still installed there.'),
+    distribution: text.describe('Name of the distribution, for messages.'),
+    endpoint: text.describe('`api_endpoint`'),
+  }),
+  readOnly: true,
+  run({ answers, hosts, ...rest }) {
+    const lines = reportRemoval({ ...viewOf(answers, hosts), ...rest })
+    return { fields: { lines }, says: lines }
+  },
+})

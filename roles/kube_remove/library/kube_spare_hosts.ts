@@ -1,0 +1,46 @@
+import { defineControl, ModuleFailure, z } from 'tsplay'
+import { bool } from 'tsplay/kit'
+import {
+  answersArgument,
+  groupsArgument,
+  hostsArgument,
+  sizesArgument,
+  viewOf,
+} from 'tsplay/roles/kube_cluster/lib/cluster-args.js'
+import { beyondSize, sizesProblem, spareWithoutApi } from '../lib/pool-sizes.js'
+
+export const kubeSpareHostsModule = defineControl({
+  name: 'kube_spare_hosts',
+  doc: {
+    summary: 'Find the hosts that their pools do not need',
+    description:
+      'Returns `spare`: the hosts that are not nodes and must not join, and `problems`: a text for each node beyond the size of its pool.',
+    examples: [
+      '- kube_spare_hosts: { answers: "<%= kube_answers %>", hosts: "<%= kube_inventory_hosts %>", groups: "<%= groups %>", sizes: [{ pool: gpu, size: 2 }] }\n  register: pools',
+    ],
+  },
+  args: z.strictObject({
+    answers: answersArgument,
+    hosts: hostsArgument,
+    groups: groupsArgument,
+    sizes: sizesArgument,
+    installed: z
+      .record(z.string(), bool)
+      .default({})
+      .describe('Without answers: whether each reachable host has an installation.'),
+  }),
+  readOnly: true,
+  run({ answers, hosts, groups, sizes, installed }) {
+    const agents = hosts.filter(({ server }) => !server).map(({ name }) => name)
+    const problem = sizesProblem(sizes, { groups, agents, pool: null, replicas: null })
+    if (problem !== undefined) throw new ModuleFailure(problem)
+    const nodes = viewOf(answers, hosts).nodes.flatMap(({ host }) => host ?? [])
+    const beyond =
+      answers.length > 0 ? beyondSize(sizes, groups, nodes) : spareWithoutApi(sizes, groups, installed)
+    const spare = beyond.filter((host) => !nodes.includes(host))
+    const problems = beyond
+      .filter((host) => nodes.includes(host))
+      .map((host) => `${host}: its pool has more nodes than k3s_pool_sizes declares; scale.yaml removes it`)
+    return { fields: { spare, problems }, says: [`spare hosts: ${spare.join(', ') || 'none'}`, ...problems] }
+  },
+})

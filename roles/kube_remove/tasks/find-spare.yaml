@@ -1,0 +1,23 @@
+- import_tasks: query-nodes.yaml
+
+- name: Look for an installation on the hosts, because no server answers
+  stat: { path: <%= kube_paths.config_file %> }
+  ignore_unreachable: true
+  when: kube_answers.length === 0
+  register: kube_pool_config
+
+- name: Choose the spare hosts
+  kube_spare_hosts:
+    answers: <%= kube_answers %>
+    hosts: <%= kube_inventory_hosts %>
+    groups: <%= groups %>
+    sizes: <%= kube_declared_sizes %>
+    installed: <%= kubeInstalledHosts({ kube_nodes, hostvars }) %>
+  run_once: true
+  register: kube_pools
+
+# Not group_by: --limit may exclude them.
+- name: Leave the spare hosts out
+  add_host: { name: <%= item %>, groups: kube_spare }
+  loop: <%= kube_pools.spare %>
+  changed_when: false

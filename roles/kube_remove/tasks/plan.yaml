@@ -1,0 +1,11 @@
+- import_role: { name: kube_node, tasks_from: check }
+
+- name: Plan the removal
+  kube_removal_plan:
+    answers: <%= kube_answers %>
+    errors: <%= kube_answer_errors %>
+    hosts: <%= kube_inventory_hosts %>
+    names: <%= k3s_remove_names.map(String) %>
+    force: <%= k3s_remove_force %>
+  run_once: true
+  register: kube_removal

@@ -1,0 +1,63 @@
+- name: Prepare the hosts that leave
+  any_errors_fatal: true
+  block:
+    - include_role: { name: kube_node, tasks_from: before }
+      vars: { k3s_node_action: remove }
+      when: k3s_before_node !== null && kube_leaving_host_answers
+
+# A server stops before its member leaves etcd: a service that still runs would join again. A node that cannot leave works as before.
+- name: Remove the nodes
+  block:
+    # All of them first: pods that leave one node must not move to the next. A single node is cordoned by its drain, so that a
+    # kill at any time uncordons it.
+    - name: Cordon the nodes
+      k8s_node: { name: <%= item %>, schedulable: false, uncordon_if_killed: <%= kube_drained_names %>, kubectl: <%= kube_kubectl %> }
+      delegate_to: <%= kube_removal.api_host %>
+      loop: <%= kube_drained_names %>
+      run_once: true
+      when: kube_removal_drains.length > 1
+
+    - name: Drain the nodes
+      k8s_node: { name: <%= item.name %>, drain: <%= item.drain %>, uncordon_if_killed: <%= kube_drained_names %>, kubectl: <%= kube_kubectl %> }
+      delegate_to: <%= kube_removal.api_host %>
+      loop: <%= kube_removal_drains %>
+      loop_control: { label: <%= item.name %> }
+      run_once: true
+      ignore_errors: true
+      register: kube_drained
+
+    - name: Stop the service on the hosts that leave
+      script: "service.sh <%= kube_removal.stop_first ? 'stop' : 'hold' %> <%= kube_units.map(quote).join(' ') %>"
+      when: kube_leaving_node !== null && !kube_not_drained.includes(kube_leaving_node.name)
+      ignore_unreachable: true
+      changed_when: /^changed/m.test(kube_leaving_stopped.stdout ?? '')
+      register: kube_leaving_stopped
+
+    - include_role: { name: kube_distribution, tasks_from: leave }
+  always:
+    - name: Record which nodes were removed
+      set_fact:
+        kube_removed_nodes: <%= kube_removal.leave.filter(node => kube_removed_names.includes(node.name)) %>
+        kube_not_removed: <%= kube_not_removed_reasons %>
+      run_once: true
+
+    - name: Stop the service where its member had to leave first
+      script: service.sh stop <%= kube_units.map(quote).join(' ') %>
+      when: "!kube_removal.stop_first && kube_leaving_node !== null && kube_removed_names.includes(kube_leaving_node.name)"
+      ignore_unreachable: true
+      changed_when: false
+
+    - name: Start the service again on nodes that stay
+      script: service.sh start <%= kube_units.map(quote).join(' ') %>
+      when: vars.kube_leaving_stopped?.changed === true && !kube_removed_names.includes(kube_leaving_node.name)
+
+    - name: Uncordon the nodes that stay
+      k8s_node: { name: <%= item %>, schedulable: true, kubectl: <%= kube_kubectl %> }
+      delegate_to: <%= kube_removal.api_host %>
+      loop: <%= kube_drained_names.filter(name => !kube_removed_names.includes(name)) %>
+      when: "!ansible_check_mode"
+      run_once: true
+
+- include_role: { name: kube_node, tasks_from: after }
+  vars: { k3s_node_action: remove }
+  when: k3s_after_node !== null && kube_leaving_host_answers && kube_removed_names.includes(kube_leaving_node.name)

@@ -1,0 +1,9 @@
+# On the nodes of the cluster: they accept those that join, and no longer those that left.
+- name: Gather the facts that the rules need
+  setup: {}
+
+- import_role: { name: firewall }
+  vars:
+    firewall_nodes: <%= kube_node_hosts %>
+    firewall_gone: >-
+      <%= kube_removed_nodes.flatMap(node => [...node.addresses, ...(node.host === null ? [] : [hostvars[node.host].ansible_host ?? node.host])]) %>

@@ -1,0 +1,33 @@
+# The results of the servers that answered, in the order of the inventory.
+kube_answers: >-
+  <%= kubeAnswers({ kube_api_servers, hostvars, kube_outside_info: vars.kube_outside_info }) %>
+kube_answer_errors: <%= kubeAnswerErrors({ kube_api_servers, hostvars }) %>
+# Servers to ask where none of this run answers.
+kube_outside_servers: <%= kubeOutsideServers({ kube_api_servers, hostvars, ansible_play_hosts_all }) %>
+kube_inventory_hosts: <%= kubeInventoryHosts({ kube_nodes, kube_servers, hostvars, kube_addresses }) %>
+
+# The node of this host, if it leaves.
+kube_leaving_node: <%= kube_removal.leave.find(node => node.host === inventory_hostname) ?? null %>
+
+# Whether its service still runs, and cannot be stopped since the host does not answer.
+kube_leaving_seen: <%= vars.kube_leaving_down?.seen ?? ' Ready=True' %>
+kube_leaving_runs: <%= vars.kube_leaving_facts?.unreachable === true && kube_leaving_node.ready && kube_leaving_seen.includes(' Ready=True') %>
+
+kube_leaving_host_answers: <%= kube_leaving_node !== null && vars.kube_leaving_facts?.unreachable !== true %>
+
+kube_removal_drains: <%= kubeRemovalDrains({ kube_removal, hostvars, k3s_drain, k3s_drain_timeout }) %>
+# The nodes that this run cordons; others stay as they are.
+kube_drained_names: <%= kube_removal_drains.filter(node => !node.cordoned).map(node => node.name) %>
+kube_drain_failures: "<%= k3s_remove_force ? [] : (vars.kube_drained?.results ?? []).filter(result => result.failed) %>"
+kube_not_drained: <%= kube_drain_failures.map(result => result.item.name) %>
+# What the step `leave` reported, a line for each node.
+kube_remove_lines: <%= vars.kube_removed?.stdout_lines ?? [] %>
+kube_removed_names: <%= kube_remove_lines.filter(line => /^(gone|absent) /.test(line)).map(line => line.split(' ')[1]) %>
+kube_drain_reasons: <%= kube_drain_failures.map(result => result.item.name + ' (' + result.msg.split('\nkubectl printed')[0] + ')') %>
+kube_not_removed_reasons: "<%= [...kube_drain_reasons, ...kube_remove_lines.filter(line => line.startsWith('kept ')).map(line => line.slice(5))] %>"
+
+# Hosts on which the distribution is still installed.
+kube_not_cleaned: >-
+  <%= kube_removed_nodes.map(node => node.host).filter(host => host !== null && hostvars[host].kube_leaving_facts?.unreachable === true) %>
+# The hosts of the cluster after the change. A server without an agent may be down and unknown: it counts.
+kube_node_hosts: <%= kubeNodeHosts({ groups, server_group, kube_agents, kube_removed_nodes, hostvars, kube_removal }) %>

@@ -1,0 +1,20 @@
+import { pure } from 'tsplay'
+import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
+
+/** Hosts that are no nodes any more and did not answer: they were not cleaned. */
+export const kubeNotCleaned = pure(
+  ({
+    kube_scale: plan,
+    hostvars,
+  }: {
+    kube_scale: { leave: Hosts; idle: Hosts }
+    hostvars: HostVars<{
+      kube_leaving_facts?: { unreachable?: boolean }
+      kube_idle_files?: { unreachable?: boolean }
+    }>
+  }) =>
+    [...plan.leave, ...plan.idle].filter((host) => {
+      const { kube_leaving_facts: facts, kube_idle_files: files } = hostvars[host]!
+      return facts?.unreachable === true || files?.unreachable === true
+    }),
+)

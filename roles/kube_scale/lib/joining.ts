@@ -1,0 +1,45 @@
+import type { ClusterNode, InventoryHost } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
+import { isOlder, type Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
+
+export interface JoinRequest {
+  readonly nodes: readonly ClusterNode[]
+  /** Hosts that are to join. */
+  readonly join: readonly string[]
+  readonly servers: readonly string[]
+  /** The release that they would get; null: not known yet. */
+  readonly release: Release | null
+  readonly externalDatabase: boolean
+}
+
+/** The problem that keeps hosts from joining, with its remedy. */
+export function joinProblem(request: JoinRequest): string | undefined {
+  const { nodes, join, servers, release, externalDatabase } = request
+  const present = nodes.filter(({ server }) => server)
+  const older = present.filter(
+    ({ version }) => release !== null && version !== null && isOlder(version, release),
+  )
+  if (join.length > 0 && older.length > 0)
+    return `new nodes would get ${release}, but these nodes have an older release: ${older.map(({ name }) => name).join(', ')}. Run upgrade.yaml first`
+  const added = join.filter((host) => servers.includes(host) && !nodes.some((node) => node.host === host))
+  if (added.length > 0 && !externalDatabase && !present.some(({ etcd }) => etcd))
+    return (
+      `${present.map(({ name }) => name).join(', ')} keeps the data in SQLite, which ${added.join(', ')} cannot share: ` +
+      'run cluster.yaml, which moves the data to etcd and then adds the servers'
+    )
+  return undefined
+}
+
+/**
+ * The address that new nodes join through: the endpoint of the inventory, or a server of the cluster where the endpoint is a server
+ * that is not in it.
+ */
+export function joinAddress(
+  endpoint: string,
+  hosts: readonly InventoryHost[],
+  answering: readonly string[],
+): string {
+  const owner = hosts.find(({ name, server, addresses }) => server && [name, ...addresses].includes(endpoint))
+  if (owner === undefined || answering.includes(owner.name)) return endpoint
+  const [first] = answering
+  return hosts.find(({ name }) => name === first)?.addresses[0] ?? endpoint
+}

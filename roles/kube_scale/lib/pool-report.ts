@@ -1,0 +1,22 @@
+import type { ClusterNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
+import { type PoolRequest, poolsOf } from 'tsplay/roles/kube_remove/lib/pool.js'
+
+export interface PoolReport extends Pick<PoolRequest, 'groups' | 'serverGroup' | 'agents' | 'pool'> {
+  readonly agentGroup: string
+  readonly nodes: readonly Pick<ClusterNode, 'name' | 'host' | 'ready' | 'cordoned'>[]
+}
+
+/** A line for each pool and one for the servers, or one for a single pool. */
+export function reportPools(report: PoolReport): string[] {
+  const { groups, serverGroup, agentGroup, pool, nodes } = report
+  const pools = poolsOf(report).filter((name) => name !== agentGroup)
+  const shown = pool !== null ? [pool] : [serverGroup, ...(pools.length > 0 ? pools : [agentGroup])]
+  return shown.map((name) => {
+    const members = nodes.filter(({ host }) => host !== null && groups[name]?.includes(host))
+    const ready = members.filter((node) => node.ready).length
+    const list = members.map(
+      (node) => node.name + (node.ready ? '' : ' (not Ready)') + (node.cordoned ? ' (cordoned)' : ''),
+    )
+    return `${name}: ${ready} of ${members.length} nodes Ready${list.length > 0 ? `: ${list.join(', ')}` : ''}`
+  })
+}

@@ -1,0 +1,124 @@
+import { defineControl, ModuleFailure, z } from 'tsplay'
+import { bool, int, name, text } from 'tsplay/kit'
+import {
+  answersArgument,
+  errorsArgument,
+  groupsArgument,
+  hostsArgument,
+  sizesArgument,
+  viewOf,
+} from 'tsplay/roles/kube_cluster/lib/cluster-args.js'
+import { choosePool } from 'tsplay/roles/kube_remove/lib/pool.js'
+import { beyondSize, sizesProblem } from 'tsplay/roles/kube_remove/lib/pool-sizes.js'
+import { withReason } from 'tsplay/roles/kube_remove/lib/removal.js'
+import { joinAddress, joinProblem } from '../lib/joining.js'
+import { reportPools } from '../lib/pool-report.js'
+import { planScale, type ScalePlan } from '../lib/scale.js'
+
+export const kubeScalePlanModule = defineControl({
+  name: 'kube_scale_plan',
+  doc: {
+    summary: 'Plan which hosts join a cluster and which leave it',
+    description:
+      'Changes as few nodes as possible: existing nodes stay, and the last hosts of the inventory leave first. Returns lists of hosts: ' +
+      '`join`, `leave`, `stay` and `idle`; `unlisted`: nodes that are not in the inventory; `action`: what happens to each ' +
+      'host. Without `answers`, it only checks `pool` and `replicas`; with `report`, it only shows the nodes. Changes nothing.',
+    examples: [
+      '- kube_scale_plan: { answers: "<%= kube_answers %>", hosts: "<%= kube_inventory_hosts %>", groups: "<%= groups %>", pool: gpu, replicas: 5 }\n  register: plan',
+    ],
+  },
+  args: z.strictObject({
+    answers: answersArgument.optional(),
+    errors: errorsArgument,
+    hosts: hostsArgument,
+    groups: groupsArgument,
+    sizes: sizesArgument,
+    limit: z.array(text).optional().describe('The hosts that may join or leave. Default: all.'),
+    server_group: name.default('server').describe('The group of the servers.'),
+    agent_group: name.default('agent').describe('The group of the agents.'),
+    pool: name.nullable().default(null).describe('Group of agents to resize. Default: the whole inventory.'),
+    replicas: int
+      .nullable()
+      .default(null)
+      .describe('Number of hosts of the pool that should be nodes. Default: all.'),
+    release: text.nullable().default(null).describe('The release of new nodes.'),
+    external_database: bool.default(false).describe('Whether the cluster uses an external database.'),
+    endpoint: text.default('').describe('`api_endpoint`'),
+    prune: bool.default(false).describe('Also remove nodes that are not in the inventory.'),
+    report: bool.default(false).describe('Only show the nodes.'),
+  }),
+  readOnly: true,
+  run({
+    answers,
+    hosts,
+    groups,
+    server_group: serverGroup,
+    agent_group: agentGroup,
+    pool,
+    replicas,
+    ...rest
+  }) {
+    const servers = hosts.filter(({ server }) => server).map(({ name }) => name)
+    const agents = hosts.filter(({ server }) => !server).map(({ name }) => name)
+    const chosen = choosePool({ groups, serverGroup, servers, agents, pool, replicas })
+    if ('problem' in chosen) throw refusal(chosen.problem)
+    const conflict = sizesProblem(rest.sizes, { groups, agents, pool, replicas })
+    if (conflict !== undefined) throw refusal(conflict)
+    if (answers === undefined) return {}
+    const view = viewOf(answers, hosts)
+    if (view.answering.length === 0)
+      throw refusal(
+        `none of the servers answers (${servers.map((name) => withReason(name, rest.errors)).join(', ')}): build the cluster with cluster.yaml, or start its servers with start.yaml`,
+      )
+    const lines = reportPools({ ...view, groups, serverGroup, agentGroup, agents, pool })
+    if (rest.report) return { fields: { lines }, says: lines }
+    const unwanted = beyondSize(
+      rest.sizes,
+      groups,
+      view.nodes.flatMap(({ host }) => host ?? []),
+    )
+    const plan = planScale({
+      ...view,
+      ...chosen,
+      unwanted,
+      limit: rest.limit,
+      replicas: replicas ?? undefined,
+    })
+    const { release, external_database: externalDatabase } = rest
+    const problem = joinProblem({ ...view, join: plan.join, servers, release, externalDatabase })
+    if (problem !== undefined) throw refusal(problem)
+    if (
+      replicas !== null &&
+      replicas < chosen.candidates.length &&
+      !rest.sizes.some(([name]) => name === pool)
+    )
+      lines.push(
+        `to keep this size when cluster.yaml runs, set k3s_pool_sizes: { ${pool}: ${replicas} } in the inventory`,
+      )
+    const action = Object.fromEntries(
+      (['join', 'leave', 'stay', 'idle'] as const).flatMap((key) => plan[key].map((host) => [host, key])),
+    )
+    return {
+      fields: {
+        ...plan,
+        action,
+        api_host: view.answering[0],
+        join_address: joinAddress(rest.endpoint, hosts, view.answering),
+        ...view,
+      },
+      says: [...lines, ...changes(plan, rest.prune)],
+    }
+  },
+})
+
+const changes = ({ join, leave, unlisted }: ScalePlan, prune: boolean): string[] => [
+  ...(join.length > 0 ? [`to join: ${join.join(', ')}`] : []),
+  ...(leave.length > 0 ? [`to leave, in this order: ${leave.join(', ')}`] : []),
+  ...(unlisted.length > 0
+    ? [
+        `not in the inventory: ${unlisted.join(', ')}; ${prune ? 'will be removed' : 'to remove them, add -e prune=true'}`,
+      ]
+    : []),
+]
+
+const refusal = (problem: string) => new ModuleFailure(`${problem}. Nothing was changed`)

@@ -1,0 +1,9 @@
+- name: Set the labels that a node cannot register with
+  k8s_node:
+    name: <%= kube_scale.nodes.find(node => node.host === inventory_hostname)?.name ?? vars.kube_node_name %>
+    labels: <%= kubeApiLabels({ kube_wanted_labels }) %>
+    kubectl: <%= kube_kubectl %>
+  delegate_to: <%= kube_scale.api_host %>
+  when:
+    - kube_is_node && Object.keys(kubeApiLabels({ kube_wanted_labels })).length > 0
+    - kube_scale.stay.includes(inventory_hostname) || !ansible_check_mode

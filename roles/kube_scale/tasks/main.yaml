@@ -1,0 +1,23 @@
+- name: Plan which hosts join and leave
+  kube_scale_plan:
+    answers: <%= kube_answers %>
+    errors: <%= kube_answer_errors %>
+    hosts: <%= kube_inventory_hosts %>
+    groups: <%= groups %>
+    server_group: <%= server_group %>
+    agent_group: <%= agent_group %>
+    sizes: <%= kube_declared_sizes %>
+    limit: "<%= vars.ansible_limit ? ansible_play_hosts_all : omit %>"
+    pool: <%= k3s_scale_pool %>
+    replicas: <%= k3s_scale_replicas %>
+    prune: <%= k3s_scale_prune %>
+    release: <%= kube_requested_release %>
+    external_database: <%= kube_external_database %>
+    endpoint: <%= api_endpoint %>
+  run_once: true
+  register: kube_scale
+
+# For later plays: kube_join, kube_leave, kube_stay and kube_idle.
+- name: Group the hosts by what happens to them
+  group_by: { key: "kube_<%= kube_scale.action[inventory_hostname] %>" }
+  when: kube_scale.action[inventory_hostname] !== undefined

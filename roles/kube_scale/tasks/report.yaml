@@ -1,0 +1,15 @@
+- name: Show the nodes
+  kube_scale_plan:
+    answers: <%= kube_answers %>
+    hosts: <%= kube_inventory_hosts %>
+    groups: <%= groups %>
+    server_group: <%= server_group %>
+    agent_group: <%= agent_group %>
+    pool: <%= k3s_scale_pool %>
+    report: true
+  run_once: true
+
+- name: Show the hosts that were not cleaned
+  debug: { msg: "<%= kube_distribution %> is still installed on <%= kube_scale_not_cleaned.join(', ') %>, because the host was unreachable. When it is available again, run reset.yaml --limit HOST; otherwise it joins the cluster again" }
+  run_once: true
+  when: kube_scale_not_cleaned.length > 0

@@ -1,0 +1,14 @@
+# Enough to check the pool: it needs no variable of a host.
+kube_scale_hosts: >-
+  <%= kube_nodes.map(host => ({ name: host, server: kube_servers.includes(host), agent: true, addresses: [] })) %>
+
+# Nodes to remove: those that leave the pool, and on request those that the inventory does not list.
+kube_scale_removals: "<%= [...(k3s_scale_prune ? kube_scale.unlisted : []), ...kube_scale.leave] %>"
+
+# Whether the firewalls of the nodes need a change.
+kube_scale_left: <%= (vars.kube_removed_nodes ?? []).map(node => node.host) %>
+kube_scale_changes: >-
+  <%= kube_scale.join.length + kube_scale_left.length > 0 || kube_scale.idle.some(host => hostvars[host].kube_idle_files?.stat?.exists === true) %>
+kube_scale_uninstalls: >-
+  <%= vars.kube_leaving_facts?.unreachable !== true && (kube_scale_left.includes(inventory_hostname) || vars.kube_idle_files?.stat?.exists === true) %>
+kube_scale_not_cleaned: <%= kubeNotCleaned({ kube_scale, hostvars }) %>

@@ -1,0 +1,224 @@
+import { X509Certificate } from 'node:crypto'
+import { hostOf as findHost, type InventoryHost } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
+
+/** The data that this run has collected from a host. */
+export interface HostView {
+  readonly host: string
+  readonly server: boolean
+  /** The output of the step `status` of the distribution; null if the host is unreachable. */
+  readonly look: string | null
+  /** The configured node name, if any. */
+  readonly nodeName: string | null
+  /** It runs pods: a server without an agent is no node. */
+  readonly isNode: boolean
+  /** Digests of the files of the service, as they are and as the running service has read them. */
+  readonly digests: readonly string[]
+  /** The release of the inventory. */
+  readonly wanted: string | null
+  readonly runtime: string
+  readonly cgroups: {
+    readonly kubelet?: string | null | undefined
+    readonly runtime?: string | null | undefined
+  }
+}
+
+interface Condition {
+  readonly type: string
+  readonly status: string
+}
+
+/** The fields of a node or pod that are read. */
+export interface ClusterItem {
+  readonly kind: string
+  readonly metadata: {
+    readonly name: string
+    readonly namespace?: string
+    readonly labels?: Readonly<Record<string, string>>
+  }
+  readonly spec?: { readonly unschedulable?: boolean; readonly nodeName?: string }
+  readonly status?: {
+    readonly conditions?: readonly Condition[]
+    readonly nodeInfo?: { readonly kubeletVersion: string }
+    readonly addresses?: readonly { readonly address: string }[]
+    readonly phase?: string
+    readonly reason?: string
+    readonly containerStatuses?: readonly {
+      readonly ready?: boolean
+      readonly state?: { readonly waiting?: { readonly reason?: string } }
+    }[]
+  }
+}
+
+const roleLabel = 'node-role.kubernetes.io/'
+
+function nodeOf({ metadata, spec, status }: ClusterItem) {
+  const condition = (type: string) => status?.conditions?.find((found) => found.type === type)?.status
+  const votes = condition('EtcdIsVoter')
+  return {
+    name: metadata.name,
+    addresses: (status?.addresses ?? []).map(({ address }) => address),
+    ready: condition('Ready') === 'True',
+    voter: votes === undefined ? null : votes === 'True',
+    cordoned: spec?.unschedulable === true,
+    version: status?.nodeInfo?.kubeletVersion ?? null,
+    roles: Object.keys(metadata.labels ?? {})
+      .filter((label) => label.startsWith(roleLabel))
+      .map((label) => label.slice(roleLabel.length))
+      .filter((role) => role !== 'master')
+      .sort(),
+  }
+}
+
+/** A pod that is done is as it should be; one that runs is only when its containers are ready. */
+function isWell({ status }: ClusterItem): boolean {
+  if (status?.phase === 'Succeeded') return true
+  return status?.phase === 'Running' && (status.containerStatuses ?? []).every(({ ready }) => ready !== false)
+}
+
+function podOf({ metadata, spec, status }: ClusterItem) {
+  const waits = (status?.containerStatuses ?? []).flatMap(({ state }) => state?.waiting?.reason ?? [])
+  const phase = status?.phase === 'Running' ? 'not ready' : (status?.phase ?? 'unknown')
+  return {
+    name: `${metadata.namespace}/${metadata.name}`,
+    node: spec?.nodeName ?? null,
+    state: waits[0] ?? status?.reason ?? phase,
+  }
+}
+
+type Node = ReturnType<typeof nodeOf>
+
+/** Days until the first certificate ends, those of CAs aside; null without certificates. */
+function daysLeft(text: string, now: Date): number | null {
+  const pems = text.match(/-----BEGIN CERTIFICATE-----[\s\S]*?-----END CERTIFICATE-----/g) ?? []
+  const ends = pems
+    .map((pem) => new X509Certificate(pem))
+    .flatMap(({ ca, validTo }) => (ca ? [] : Date.parse(validTo)))
+  return ends.length === 0 ? null : Math.floor((Math.min(...ends) - now.getTime()) / 86_400_000)
+}
+
+function hostOf(
+  view: HostView,
+  nodes: readonly Node[] | null,
+  { distribution, minDays, now }: StatusRequest,
+) {
+  const { host, server, look, digests, wanted } = view
+  const role = server ? 'server' : 'agent'
+  if (look === null) return { host, role, reachable: false, problems: ['unreachable'], name: null } as const
+  const told = (key: string) => new RegExp(`^${key} (.*)$`, 'm').exec(look)?.[1] ?? null
+  const name = (view.nodeName ?? told('hostname') ?? host).toLowerCase()
+  const node = nodes?.find((found) => found.name === name) ?? null
+  const [unit, service, installed] = [told('unit'), told('state'), told('version')]
+  const isActive = service === 'active'
+  const [kubelet, cgroup] = isActive
+    ? [view.cgroups.kubelet || null, view.cgroups.runtime || null]
+    : [null, null]
+  const [onDisk, loaded] = digests
+  const certificateDays = daysLeft(look, now)
+  const problems = [
+    unit === null ? `${distribution} is not installed` : !isActive && `${distribution} is ${service}`,
+    nodes !== null && node === null && view.isNode && 'not in the cluster',
+    node !== null && !node.ready && 'NotReady',
+    node?.voter === false && 'does not vote',
+    node?.cordoned === true && 'cordoned',
+    cgroup !== null &&
+      kubelet !== null &&
+      kubelet !== cgroup &&
+      `kubelet uses the cgroup driver ${kubelet}, the runtime ${cgroup}`,
+    certificateDays !== null &&
+      certificateDays < minDays &&
+      `a certificate expires in ${certificateDays} days`,
+  ]
+  const drift = [
+    wanted !== null && installed !== null && installed !== wanted && `the inventory sets ${wanted}`,
+    node !== null &&
+      installed !== null &&
+      node.version !== installed &&
+      `${installed} is installed, but not running yet`,
+    unit !== null &&
+      onDisk !== undefined &&
+      onDisk !== loaded &&
+      (loaded === 'nothing' ? 'was not started by tsplay' : 'its configuration changed after it started'),
+  ]
+  return {
+    ...{ host, name, role, reachable: true, service, installed, version: node?.version ?? null },
+    ...{ ready: node?.ready ?? null, voter: node?.voter ?? null, cordoned: node?.cordoned ?? null },
+    ...{ certificate_days: certificateDays, cgroup_driver: cgroup, kubelet_cgroup_driver: kubelet },
+    ...{ runtime: view.runtime, firewall: told('firewall'), roles: node?.roles ?? null },
+    problems: problems.filter((text) => text !== false),
+    drift: drift.filter((text) => text !== false),
+  } as const
+}
+
+/** The question whose answer the status is. */
+export interface StatusRequest {
+  readonly cluster: string
+  readonly distribution: string
+  readonly hosts: readonly HostView[]
+  /** Hosts of the inventory that --limit excludes. */
+  readonly others?: readonly InventoryHost[]
+  readonly problems?: readonly string[]
+  /** Nodes and pods as JSON; null if no server answered. */
+  readonly items: readonly ClusterItem[] | null
+  /** False if --limit excludes all servers: the nodes are then unknown. */
+  readonly asked: boolean
+  /** Members of etcd that are not nodes. */
+  readonly agentless?: readonly { readonly learner: boolean; readonly healthy: boolean }[]
+  readonly minDays: number
+  readonly now: Date
+}
+
+/** The state of a cluster and its differences from the inventory. status.yaml writes it as JSON. */
+export function statusOf(request: StatusRequest) {
+  const { cluster, items, asked, now } = request
+  const nodes = items?.filter(({ kind }) => kind === 'Node').map(nodeOf) ?? null
+  const hosts = request.hosts.map((view) => hostOf(view, nodes, request))
+  const unlisted = (nodes ?? [])
+    .filter((node) => findHost(node, request.others ?? []) === null)
+    .map(({ name }) => name)
+    .filter((name) => !hosts.some((host) => (host.reachable ? host.name : host.host.toLowerCase()) === name))
+  const pods = (items ?? []).filter((item) => item.kind === 'Pod' && !isWell(item)).map(podOf)
+  const members = [
+    ...(nodes ?? []).filter(({ voter }) => voter !== null),
+    ...(request.agentless ?? []).map(({ learner, healthy }) => ({ voter: !learner, ready: healthy })),
+  ]
+  return {
+    cluster,
+    time: now.toISOString(),
+    answers: items !== null,
+    etcd:
+      members.length === 0
+        ? null
+        : {
+            members: members.length,
+            voting: members.filter(({ voter, ready }) => voter && ready).length,
+            quorum: Math.floor(members.length / 2) + 1,
+          },
+    nodes: { total: nodes?.length ?? 0, ready: nodes?.filter(({ ready }) => ready).length ?? 0 },
+    hosts,
+    nodes_not_in_inventory: unlisted,
+    pods_not_running: pods,
+    problems: [
+      ...(items === null && asked ? [noAnswer(hosts, request.distribution)] : []),
+      ...hosts.flatMap((host) =>
+        [...host.problems, ...(host.reachable ? host.drift : [])].map(
+          (problem) => `${host.host}: ${problem}`,
+        ),
+      ),
+      ...(request.problems ?? []),
+      ...unlisted.map((name) => `node ${name} is not in the inventory`),
+      ...pods.map(({ name, state }) => `pod ${name}: ${state}`),
+    ],
+  }
+}
+
+function noAnswer(hosts: readonly ReturnType<typeof hostOf>[], distribution: string): string {
+  const states = hosts.flatMap((host) =>
+    host.role === 'server' && host.reachable && host.installed !== null ? [host.service] : [],
+  )
+  const areStopped = states.length > 0 && states.every((state) => state !== 'active')
+  return areStopped
+    ? `no server answers, because ${distribution} is stopped: run start.yaml`
+    : 'no server answers'
+}
+
+export type ClusterStatus = ReturnType<typeof statusOf>

@@ -1,0 +1,89 @@
+import { defineControl, z } from 'tsplay'
+import { bool, int, text } from 'tsplay/kit'
+import { hostsArgument } from 'tsplay/roles/kube_cluster/lib/cluster-args.js'
+import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
+import { type ClusterItem, statusOf } from '../lib/status.js'
+import { statusLines, statusRows } from '../lib/status-text.js'
+
+const host = z
+  .strictObject({
+    host: text,
+    server: bool,
+    look: z
+      .string()
+      .nullable()
+      .describe('The output of the step `status` of the distribution; null if the host did not answer.'),
+    node_name: text.nullable(),
+    is_node: bool,
+    digests: z.array(z.string()),
+    wanted: text.nullable(),
+    runtime: text,
+    cgroups: z.looseObject({ kubelet: z.string().nullish(), runtime: z.string().nullish() }),
+  })
+  .transform(({ node_name: nodeName, is_node: isNode, ...rest }) => ({ ...rest, nodeName, isNode }))
+
+export const kubeStatusModule = defineControl({
+  name: 'kube_status',
+  doc: {
+    summary: 'Show the status of a cluster, and its differences from the inventory',
+    description:
+      'Returns `status` (the data that status.yaml writes as JSON) and `lines` (the same as text). Earlier tasks must collect the data.',
+    examples: [
+      '- kube_status: { cluster: shop, distribution: k3s, hosts: "<%= kube_status_hosts %>" }\n  register: kube_status_result',
+    ],
+  },
+  args: z.strictObject({
+    cluster: text.describe('Name of the cluster.'),
+    distribution: text.describe('Name of the distribution, for messages.'),
+    hosts: z.array(host).describe('The hosts of the cluster, each with the data that was read there.'),
+    others: hostsArgument.default([]).describe('The hosts of the inventory that are not in this run.'),
+    problems: z.array(text).default([]).describe('Problems that earlier tasks have found.'),
+    said: z.string().nullable().default(null).describe('Nodes and pods as JSON, from a server.'),
+    asked: bool.default(true).describe('Whether the run includes a server.'),
+    agentless: z
+      .array(z.looseObject({ learner: bool, healthy: bool }))
+      .default([])
+      .describe('Members of etcd that are not nodes.'),
+    etcd: bool.default(false).describe('Whether the inventory describes a cluster with etcd.'),
+    min_days: int.default(30).describe('Report certificates that expire within this number of days.'),
+    database: bool.default(false).describe('Whether the cluster uses an external database.'),
+  }),
+  once: true,
+  readOnly: true,
+  run({
+    cluster,
+    distribution,
+    hosts,
+    others,
+    problems,
+    said,
+    asked,
+    min_days: minDays,
+    database,
+    agentless,
+    etcd,
+  }) {
+    const items = said === null ? null : (JSON.parse(said) as { items: ClusterItem[] }).items
+    const status = statusOf({
+      cluster,
+      distribution,
+      hosts,
+      others,
+      problems,
+      items,
+      agentless,
+      asked,
+      minDays,
+      now: new Date(),
+    })
+    return {
+      fields: {
+        status,
+        lines: [
+          ...alignColumns(statusRows(status)),
+          ...statusLines(status, { distribution, asked, database, etcd }),
+        ],
+      },
+    }
+  },
+})

@@ -1,0 +1,64 @@
+- include_role: { name: kube_distribution, tasks_from: status }
+
+- name: Query the cluster
+  command: &ask
+    argv: "<%= [...kube_kubectl_argv, 'get', 'nodes,pods', '--all-namespaces', '-o', 'json', '--request-timeout=10s'] %>"
+  timeout: 30
+  check_mode: false
+  changed_when: false
+  failed_when: false
+  when: inventory_hostname === kube_status_first
+  register: kube_status_query
+
+- name: Query the other servers
+  command: *ask
+  timeout: 30
+  check_mode: false
+  changed_when: false
+  failed_when: false
+  when: kube_status_running.includes(inventory_hostname) && hostvars[kube_status_first].kube_status_query.rc !== 0
+  register: kube_status_retry
+
+- include_role: { name: kube_distribution, tasks_from: members }
+
+- name: Read the cgroup drivers
+  include_role: { name: cgroup_driver, tasks_from: effective.yaml }
+  vars: { cgroup_asked_host: <%= kube_status_answered ?? inventory_hostname %>, cgroup_kubelet_retries: 0 }
+  when: kube_status_is_node
+
+- name: Compare the cluster with the inventory
+  kube_status:
+    cluster: <%= cluster_context %>
+    distribution: <%= kube_distribution %>
+    hosts: <%= kube_status_hosts %>
+    others: <%= kubeInventoryHosts({ kube_nodes, kube_servers, hostvars, kube_addresses }).filter(host => !ansible_play_hosts_all.includes(host.name)) %>
+    problems: <%= vars.kube_pools?.problems ?? [] %>
+    said: <%= kube_status_said %>
+    asked: <%= kube_servers.some(host => ansible_play_hosts_all.includes(host)) %>
+    agentless: <%= kube_status_members.agentless ?? [] %>
+    etcd: <%= kube_has_etcd %>
+    min_days: <%= min_days %>
+    database: <%= kube_external_database %>
+  register: kube_status_result
+
+- name: Write the status as JSON
+  copy: { content: "<%= toJson(kube_status_result.status, 2) + '\\n' %>", dest: <%= status_file %>, mode: '0600' }
+  delegate_to: localhost
+  become: false
+  run_once: true
+  check_mode: false
+  changed_when: false
+  diff: false
+  when: status_file !== null
+
+- name: Show the status
+  debug: { msg: <%= kube_status_result.lines %> }
+  run_once: true
+
+- name: Check that there are no problems
+  assert:
+    that: kube_status_result.status.problems.length === 0
+    fail_msg: <%= kube_status_result.status.problems.join('; ') %>
+    quiet: true
+  run_once: true
+  when: strict

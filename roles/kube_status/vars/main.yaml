@@ -1,0 +1,24 @@
+# Servers of this run whose service is active; with --limit there may be none.
+kube_status_running: >-
+  <%= kube_servers.filter(host => /^state active$/m.test(hostvars[host].kube_status_probe?.stdout ?? '')) %>
+kube_status_first: <%= kube_status_running[0] ?? null %>
+# The server that answered, and its answer.
+kube_status_answers: <%= kubeStatusAnswers({ kube_status_running, hostvars }) %>
+kube_status_answered: <%= kube_status_answers[0]?.host ?? null %>
+kube_status_said: <%= kube_status_answers[0]?.text ?? null %>
+# Whether this host runs a registered kubelet.
+kube_status_is_node: <%= kubeStatusIsNode({ kube_status_probe, kube_status_said, kube_node_name }) %>
+
+# The argument `hosts` of the module kube_status.
+kube_status_hosts: <%= kubeStatusHosts({ kube_nodes, ansible_play_hosts_all, hostvars, kube_status_silent, kube_servers }) %>
+kube_status_host:
+  host: <%= inventory_hostname %>
+  server: <%= kube_is_server %>
+  look: <%= kube_status_probe.stdout %>
+  node_name: <%= kube_node_name %>
+  is_node: <%= kube_is_node %>
+  digests: <%= vars.kube_digests ?? [] %>
+  wanted: <%= kube_requested_release %>
+  runtime: <%= container_runtime %>
+  cgroups: <%= vars.cgroup_effective ?? {} %>
+kube_status_silent: { look: null, node_name: null, is_node: false, digests: [], wanted: null, runtime: '-', cgroups: {} }

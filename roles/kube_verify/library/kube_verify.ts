@@ -1,0 +1,58 @@
+import { defineControl, z } from 'tsplay'
+import { text } from 'tsplay/kit'
+import { portsArgument, portsText } from 'tsplay/roles/kube_cluster/lib/ports.js'
+import { clientObjects, serverObjects, verifyChecks } from '../lib/objects.js'
+import { type NodeObject, type PodObject, planProbes, type ServiceObject, sortNodes } from '../lib/probes.js'
+import { hasEnded, probeProblems, startProblems, unproven } from '../lib/report.js'
+
+const object = z.looseObject({ kind: text })
+const args = z.strictObject({
+  stage: z
+    .enum(['servers', 'clients', 'result'])
+    .describe(
+      'The step: `servers` (pods that answer requests), `clients` (pods that send requests) or `result`.',
+    ),
+  namespace: text.describe('Namespace of the test.'),
+  image: text.describe('Container image with a shell, `wget` and `httpd`.'),
+  checks: z.array(z.enum(verifyChecks)).describe('What to test.'),
+  domain: text.default('cluster.local').describe('`cluster-domain`'),
+  ports: portsArgument.describe(portsText),
+  nodes: z.array(object).describe('All nodes, from `kubectl get nodes -o json`.'),
+  objects: z.array(object).default([]).describe('The existing pods and services of the namespace.'),
+})
+
+export const kubeVerifyModule = defineControl({
+  name: 'kube_verify',
+  doc: {
+    summary: 'Plan a network test between the nodes of a cluster, and evaluate it',
+    description:
+      'Returns `objects`, which must be created next, and `problems`, a list of texts. The role `kube_verify` runs the test. Changes nothing.',
+    examples: [
+      '- kube_verify:\n    stage: servers\n    namespace: verify\n    image: busybox\n    checks: [pods]\n    ports: <%= kube_ports %>\n    nodes: <%= fromJson(nodes.stdout).items %>\n  register: plan',
+    ],
+  },
+  args,
+  readOnly: true,
+  run({ stage, checks, domain, ports, ...given }) {
+    const setup = { namespace: given.namespace, image: given.image }
+    const nodes = given.nodes as unknown as NodeObject[]
+    const pods = given.objects.filter(({ kind }) => kind === 'Pod') as unknown as PodObject[]
+    const labelled = (app: string) => pods.filter(({ metadata }) => metadata.labels?.app === app)
+    const { ready, notReady } = sortNodes(nodes)
+    if (stage === 'servers') return { fields: { objects: serverObjects(setup, ready), problems: [] } }
+
+    const service = given.objects.find(({ kind }) => kind === 'Service') as unknown as ServiceObject
+    const servers = labelled('server')
+    const probes = planProbes(checks, { nodes, pods: servers, service, domain })
+    if (stage === 'clients') return { fields: { objects: clientObjects(setup, probes), problems: [] } }
+
+    const clients = labelled('client')
+    const problems = [
+      ...notReady.map((node) => `${node} is not Ready`),
+      ...startProblems(servers),
+      ...probeProblems(clients, probes, ports.pod_ports),
+      ...(clients.some(hasEnded) ? [] : [unproven(checks)]),
+    ]
+    return { fields: { objects: [], problems } }
+  },
+})

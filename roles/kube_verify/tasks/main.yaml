@@ -1,0 +1,32 @@
+- name: Read the nodes
+  command: { argv: "<%= [...kube_verify_kubectl, 'get', 'nodes', '-o', 'json'] %>" }
+  check_mode: false
+  changed_when: false
+  register: kube_verify_nodes
+
+- include_role: { name: kube_distribution, tasks_from: test-image }
+  when: k3s_verify_image === null
+
+- name: Test the network between the nodes
+  when: "!ansible_check_mode"
+  block:
+    - import_tasks: delete.yaml
+
+    # Pods that answer, then pods that ask them.
+    - include_tasks: stage.yaml
+      loop: [servers, clients, result]
+      loop_control: { loop_var: kube_verify_stage }
+  always:
+    # Kubernetes finishes the deletion by itself; the next test waits for it.
+    - import_tasks: delete.yaml
+      vars: { kube_verify_done: true }
+
+- name: Report what does not work
+  assert:
+    that: kube_verify_plan.problems.length === 0
+    fail_msg: <%= kube_verify_plan.problems.join('; ') %>
+  when: "!ansible_check_mode"
+
+- name: Show the result
+  debug: { msg: the network between all nodes works }
+  when: "!ansible_check_mode"

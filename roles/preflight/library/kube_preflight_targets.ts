@@ -1,0 +1,25 @@
+import { defineControl, z } from 'tsplay'
+import { text } from 'tsplay/kit'
+import { portsArgument, portsText } from 'tsplay/roles/kube_cluster/lib/ports.js'
+import { preflightTargets } from '../lib/targets.js'
+
+export const kubePreflightTargetsModule = defineControl({
+  name: 'kube_preflight_targets',
+  doc: {
+    summary: 'List the ports and connections that a new node needs',
+    description:
+      'Returns `ports` that must be free on the host, `peers` that it must reach, and `kernel_module`, which the pod network needs. Changes nothing.',
+    examples: [
+      '- kube_preflight_targets: { ports: <%= kube_ports %>, peers: <%= preflight_peers %> }\n  register: targets',
+    ],
+  },
+  args: z.strictObject({
+    ports: portsArgument.describe(portsText),
+    peers: z.array(z.strictObject({ address: text, ports: portsArgument })).describe('The other nodes.'),
+  }),
+  readOnly: true,
+  run(given) {
+    const { ports, peers: reach, kernelModule } = preflightTargets(given.ports, given.peers)
+    return { fields: { ports, peers: reach, kernel_module: kernelModule } }
+  },
+})

@@ -1,0 +1,22 @@
+import { type defineControl, ModuleFailure, z } from 'tsplay'
+
+type Module = ReturnType<typeof defineControl>
+
+/** A module under its former name. `convert` turns the former arguments into those of the module. */
+export function formerModule<Former = object>(
+  name: string,
+  module: Module,
+  convert: (args: Former) => unknown = (args) => args,
+): Module {
+  return {
+    ...module,
+    name,
+    doc: { summary: `Former name of ${module.name}`, examples: [] },
+    args: z.looseObject({}),
+    run(args, control) {
+      const parsed = module.args.safeParse(convert(args as Former))
+      if (!parsed.success) throw new ModuleFailure(z.prettifyError(parsed.error))
+      return module.run(parsed.data, control)
+    },
+  }
+}

@@ -1,0 +1,1 @@
+- import_role: { name: kube_distribution, tasks_from: ports }

@@ -1,0 +1,17 @@
+# Former names of variables. Earlier playbooks read them.
+k3s_is_server: <%= kube_is_server %>
+k3s_running_servers: <%= kube_running_servers %>
+k3s_addresses: <%= kube_addresses %>
+k3s_server_names: <%= kube_server_names %>
+k3s_endpoint_server: <%= kube_endpoint_server %>
+k3s_own_facts: <%= kube_own_facts %>
+k3s_cgroup_driver: <%= kube_cgroup_driver %>
+k3s_kubelet_driver: <%= kube_kubelet_driver %>
+k3s_wanted_labels: <%= kube_wanted_labels %>
+k3s_removal: <%= vars.kube_removal ?? null %>
+k3s_leaving_facts: <%= vars.kube_leaving_facts ?? null %>
+k3s_scale: <%= vars.kube_scale ?? null %>
+k3s_scale_removals: <%= vars.kube_scale_removals ?? null %>
+
+# Earlier copies of scale.yaml register this result themselves.
+kube_idle_files: <%= vars.k3s_idle_files ?? null %>

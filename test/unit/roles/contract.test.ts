@@ -1,0 +1,59 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
+import { expect, it } from 'vitest'
+import { parse } from 'yaml'
+
+const roles = fileURLToPath(new URL('../../../roles/', import.meta.url))
+const read = (path: string) => readFileSync(`${roles}${path}`, 'utf8')
+const files = readdirSync(roles, { recursive: true, encoding: 'utf8' }).filter((path) =>
+  /\.(yaml|ts|ejs)$/.test(path),
+)
+const namesIn = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, name]) => name!)
+
+const shared = [
+  ...['preflight', 'node_prep', 'container_runtime', 'cgroup_driver', 'firewall'],
+  ...['kube_node', 'kube_remove', 'kube_scale', 'kube_status', 'kube_verify'],
+]
+
+/** The roles, variables, results, functions and modules of k3s, and their former names. */
+const ofK3s = new Set(
+  files
+    .filter((path) => /^(k3s_|tsplay_aliases)/.test(path))
+    .flatMap((path) => [
+      path.split('/')[0]!,
+      ...namesIn(path, /\/library\/(\w+)/g),
+      ...(/\/(vars|defaults)\/main/.test(path) ? Object.keys(parse(read(path)) ?? {}) : []),
+      ...namesIn(read(path), /(?:register:|^export const) (k3s\w+)/gm),
+    ]),
+)
+// Roles of both kinds define these for themselves.
+for (const name of ['k3s_drain_timeout', 'min_days', 'kube_idle_files']) ofK3s.delete(name)
+
+it.each(shared)('%s depends only on kube_distribution', (role) => {
+  expect(parse(read(`${role}/meta/main.yaml`))).toEqual({ dependencies: ['kube_distribution'] })
+})
+
+it.each([...shared, 'kube_cluster'])('%s uses nothing that a role of k3s defines', (role) => {
+  const used = files
+    .filter((path) => path.startsWith(`${role}/`) && !path.includes('/meta/'))
+    .flatMap((path) =>
+      namesIn(read(path), /\b(facts\.k3s|[a-z0-9]+_\w+|k3s[A-Z]\w+)\b/g)
+        .filter((name) => name === 'facts.k3s' || ofK3s.has(name))
+        .map((name) => `${path}: ${name}`),
+    )
+  expect(ofK3s).toContain('k3s_binary_path')
+  expect(used).toEqual([])
+})
+
+it('k3s defines exactly the record that the shared roles read', () => {
+  const contract = read('kube_cluster/vars/main/record.yaml') + read('kube_cluster/defaults/main.yaml')
+  const expected = namesIn(contract, /kube_distribution \+ '(\w+)'/g).map((name) => `k3s${name}`)
+  expect(Object.keys(parse(read('k3s_cluster/vars/main/record.yaml'))).sort()).toEqual(expected.sort())
+})
+
+it('k3s has a task file for each step, and the README lists them', () => {
+  const steps = readdirSync(`${roles}kube_distribution/tasks`)
+  expect(readdirSync(`${roles}k3s_distribution/tasks`)).toEqual(steps)
+  const listed = namesIn(read('kube_distribution/README.md'), /^\| `([a-z-]+)` \|/gm)
+  expect(listed.map((step) => `${step}.yaml`).sort()).toEqual(steps.toSorted())
+})

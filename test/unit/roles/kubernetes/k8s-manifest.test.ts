@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest'
+import { covers } from '../../../../roles/kube_modules/lib/compare.js'
+import { isInvalid, objectText, resourceWord } from '../../../../roles/kube_modules/lib/manifest.js'
+
+const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 's' }, stringData: { p: 'hunter2' } }
+const live = {
+  apiVersion: 'v1',
+  kind: 'Secret',
+  metadata: { name: 's', uid: 'x' },
+  data: { p: 'aHVudGVyMg==' },
+}
+
+test('what the cluster adds is no difference; what is given and differs is', () => {
+  const wanted = {
+    apiVersion: 'v1',
+    kind: 'X',
+    metadata: { name: 'a' },
+    spec: { list: [{ a: 1 }], gone: null },
+  }
+  const now = { ...wanted, metadata: { name: 'a', uid: 'u' }, spec: { list: [{ a: 1, b: 2 }] }, status: {} }
+  expect(covers(wanted, now)).toBe(true)
+  expect(covers(wanted, { ...now, spec: { list: [{ a: 2 }] } })).toBe(false)
+  expect(covers(wanted, { ...now, spec: { list: [{ a: 1 }, { a: 1 }] } })).toBe(false)
+})
+
+test('a secret is compared as the server keeps it, and never shown', () => {
+  expect(covers(secret, live)).toBe(true)
+  expect(covers({ ...secret, stringData: { p: 'other' } }, live)).toBe(false)
+  for (const shown of [objectText(live), objectText(secret, live)]) {
+    expect(shown).not.toContain('hunter2')
+    expect(shown).not.toContain('aHVudGVyMg==')
+  }
+})
+
+test('kinds with a group are asked for with it', () => {
+  expect(resourceWord({ apiVersion: 'apps/v1', kind: 'Deployment' })).toBe('Deployment.v1.apps')
+  expect(resourceWord({ apiVersion: 'v1', kind: 'Pod' })).toBe('Pod')
+})
+
+test.each([
+  ['The LimitRange "limits" is invalid: spec.limits[0].type: Required value', true],
+  [
+    'Error from server (BadRequest): error when creating "STDIN": LimitRange in version "v1" cannot be handled as a LimitRange: json: cannot unmarshal object',
+    true,
+  ],
+  [
+    'error: error validating "STDIN": error validating data: LimitRange.spec.limits: got "map", expected "array"',
+    true,
+  ],
+  [
+    'error: resource mapping not found for name: "x" namespace: "" from "STDIN": no matches for kind "Cron"',
+    false,
+  ],
+  ['The connection to the server 127.0.0.1:6443 was refused', false],
+  ['Error from server (NotFound): namespaces "shop" not found', false],
+])('what the API server calls invalid is told: %s', (stderr, expected) => {
+  expect(isInvalid(stderr)).toBe(expected)
+})

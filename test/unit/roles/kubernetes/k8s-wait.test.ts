@@ -1,0 +1,37 @@
+import { chmodSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { k8sWait } from '../../../../roles/kube_modules/library/k8s_wait.js'
+import { localHost } from '../../../support/local-host.js'
+import { temporaryFolder } from '../../../support/playbook.js'
+
+/** Answers as kubectl does for a node whose kubelet has last reported at noon. */
+const kubectl = `#!/bin/sh
+echo 'v1.34.3+k3s1 MemoryPressure=False Ready=True EtcdIsVoter=True 2026-12-23T12:00:00Z'
+`
+
+const noon = Date.parse('2026-12-23T12:00:00Z') / 1000
+
+test('after a restart, only what the kubelet has reported since then counts', async () => {
+  const folder = temporaryFolder({ kubectl })
+  chmodSync(join(folder, 'kubectl'), 0o755)
+  const look = (wish: object) =>
+    k8sWait.probe(
+      localHost(['sh']),
+      k8sWait.args.parse({ node: 'server-1', ready: true, kubectl: join(folder, 'kubectl'), ...wish }),
+    )
+  expect(await look({})).toEqual({
+    met: true,
+    seen: 'v1.34.3+k3s1 MemoryPressure=False Ready=True EtcdIsVoter=True',
+  })
+  expect(await look({ since: noon, voter: true })).toMatchObject({ met: true })
+  expect(await look({ since: noon + 1 })).toEqual({
+    met: false,
+    seen: 'the kubelet of server-1 has not reported since its restart',
+  })
+})
+
+test('`since` is about Ready', () => {
+  const { error } = k8sWait.args.safeParse({ node: 'a', absent: true, since: noon })
+  expect(error?.issues[0]?.message).toBe('since needs ready: true')
+})
