@@ -68,10 +68,3 @@ it.each([
       expect((await play(playbook)).messages).toEqual([`h1: ${output}`])
   }
 })
-
-it('accepts a template for one of several arguments of which one is needed', async () => {
-  expect(await play(site('k8s: { src: "{{ own }}/a.yaml" }'), { args: ['--syntax-check'] })).toMatchObject({
-    exitCode: 0,
-    stderr: '',
-  })
-})

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
@@ -17,9 +17,9 @@ function filesBelow(folder: string): string[] {
   })
 }
 
-const texts = ['roles', 'playbooks', 'inventories', 'test/e2e', 'test/cases', 'test/unit'].flatMap((folder) =>
-  filesBelow(join(root, folder)).map((path) => readFileSync(path, 'utf8')),
-)
+const texts = ['roles', 'playbooks', 'inventories', 'test/e2e', 'test/cases', 'test/unit']
+  .filter((folder) => existsSync(join(root, folder)))
+  .flatMap((folder) => filesBelow(join(root, folder)).map((path) => readFileSync(path, 'utf8')))
 
 /** What both readers say; where the quick one gives up, it says nothing. */
 function both(text: string) {
