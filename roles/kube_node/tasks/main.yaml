@@ -10,6 +10,8 @@
     taints: <%= k3s_node_taints ?? omit %>
     schedulable: "<%= kube_node_changes.schedulable ? true : omit %>"
   delegate_to: <%= kube_api_servers[0] %>
+  vars:
+    kube_node_changes: <%= kubeNodeChanges({ kube_listed_nodes, kube_node_name, kube_wanted_labels, k3s_node_taints }) %>
   when: kube_node_changes.differs
 
 - name: Show the nodes

@@ -1,5 +1,4 @@
 kube_listed_nodes: "<%= vars.kube_node_list?.rc === 0 ? fromJson(vars.kube_node_list.stdout).items : [] %>"
-kube_node_changes: <%= kubeNodeChanges({ kube_listed_nodes, kube_node_name, kube_wanted_labels, k3s_node_taints }) %>
 
 # Another server than the one that is about to restart, if there is one.
 kube_other_api_host: <%= kube_api_servers.find(host => host !== inventory_hostname && ansible_play_hosts_all.includes(host)) ?? kube_kubectl_host %>
