@@ -13,7 +13,7 @@ cgroup_driver_now: <%= kubeRuntimeDriver({ container_runtime, cgroup_said }) %>
 cgroup_kubelet_now: >-
   <%= vars.cgroup_kubelet?.rc === 0 ? fromJson(vars.cgroup_kubelet.stdout).kubeletconfig?.cgroupDriver ?? '' : '' %>
 
-# The runtime that the running node uses, and the one that it shall use: docker, the path of a socket, or nothing for the distribution's own.
+# The current and the wanted runtime: docker, a socket path, or empty for the distribution's own.
 cgroup_look_lines: <%= vars.cgroup_look?.stdout_lines ?? [] %>
 cgroup_own: <%= cgroup_look_lines.filter(line => line.startsWith('runtime ')) %>
 cgroup_uses: <%= cgroup_look_lines.find(line => line.startsWith('uses '))?.slice('uses '.length) ?? '' %>

@@ -9,7 +9,7 @@ container_runtime_registry_keys: >-
 container_runtime_v2: <%= k3sHasContainerd2({ k3s_release }) %>
 container_runtime_template: <%= k3sContainerdTemplate({ containerd_config_template, containerd_config_extra }) %>
 
-# What k3s is told in a file of its own: words of the user for the same win.
+# Runtime settings for a drop-in file of k3s. Settings of the user take precedence.
 container_runtime_settings: >-
   <%= k3sRuntimeSettings({ container_runtime, k3s_snapshotter, k3s_default_runtime, k3s_pause_image, k3s_user_config }) %>
 container_runtime_drop_in: <%= k3s_config_dir %>/config.yaml.d/05-tsplay-runtime.yaml

@@ -100,7 +100,7 @@ k3s_network_config: >-
 k3s_node_config: >-
   <%= combine(k3s_network_config, k3s_runtime_config, k3s_user_config, k3s_kubelet_args.length === 0 ? {} : { 'kubelet-arg': k3s_kubelet_args }) %>
 
-# Where ServiceLB is told which hosts to use, the others lose its labels: k3s takes the labelled ones alone.
+# ServiceLB uses only labelled nodes. If the inventory selects hosts for it, its labels are removed from the others.
 k3s_servicelb_chosen: >-
   <%= k3s_nodes.some(host => (hostvars[host].k3s_servicelb ?? null) === true || (hostvars[host].k3s_servicelb_pool ?? null) !== null) %>
 k3s_servicelb_pools: <%= [k3s_servicelb_pool ?? []].flat().flatMap(pools => pools.split(',')).map(pool => pool.trim()) %>

@@ -52,7 +52,7 @@ k3s_runtime:
 k3s_runtime_wanted: <%= k3sRuntimeWanted({ k3s_node_config, k3s_args }) %>
 
 k3s_requested_release: <%= k3s_version %>
-# The release that shall run here: the one that is asked for, that of the channel, or what is there already.
+# The target release: the requested one, that of the servers, that of the channel, or the installed one.
 k3s_release: <%= k3s_version ?? vars.k3s_inherited_release ?? k3s_channel_release ?? vars.facts.k3s.installed ?? null %>
 
 k3s_host_files:
