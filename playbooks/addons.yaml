@@ -2,10 +2,12 @@
 # taints of nodes, etcdctl and the log of network policies. Objects of earlier runs that the inventory no longer
 # contains are deleted. cluster.yaml does the same at its end, if the inventory has add-ons.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: kubeadm/kubespray.yaml
+
 - import_playbook: pools.yaml
 
 - name: Query the servers
-  hosts: <%= server_group %>
+  hosts: <%= k3s_server_hosts %>
   become: true
   gather_facts: true
   roles: [k3s_health]
@@ -17,7 +19,7 @@
       run_once: true
 
 - name: Apply the addons
-  hosts: <%= kube_hosts %>
+  hosts: <%= k3s_hosts %>
   become: true
   gather_facts: true
   roles: [k3s_cluster]
@@ -25,3 +27,5 @@
     - include_role: { name: kube_node }
 
     - include_role: { name: k3s_addons }
+
+- import_playbook: kubeadm/addons.yaml

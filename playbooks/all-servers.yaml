@@ -1,7 +1,7 @@
 # The first part of playbooks that change all servers together: it refuses a --limit that excludes one.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - name: Check the limit
-  hosts: "<%= vars.ansible_limit ? kube_hosts : [] %>"
+  hosts: "<%= vars.ansible_limit ? k3s_hosts : [] %>"
   gather_facts: false
   any_errors_fatal: true
   vars:

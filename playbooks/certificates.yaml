@@ -4,13 +4,15 @@
 #   -e ca_dir=DIRECTORY           installs new CAs from the controller
 #   -e service_account_key=true   creates a new signing key for service account tokens
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: kubeadm/kubespray.yaml
+
 - import_playbook: all-servers.yaml
   vars: { k3s_needs_all_servers: "<%= (vars.ca_dir ?? null) !== null || toBool(vars.service_account_key ?? false) %>" }
 
 - import_playbook: pools.yaml
 
 - name: Certificates
-  hosts: <%= kube_hosts %>
+  hosts: <%= k3s_hosts %>
   become: true
   gather_facts: true
   roles: [k3s_certificates]
@@ -19,7 +21,7 @@
       when: "!toBool(vars.rotate ?? false) && ca_dir === null && !service_account_key"
 
 - name: Save new CAs and keys in the datastore
-  hosts: <%= server_group %>
+  hosts: <%= k3s_server_hosts %>
   become: true
   any_errors_fatal: true
   pre_tasks: &only_new_ca
@@ -30,7 +32,7 @@
     - include_role: { name: k3s_certificates, tasks_from: new-ca.yaml }
 
 - name: Install them on the first server
-  hosts: <%= server_group %>
+  hosts: <%= k3s_server_hosts %>
   become: true
   any_errors_fatal: true
   pre_tasks: *only_new_ca
@@ -39,7 +41,7 @@
     - include_role: { name: k3s_certificates, tasks_from: first.yaml }
 
 - name: Install them on the other servers, one at a time
-  hosts: <%= server_group %>
+  hosts: <%= k3s_server_hosts %>
   become: true
   serial: 1
   any_errors_fatal: true
@@ -59,7 +61,7 @@
     - include_role: { name: k3s_certificates, tasks_from: install-ca.yaml }
 
 - name: Finish the installation of CAs and keys
-  hosts: <%= server_group %>
+  hosts: <%= k3s_server_hosts %>
   become: true
   any_errors_fatal: true
   pre_tasks: *only_new_ca
@@ -68,7 +70,7 @@
     - include_role: { name: k3s_certificates, tasks_from: finish-ca.yaml }
 
 - name: Rotate the certificates of servers, one at a time
-  hosts: <%= server_group %>
+  hosts: <%= k3s_server_hosts %>
   become: true
   serial: 1
   any_errors_fatal: true
@@ -89,10 +91,12 @@
   tasks: *rotate
 
 - name: Finish the rotation
-  hosts: <%= kube_hosts %>
+  hosts: <%= k3s_hosts %>
   become: true
   any_errors_fatal: true
   pre_tasks: *only_rotation
   roles: [k3s_health]
   tasks:
     - include_role: { name: k3s_certificates, tasks_from: finished.yaml }
+
+- import_playbook: kubeadm/certificates.yaml

@@ -1,8 +1,12 @@
 # Creates the cluster of an inventory, or changes it to match the inventory: its release and its configuration.
 # A second run changes nothing. After an interruption, the same command continues.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: kubeadm/kubespray.yaml
+
+- import_playbook: kubeadm/check.yaml
+
 - name: Check the inventory
-  hosts: <%= kube_hosts %>
+  hosts: <%= k3s_hosts %>
   gather_facts: false
   any_errors_fatal: true
   tasks:
@@ -15,7 +19,7 @@
 - import_playbook: pools.yaml
 
 - name: Prepare the nodes
-  hosts: <%= kube_hosts %>
+  hosts: <%= k3s_hosts %>
   become: true
   gather_facts: true
   any_errors_fatal: true
@@ -34,6 +38,11 @@
       group_by: { key: k3s_new_cluster }
       when: k3s_starts_early
 
+- import_playbook: kubeadm/prepare.yaml
+  vars: { kubeadm_mode: cluster }
+
+- import_playbook: api-vip.yaml
+
 # The nodes of a new cluster need only the first server, and etcd admits one member at a time. rollout.yaml waits for each node.
 - name: Start the servers of a new cluster
   hosts: <%= k3s_early_servers %>
@@ -49,3 +58,5 @@
   roles: [{ role: k3s_agent, vars: { k3s_start_only: true } }]
 
 - import_playbook: rollout.yaml
+
+- import_playbook: kubeadm/cluster.yaml

@@ -1,7 +1,9 @@
 # Adds the cluster to a kubeconfig on this machine: -e kubeconfig=FILE (default ~/.kube/config). Other clusters in it are kept.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: kubeadm/kubespray.yaml
+
 - name: Add the cluster to the kubeconfig
-  hosts: <%= server_group %>
+  hosts: <%= k3s_server_hosts %>
   become: true
   gather_facts: true
   roles: [k3s_health]
@@ -13,3 +15,5 @@
 
     - include_role: { name: k3s_kubeconfig }
       when: inventory_hostname === k3s_answering[0]
+
+- import_playbook: kubeadm/kubeconfig.yaml

@@ -6,6 +6,6 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  roles: [k3s_cluster]
+  roles: [kube_distribution]
   tasks:
     - include_role: { name: kube_remove, tasks_from: find-spare }

@@ -1,9 +1,13 @@
 # Checks whether the hosts of an inventory can form a cluster. Changes nothing.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: kubeadm/kubespray.yaml
+
+- import_playbook: kubeadm/check.yaml
+
 - import_playbook: pools.yaml
 
 - name: Check the hosts
-  hosts: <%= kube_hosts %>
+  hosts: <%= k3s_hosts %>
   become: true
   gather_facts: true
   vars: { preflight_check_config: true }
@@ -12,3 +16,5 @@
     - name: Report success
       debug: { msg: "<%= ansible_play_hosts.length %> hosts can be nodes of <%= cluster_context %>" }
       run_once: true
+
+- import_playbook: kubeadm/preflight.yaml

@@ -2,23 +2,25 @@
 # -e drain=true drains each node first. --limit HOST reboots one host. After a failure or an interrupt, the same command continues with
 # the remaining hosts. -e min_uptime=3600 skips hosts that have booted in the last hour.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: kubeadm/kubespray.yaml
+
 - import_playbook: pools.yaml
 
 - name: Check the inventory
-  hosts: <%= kube_hosts %>
+  hosts: <%= k3s_hosts %>
   gather_facts: false
   any_errors_fatal: true
   tasks:
     - import_role: { name: kube_node, tasks_from: check }
 
 - name: Check that the cluster works
-  hosts: <%= server_group %>
+  hosts: <%= k3s_server_hosts %>
   become: true
   gather_facts: true
   roles: [k3s_health]
 
 - name: Reboot the servers, one at a time
-  hosts: <%= server_group %>
+  hosts: <%= k3s_server_hosts %>
   become: true
   serial: 1
   any_errors_fatal: true
@@ -33,10 +35,12 @@
   roles: [{ role: k3s_power, power: rebooted }]
 
 - name: Finish
-  hosts: <%= kube_hosts %>
+  hosts: <%= k3s_hosts %>
   become: true
   any_errors_fatal: true
   roles: [k3s_health]
   tasks:
     - name: Remove the records of this run
       include_role: { name: k3s_power, tasks_from: rebooted-all.yaml }
+
+- import_playbook: kubeadm/reboot.yaml

@@ -1,9 +1,11 @@
-# Removes one node from the cluster, and k3s from its host:
+# Removes one node from the cluster, and Kubernetes from its host:
 #   tsplay -i inventory.yaml remove-node.yaml -e node=agent-3
 # Works for every node, also for the first server, and for nodes whose host is down or no longer in the inventory. Everything is checked
 # before the first change. -e force=true continues if draining takes too long, if another failure would stop etcd (but never
 # if etcd would lose its majority), and if the host of a working node is unreachable.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: kubeadm/kubespray.yaml
+
 - name: Plan the removal
   hosts: <%= kube_hosts %>
   become: true
@@ -24,7 +26,7 @@
     - import_role: { name: kube_remove, tasks_from: plan }
 
     - name: Check that k3s can be stopped on the host
-      fail: { msg: "--limit excludes <%= kube_removal.leave[0].host %>, so its k3s would join again: add it to the limit. Nothing was changed" }
+      fail: { msg: "--limit excludes <%= kube_removal.leave[0].host %>, so it would join again: add it to the limit. Nothing was changed" }
       run_once: true
       when: kube_removal.leave.some(node => node.ready && node.host !== null && !ansible_play_hosts_all.includes(node.host))
 
@@ -69,8 +71,10 @@
   become: true
   gather_facts: false
   tasks:
-    - import_role: { name: k3s_reset }
+    - import_role: { name: kube_distribution, tasks_from: wipe }
       when: kube_leaving_facts.unreachable !== true
+
+- import_playbook: kubeadm/routes.yaml
 
 - name: Show the result
   hosts: <%= kube_hosts %>

@@ -1,6 +1,8 @@
 # Removes the cluster from its hosts, including its data. On a terminal it asks for the name of the cluster (cluster_context);
 # in a script, add -e confirm=yes. With --limit, only hosts that are no longer nodes: run remove-node.yaml first.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: kubeadm/kubespray.yaml
+
 - name: Confirm the removal
   hosts: <%= kube_hosts %>
   gather_facts: false
@@ -15,6 +17,7 @@
       when: vars.confirm === undefined
   vars:
     name_of_cluster: <%= vars.cluster_context ?? 'k3s-ansible' %>
+  roles: [kube_distribution]
   tasks:
     - name: Check the name of the cluster
       assert:
@@ -27,6 +30,8 @@
       run_once: true
 
 - name: Remove k3s
-  hosts: <%= kube_hosts %>
+  hosts: <%= k3s_hosts %>
   become: true
   roles: [k3s_reset]
+
+- import_playbook: kubeadm/reset.yaml

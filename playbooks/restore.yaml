@@ -5,6 +5,8 @@
 # List permanently lost servers: -e lost=a,b. If the cluster still works, confirm with its name (cluster_context):
 # -e confirm=NAME. After an interruption, the same command continues.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: kubeadm/kubespray.yaml
+
 - import_playbook: all-servers.yaml
 
 - import_playbook: pools.yaml
@@ -76,3 +78,5 @@
   roles: [k3s_health]
   tasks:
     - include_role: { name: k3s_restore, tasks_from: finished.yaml }
+
+- import_playbook: kubeadm/restore.yaml

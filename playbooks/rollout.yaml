@@ -17,7 +17,7 @@
   roles: [k3s_agent]
 
 - name: Update labels, taints and addons
-  hosts: <%= kube_hosts %>
+  hosts: <%= k3s_hosts %>
   become: true
   roles: [k3s_cluster]
   tasks:

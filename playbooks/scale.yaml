@@ -4,6 +4,8 @@
 #   tsplay -i inventory.yaml scale.yaml -e prune=true                also removes nodes that are not in the inventory
 # -e force=true continues if draining takes too long.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: kubeadm/kubespray.yaml
+
 - name: Plan the change
   hosts: <%= kube_hosts %>
   become: true
@@ -46,10 +48,13 @@
         preflight_count: <%= k3s_nodes.length + kube_scale.unlisted.length %>
         preflight_taken: <%= kube_removal.nodes.filter(node => !ansible_play_hosts.includes(node.host)).map(node => node.name) %>
     - role: k3s_upgrade
+      when: kube_distribution === 'k3s'
       vars:
         k3s_first_server: <%= kube_scale.api_host %>
         k3s_api_host: <%= kube_scale.api_host %>
         k3s_upgrade_hosts: <%= kube_joining.filter(host => ansible_play_hosts.includes(host)) %>
+
+- import_playbook: kubeadm/scale-plan.yaml
 
 - name: Prepare the joining hosts
   hosts: <%= kube_joining %>
@@ -98,7 +103,7 @@
     - import_role: { name: kube_scale, tasks_from: uninstall }
 
 - name: Join servers, one at a time
-  hosts: <%= kube_joining_servers %>
+  hosts: <%= kube_joining_servers.filter(host => k3s_nodes.includes(host)) %>
   become: true
   gather_facts: false
   serial: 1
@@ -110,13 +115,15 @@
         k3s_join_address: <%= kube_scale.join_address %>
 
 - name: Join agents
-  hosts: <%= kube_joining_agents %>
+  hosts: <%= kube_joining_agents.filter(host => k3s_nodes.includes(host)) %>
   become: true
   gather_facts: false
   serial: 50
   roles:
     - role: k3s_agent
       vars: *join
+
+- import_playbook: kubeadm/scale-join.yaml
 
 # Also for nodes that stay: an interrupted run may have joined them.
 - name: Set the labels that need the API

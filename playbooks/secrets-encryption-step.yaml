@@ -1,7 +1,7 @@
 # Part of secrets-encryption.yaml: runs one step, then restarts every server.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - name: Run the step on one server
-  hosts: <%= server_group %>
+  hosts: <%= k3s_server_hosts %>
   become: true
   any_errors_fatal: true
   pre_tasks:
@@ -13,7 +13,7 @@
     - include_role: { name: k3s_secrets_encryption, tasks_from: begin }
 
 - name: Restart the servers, one at a time
-  hosts: <%= server_group %>
+  hosts: <%= k3s_server_hosts %>
   become: true
   serial: 1
   any_errors_fatal: true

@@ -4,11 +4,13 @@
 #   tsplay -i inventory.yaml secrets-encryption.yaml -e rotate=true
 # enable and rotate encrypt all Secrets again and restart the servers one at a time. After an interruption, the same command continues.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: kubeadm/unsupported.yaml
+
 - import_playbook: all-servers.yaml
   vars: { k3s_needs_all_servers: "<%= toBool(vars.enable ?? false) || toBool(vars.rotate ?? false) %>" }
 
 - name: Plan the steps
-  hosts: <%= server_group %>
+  hosts: <%= k3s_server_hosts %>
   become: true
   gather_facts: true
   any_errors_fatal: true
@@ -25,7 +27,7 @@
   vars: { k3s_encryption_pass: 3 }
 
 - name: Show the result
-  hosts: <%= server_group %>
+  hosts: <%= k3s_server_hosts %>
   become: true
   roles: [k3s_health]
   tasks:

@@ -1,8 +1,10 @@
 # Lists the etcd snapshots of k3s on the servers and, if a server answers, in S3.
 # restore.yaml -e snapshot=NAME restores one.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: kubeadm/unsupported.yaml
+
 - name: Snapshots
-  hosts: <%= server_group %>
+  hosts: <%= k3s_server_hosts %>
   become: true
   gather_facts: true
   roles: [k3s_health]

@@ -1,15 +1,17 @@
 # Starts k3s on all servers at the same time, because etcd needs a majority of its members, then on agents.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: kubeadm/unsupported.yaml
+
 - import_playbook: pools.yaml
 
 - name: Start the servers
-  hosts: <%= server_group %>
+  hosts: <%= k3s_server_hosts %>
   become: true
   gather_facts: true
   roles: [{ role: k3s_power, power: started }]
 
 - name: Check which servers answer
-  hosts: <%= server_group %>
+  hosts: <%= k3s_server_hosts %>
   become: true
   roles: [k3s_health]
 

@@ -2,6 +2,8 @@
 #   -e status_file=FILE   also write the status as JSON
 #   -e strict=true        fail if there is a problem
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: kubeadm/kubespray.yaml
+
 - import_playbook: pools.yaml
 
 - name: Show the status

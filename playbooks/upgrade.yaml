@@ -4,8 +4,12 @@
 # failure or an interruption, the same command continues. Before the first change, a snapshot and the token are saved in
 # server/tsplay of the data directory.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: kubeadm/kubespray.yaml
+
+- import_playbook: kubeadm/check.yaml
+
 - name: Check the inventory
-  hosts: <%= kube_hosts %>
+  hosts: <%= k3s_hosts %>
   gather_facts: false
   any_errors_fatal: true
   tasks:
@@ -18,7 +22,7 @@
 - import_playbook: pools.yaml
 
 - name: Find the hosts that have k3s
-  hosts: <%= kube_hosts %>
+  hosts: <%= k3s_hosts %>
   become: true
   gather_facts: true
   any_errors_fatal: true
@@ -28,7 +32,7 @@
       when: facts.k3s.role === null
 
 - name: Check the upgrade and bring the release to every node
-  hosts: <%= kube_hosts %>
+  hosts: <%= k3s_hosts %>
   become: true
   any_errors_fatal: true
   pre_tasks:
@@ -39,3 +43,5 @@
   roles: [k3s_upgrade, k3s_binary]
 
 - import_playbook: rollout.yaml
+
+- import_playbook: kubeadm/upgrade.yaml

@@ -2,8 +2,10 @@
 #   tsplay -i inventory.yaml verify.yaml
 # Fails with exit code 2 and names the nodes with a problem. The test pods are always deleted.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: kubeadm/kubespray.yaml
+
 - name: Test the cluster
-  hosts: <%= server_group %>
+  hosts: <%= k3s_server_hosts %>
   become: true
   gather_facts: true
   gather_subset: [min]
@@ -18,3 +20,5 @@
     - name: Test the network
       include_role: { name: kube_verify }
       when: inventory_hostname === k3s_answering[0]
+
+- import_playbook: kubeadm/verify.yaml

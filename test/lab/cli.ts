@@ -16,7 +16,7 @@ import {
 import { labDir } from './paths.js'
 
 const USAGE = `usage: npm run lab -- COMMAND
-  up [--nodes N] [--servers N] [--busybox N] [--debian 11|12|13] [--k3s FOLDER|VERSION]
+  up [--nodes N] [--servers N] [--busybox N] [--debian 11|12|13] [--k3s FOLDER|VERSION | --kubeadm]
                         bring hosts up (default: 3 servers, 2 agents); running ones stay
   down                  take everything down; the image is kept
   status                the hosts, and which of them run
@@ -37,13 +37,21 @@ const sizeOf = (args: string[]): LabSize => {
   const text = { type: 'string' } as const
   const { values } = parseArgs({
     args,
-    options: { nodes: text, servers: text, busybox: text, k3s: text, debian: text },
+    options: {
+      nodes: text,
+      servers: text,
+      busybox: text,
+      k3s: text,
+      debian: text,
+      kubeadm: { type: 'boolean' },
+    },
   })
   return {
     nodes: number(values.nodes, 'nodes'),
     servers: number(values.servers, 'servers'),
     busybox: number(values.busybox, 'busybox'),
     k3s: values.k3s,
+    kubeadm: values.kubeadm,
     debian: values.debian === undefined ? undefined : debianOf(values.debian),
   }
 }

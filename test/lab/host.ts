@@ -41,7 +41,7 @@ const prepare = async (dir: string, state: LabState, host: HostRecord): Promise<
   if (currentMounts(files.merged).length === 0) await mountOverlay(host.image, files)
   if (host.kubelet) await mountDisk(dir, host.name)
   if (existsSync(files.seeded)) return
-  await seedHost(dir, host, state.subnet)
+  await seedHost(dir, host, state)
   writeFileSync(files.seeded, '')
 }
 

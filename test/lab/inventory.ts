@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { kubeadmVariables } from './kubeadm/settings.js'
 import { labFiles } from './paths.js'
 import type { HostRecord, LabState } from './state.js'
 
@@ -12,9 +13,9 @@ const KUBELET_ON_V1 = ['server_config_yaml', 'agent_config_yaml'].map((name): [s
 ])
 
 /** A JSON string is a YAML scalar that no YAML version reads as anything but that string. */
-const quoted = (value: string | number | boolean): string => JSON.stringify(value)
+const quoted = (value: unknown): string => JSON.stringify(value)
 
-const lines = (indent: number, entries: [string, string | number | boolean][]): string[] =>
+const lines = (indent: number, entries: [string, unknown][]): string[] =>
   entries.map(([key, value]) => `${' '.repeat(indent)}${key}: ${quoted(value)}`)
 
 const hostsOf = (indent: number, hosts: HostRecord[]): string[] => {
@@ -40,10 +41,10 @@ export const renderInventory = (dir: string, state: LabState, cgroupV1 = hasCgro
   ]
   const version = state.k3s?.versions[0] ?? K3S_VERSION
   const isHere = !state.k3s || state.k3s.folder !== undefined
-  const cluster: [string, string | boolean][] = [
+  const ofK3s = { k3s_version: version, ...(isHere ? { airgap_dir: join(k3s, version) } : {}) }
+  const cluster: [string, unknown][] = [
     ['ansible_become', true],
-    ['k3s_version', version],
-    ...(isHere ? [['airgap_dir', join(k3s, version)] as [string, string]] : []),
+    ...Object.entries(state.kubeadm ? kubeadmVariables(state) : ofK3s),
     ['cluster_context', 'tsplay-lab'],
     ...(state.k3s && cgroupV1 ? KUBELET_ON_V1 : []),
   ]

@@ -5,8 +5,9 @@ import { LabError } from './errors.js'
 import { bootHost, stopHost, wipeHost } from './host.js'
 import { type Debian, debianOf, systemdImage } from './image.js'
 import { renderInventory } from './inventory.js'
-import { type K3sReleases, linkReleases, oldestFirst, parseK3s } from './k3s-releases.js'
+import { linkReleases, oldestFirst, parseK3s } from './k3s-releases.js'
 import { ensureLabKey, writeKnownHosts } from './keys.js'
+import { kubeadmFolder, kubeadmReleases, kubeadmSource } from './kubeadm/releases.js'
 import { isTaken, withLock } from './lock.js'
 import { removeTree } from './mounts.js'
 import { claimNetwork, networkDown, networkUp, refuseForeignBridge } from './network.js'
@@ -68,8 +69,9 @@ export const labUp = async (size: LabSize = {}, say: Say = silent, dir = labDir(
   const { busybox } = counts(size)
   const wanted = size.k3s ?? process.env.TSPLAY_LAB_K3S
   const k3s = wanted ? parseK3s(wanted) : undefined
-  const debian = size.debian ?? debianOf()
+  const debian = size.debian ?? (size.kubeadm ? 13 : debianOf())
   await ensureRequirements(say)
+  const kubeadm = size.kubeadm ? await kubeadmPrograms(say) : undefined
   return locked(dir, async () => {
     const before = readState(dir)
     refuseForeignBridge(dir, before)
@@ -78,22 +80,25 @@ export const labUp = async (size: LabSize = {}, say: Say = silent, dir = labDir(
       busybox: busybox > 0 ? await busyboxImage() : '',
     }
     const claimed = before ?? (await claimNetwork(dir))
-    const state = k3s ? withK3s(dir, claimed, k3s) : claimed
+    const state = k3s || kubeadm ? withKubernetes(dir, claimed, kubeadm ? { kubeadm } : { k3s }) : claimed
     await networkUp(dir, state)
     await ensureLabKey(dir)
     const hosts = [...state.hosts, ...hostsToMake(dir, state, { ...size, debian }, images)]
     await bootAll(dir, state, hosts).finally(() => writeFiles(dir))
     linkReleases(state.k3s, labFiles(dir).k3s)
-    if (!state.k3s) await buildStandIns(dir, say)
+    if (!state.k3s && !state.kubeadm) await buildStandIns(dir, say)
     return openLab(dir)
   })
 }
 
-/** @throws LabError when there are hosts in which the real k3s cannot run */
-const withK3s = (dir: string, state: LabState, k3s: K3sReleases): LabState => {
+const kubeadmPrograms = async (say: Say): Promise<LabState['kubeadm']> =>
+  (await kubeadmSource()) === 'download' ? {} : { folder: await kubeadmFolder(kubeadmReleases[0], say) }
+
+/** @throws LabError when there are hosts in which no real kubelet can run */
+const withKubernetes = (dir: string, state: LabState, real: Pick<LabState, 'k3s' | 'kubeadm'>): LabState => {
   if (state.hosts.some(({ kind, kubelet }) => kind !== 'busybox' && !kubelet))
     throw new LabError('the hosts of this lab were made for stand-ins of k3s: `npm run lab -- down` first')
-  const changed = { ...state, k3s }
+  const changed = { ...state, ...real }
   writeState(dir, changed)
   return changed
 }

@@ -13,6 +13,8 @@ export interface LabSize {
   servers?: number | undefined
   busybox?: number | undefined
   k3s?: string | undefined
+  /** Hosts and an inventory for kubeadm. */
+  kubeadm?: boolean | undefined
   /** The release of Debian that new hosts have (default: TSPLAY_LAB_DEBIAN, else 12). */
   debian?: Debian | undefined
 }
@@ -68,6 +70,6 @@ const newHost = (
     machine: `${state.bridge}-${HOST_NAMES[kind][0]}${nth}`,
     merged: hostFiles(dir, name).merged,
     image: kind === 'busybox' ? images.busybox : images.systemd,
-    ...(state.k3s && kind !== 'busybox' ? { kubelet: true } : {}),
+    ...((state.k3s || state.kubeadm) && kind !== 'busybox' ? { kubelet: true } : {}),
   }
 }

@@ -12,16 +12,21 @@ import {
 } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { BOX_ADDRESS, BOX_KEY } from './busybox.js'
+import { containerdConfig } from './kubeadm/settings.js'
 import { seedKubelet } from './kubelet.js'
 import { hostFiles, labFiles } from './paths.js'
 import { run } from './run.js'
-import type { HostRecord } from './state.js'
+import type { HostRecord, LabState } from './state.js'
 
 const LOCAL_CAS = '/usr/local/share/ca-certificates'
 const CA_BUNDLE = 'etc/ssl/certs/ca-certificates.crt'
 
 /** Writes what makes a host itself into its mounted, not yet booted file system. */
-export const seedHost = async (dir: string, host: HostRecord, subnet: string): Promise<void> => {
+export const seedHost = async (
+  dir: string,
+  host: HostRecord,
+  { subnet, kubeadm }: LabState,
+): Promise<void> => {
   const { keys } = hostFiles(dir, host.name)
   put(host, 'etc/hostname', `${host.name}\n`)
   put(host, 'etc/hosts', `127.0.0.1 localhost\n::1 localhost\n127.0.1.1 ${host.name}\n`)
@@ -39,6 +44,8 @@ export const seedHost = async (dir: string, host: HostRecord, subnet: string): P
   for (const name of readdirSync(keys)) copyKey(join(keys, name), join(host.merged, 'etc/ssh', name))
   trustLocalCas(host)
   if (host.kubelet) seedKubelet(host.merged)
+  const containerd = kubeadm && containerdConfig()
+  if (containerd) put(host, 'etc/containerd/config.toml', containerd)
   // Translations of what packages are for are a fourth of the work of each update, and nobody reads them.
   put(host, 'etc/apt/apt.conf.d/90lab', `Acquire::Languages "none";\n${await aptConnection()}`)
   const generators = join(host.merged, 'etc/systemd/system-generators')

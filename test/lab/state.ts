@@ -31,7 +31,8 @@ const labState = z.object({
   subnet: z.string(),
   /** iptables rules: table, chain, and the rule itself. */
   rules: z.array(z.object({ table: z.string(), chain: z.string(), rule: z.array(z.string()) })),
-  /** The k3s token of this lab's cluster. */
+  /** Whether the inventory is for kubeadm, and its `airgap_dir`; without one, the hosts download. */
+  kubeadm: z.object({ folder: z.string().optional() }).optional(),
   /** The releases of the real k3s that it runs; without them, stand-ins. */
   k3s: z.object({ versions: z.array(z.string()).min(1), folder: z.string().optional() }).optional(),
   hosts: z.array(hostRecord),

@@ -1,5 +1,5 @@
 import { ipVersion } from 'tsplay/kit'
-import type { FirewallLine } from './open-ports.js'
+import { type FirewallLine, vrrp } from './open-ports.js'
 import type { AllowedSource } from './sources.js'
 
 /** A rich rule of firewalld that accepts. */
@@ -28,7 +28,7 @@ export function richRules(table: readonly FirewallLine[], networks: readonly str
       line.ports.map((each): RichRule => {
         const [port = '', protocol = ''] = each.split('/')
         const source = from === 'any' ? {} : { family: familyOf(from), source: from }
-        return { ...none, ...source, port, protocol }
+        return each === vrrp ? { ...none, ...source, protocol: vrrp } : { ...none, ...source, port, protocol }
       }),
     ),
   )
@@ -53,6 +53,7 @@ const richText = (rule: RichRule): string =>
     ...(rule.source ? [`source address="${rule.source}"`] : []),
     ...(rule.destination ? [`destination address="${rule.destination}"`] : []),
     ...(rule.port ? [`port port="${rule.port}" protocol="${rule.protocol}"`] : []),
+    ...(rule.protocol && !rule.port ? [`protocol value="${rule.protocol}"`] : []),
     'accept',
   ].join(' ')
 

@@ -1,5 +1,5 @@
 import { cidrContains, ipVersion } from 'tsplay/kit'
-import type { FirewallLine } from './open-ports.js'
+import { type FirewallLine, vrrp } from './open-ports.js'
 import type { AllowedSource } from './sources.js'
 
 export interface NftRule {
@@ -81,6 +81,7 @@ function sourceSet(from: readonly string[], version: 4 | 6): string {
 }
 
 function portSets({ ports }: FirewallLine): readonly string[] {
+  if (ports.includes(vrrp)) return ['meta l4proto 112']
   return ['tcp', 'udp'].flatMap((protocol) => {
     const own = ports.filter((port) => port.endsWith(`/${protocol}`)).map((port) => port.split('/')[0])
     return own.length === 0 ? [] : [`${protocol} dport { ${own.join(', ')} }`]

@@ -10,6 +10,8 @@ export interface FirewallRequest {
   readonly endpointPort: number
   /** Addresses of a load balancer in front of the servers. */
   readonly loadBalancers: readonly string[]
+  /** Whether the servers share a virtual address. */
+  readonly vrrp?: boolean
   readonly apiFrom: readonly string[]
   readonly nodePortsFrom: readonly string[]
   /** `service-node-port-range` */
@@ -31,6 +33,9 @@ export interface FirewallLine {
   /** Other sources are blocked, even if the host has no other filter. */
   readonly exclusive: boolean
 }
+
+/** In the ports of a line: the IP protocol of keepalived, which has no ports. */
+export const vrrp = 'vrrp'
 
 /** The ports of etcd, which only servers are allowed to. */
 const etcd = '2379-2380'
@@ -63,11 +68,16 @@ export function firewallTable(request: FirewallRequest): readonly FirewallLine[]
     const ports = [...new Set<string>([...own.map(({ port }) => port), ...(more[name] ?? [])])]
     return { name, ports, from: [...new Set(from.map(withoutFullPrefix))], exclusive: true }
   })
-  const open = (name: string, from: readonly string[], ...ports: readonly Port[]): FirewallLine[] =>
+  const open = (
+    name: string,
+    from: readonly string[],
+    ...ports: readonly (Port | typeof vrrp)[]
+  ): FirewallLine[] =>
     from.length === 0 ? [] : [{ name, ports, from: from.map(withoutFullPrefix), exclusive: false }]
   const range = request.nodePortRange as `${number}-${number}`
   return [
     ...between,
+    ...open('vrrp', request.vrrp && node.server ? [...new Set(servers)] : [], vrrp),
     ...open('node-ports', request.nodePortsFrom, `${range}/tcp`, `${range}/udp`),
     ...open('web', request.webFrom, '80/tcp', '443/tcp'),
   ]

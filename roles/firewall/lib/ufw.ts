@@ -1,4 +1,4 @@
-import type { FirewallLine } from './open-ports.js'
+import { type FirewallLine, vrrp } from './open-ports.js'
 import type { AllowedSource } from './sources.js'
 
 /** A rule as module `ufw` reports it. */
@@ -53,7 +53,8 @@ function grouped(table: readonly FirewallLine[]): readonly Allow[] {
   for (const line of table)
     for (const from of line.from)
       for (const each of line.ports) {
-        const [port = '', proto = ''] = each.split('/')
+        // ufw before 0.36.2 has no name for VRRP, so the servers allow each other everything.
+        const [port = '', proto = ''] = each === vrrp ? ['any', 'any'] : each.split('/')
         const key = `${from} ${proto}`
         const rule = rules.get(key) ?? { from, proto, ports: [] }
         rule.ports.push(port.replace('-', ':'))

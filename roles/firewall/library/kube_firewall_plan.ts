@@ -32,6 +32,7 @@ const cluster = z.strictObject({
   networks: texts.describe('Networks of pods and services.'),
   endpoint_port: port.describe('Port of `api_endpoint`.'),
   load_balancers: texts.default([]).describe('Addresses of load balancers in front of the servers.'),
+  vrrp: bool.default(false).describe('Whether the servers share a virtual address.'),
   api_from: sources.describe('Addresses and networks that may use the API, or `any`.'),
   node_ports_from: sources.describe(
     'Addresses and networks that may use the node ports of Services, or `any`.',
@@ -120,6 +121,7 @@ function requestOf(given: z.output<typeof cluster>): Omit<FirewallRequest, 'allo
     clusterNetworks: given.networks,
     endpointPort: given.endpoint_port,
     loadBalancers: given.load_balancers,
+    vrrp: given.vrrp,
     apiFrom: given.api_from,
     nodePortsFrom: given.node_ports_from,
     nodePortRange: given.node_port_range,

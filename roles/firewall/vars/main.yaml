@@ -38,6 +38,7 @@ firewall_cluster:
   networks: <%= [...kube_networks.pods, ...kube_networks.services].map(cidr => cidr.trim()) %>
   endpoint_port: <%= api_port %>
   load_balancers: <%= firewall_balancers %>
+  vrrp: <%= api_vip !== null %>
   api_from: <%= firewall_api_from %>
   node_ports_from: <%= firewall_node_ports_from %>
   node_port_range: <%= kube_networks.node_ports %>

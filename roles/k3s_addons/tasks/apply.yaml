@@ -1,20 +1,20 @@
 # The record is extended first and reduced last, so an interrupted run forgets no object that it has applied.
 - name: Record the objects to apply
-  k8s_manifest: { definition: <%= k3s_addons_note %>, kubectl: <%= k3s_kubectl %>, timeout: <%= k3s_addons_timeout %> }
+  k8s_manifest: { definition: <%= k3s_addons_note %>, kubectl: <%= kube_kubectl %>, timeout: <%= k3s_addons_timeout %> }
   vars: { k3s_addons_lines: "<%= [...k3s_addons.requested, ...k3s_addons.dropped] %>" }
   delegate_to: <%= k3s_addons_speaker %>
   run_once: true
   when: k3s_addons_lines.length > 0
 
 - name: Apply namespaces and kinds of objects
-  k8s_manifest: { definition: <%= k3s_addons.batches.bases %>, kubectl: <%= k3s_kubectl %>, timeout: <%= k3s_addons_timeout %> }
+  k8s_manifest: { definition: <%= k3s_addons.batches.bases %>, kubectl: <%= kube_kubectl %>, timeout: <%= k3s_addons_timeout %> }
   when: k3s_addons.bases.length > 0
   delegate_to: <%= k3s_addons_speaker %>
   run_once: true
 
 # The API needs a moment to know a new kind, and k3s to create its own. An object that it calls invalid stays so.
 - name: Apply objects
-  k8s_manifest: { definition: <%= k3s_addons.batches.others %>, kubectl: <%= k3s_kubectl %>, timeout: <%= k3s_addons_timeout %> }
+  k8s_manifest: { definition: <%= k3s_addons.batches.others %>, kubectl: <%= kube_kubectl %>, timeout: <%= k3s_addons_timeout %> }
   when: k3s_addons.others.length > 0
   delegate_to: <%= k3s_addons_speaker %>
   run_once: true
@@ -27,7 +27,7 @@
   k8s_manifest:
     definition: <%= k3s_addons.deleted %>
     state: absent
-    kubectl: <%= k3s_kubectl %>
+    kubectl: <%= kube_kubectl %>
     timeout: <%= k3s_addons_timeout %>
   delegate_to: <%= k3s_addons_speaker %>
   run_once: true
@@ -43,7 +43,7 @@
   k8s_manifest:
     definition: <%= k3s_addons_note %>
     state: "<%= k3s_addons_lines.length > 0 ? 'present' : 'absent' %>"
-    kubectl: <%= k3s_kubectl %>
+    kubectl: <%= kube_kubectl %>
     timeout: <%= k3s_addons_timeout %>
   vars: { k3s_addons_lines: <%= k3s_addons.requested %> }
   delegate_to: <%= k3s_addons_speaker %>

@@ -26,7 +26,7 @@
 
 - name: Read what earlier runs have applied
   command:
-    argv: [<%= k3s_binary_path %>, kubectl, get, configmap, tsplay-addons, -n, kube-system, -o, json, --ignore-not-found]
+    argv: <%= [...kube_kubectl_argv, 'get', 'configmap', 'tsplay-addons', '-n', 'kube-system', '-o', 'json', '--ignore-not-found'] %>
   delegate_to: <%= k3s_addons_speaker %>
   run_once: true
   changed_when: false

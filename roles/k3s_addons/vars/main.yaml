@@ -9,8 +9,10 @@ k3s_addons_unclear: <%= k3sUnclearManifests({ k3s_addons_sources }) %>
 k3s_addons_remote: <%= k3s_addons_sources.filter(item => item.url !== undefined) %>
 k3s_addons_altered: >-
   <%= k3sAlteredManifests({ k3s_addons_fetched: vars.k3s_addons_fetched }) %>
+# Where relative paths of manifests start.
+k3s_addons_dir: <%= playbook_dir %>
 k3s_addons_texts: >-
-  <%= k3sManifestTexts({ k3s_addons_sources, playbook_dir, k3s_addons_fetched: vars.k3s_addons_fetched }) %>
+  <%= k3sManifestTexts({ k3s_addons_sources, playbook_dir: k3s_addons_dir, k3s_addons_fetched: vars.k3s_addons_fetched }) %>
 # A file may have many documents, and lists of objects.
 k3s_addons_manifests: <%= k3sManifests({ k3s_addons_sources, k3s_addons_texts }) %>
 

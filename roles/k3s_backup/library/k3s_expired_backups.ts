@@ -1,6 +1,6 @@
 import { defineControl, z } from 'tsplay'
 import { int, text } from 'tsplay/kit'
-import { expiredBackups } from '../lib/backups.js'
+import { expiredBackups } from 'tsplay/roles/kube_cluster/lib/backups.js'
 
 export const k3sExpiredBackupsModule = defineControl({
   name: 'k3s_expired_backups',

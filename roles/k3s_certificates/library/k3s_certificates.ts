@@ -1,7 +1,8 @@
 import { defineControl, z } from 'tsplay'
 import { bool, int, text } from 'tsplay/kit'
+import { firstToExpire } from 'tsplay/roles/kube_cluster/lib/certificates.js'
 import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
-import { type CertificateExpiry, certificateExpiry, firstToExpire } from '../lib/certificates.js'
+import { type CertificateExpiry, certificateExpiry } from '../lib/certificates.js'
 
 const heading = ['HOST', 'CERTIFICATE', 'EXPIRES', 'DAYS', 'STATE']
 

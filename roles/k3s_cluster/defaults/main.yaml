@@ -40,4 +40,3 @@ k3s_kube_proxy: true
 k3s_upgrade_rollback: false
 k3s_upgrade_snapshot: true
 k3s_upgrade_fetch: null
-k3s_agents_at_once: 25%

@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
+import { largestBatch } from 'tsplay/roles/kube_cluster/lib/batches.js'
 import type { Hosts, HostVars, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { largestBatch } from '../lib/batches.js'
 import type { HostFacts } from '../lib/types.js'
 
 /** Servers in upgrade order: etcd-only servers first, control-plane-only servers last. */

@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import { helperText } from 'tsplay/kit'
-import { serverUrl } from '../lib/address.js'
-import { agentsAtOnce, batchSizes } from '../lib/batches.js'
+import { serverUrl } from 'tsplay/roles/kube_cluster/lib/address.js'
+import { agentsAtOnce, batchSizes } from 'tsplay/roles/kube_cluster/lib/batches.js'
 import { oneLine, readFlags } from '../lib/flags.js'
 import { withNoProxy } from '../lib/no-proxy.js'
 

@@ -44,4 +44,3 @@ argument_specs:
       k3s_upgrade_rollback: { type: bool, default: false, description: 'Whether a node returns to its previous release if the new one does not start.' }
       k3s_upgrade_snapshot: { type: bool, default: true, description: 'Save the data before an upgrade, and refuse the upgrade if that is not possible.' }
       k3s_upgrade_fetch: { type: path, description: 'Directory on the controller to copy the snapshot and the token to before an upgrade.' }
-      k3s_agents_at_once: { type: raw, default: 25%, description: 'Maximum number of running agents to restart at the same time: a number or a percentage.' }

@@ -1,5 +1,5 @@
 - name: Read the kubeconfig of the server
-  slurp: { src: <%= k3s_config_dir %>/k3s.yaml }
+  slurp: { src: <%= kube_paths.kubeconfig %> }
   no_log: true
   failed_when: k3s_admin_file.failed && !ansible_check_mode
   register: k3s_admin_file

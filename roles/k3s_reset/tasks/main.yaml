@@ -1,5 +1,12 @@
 - import_tasks: switches.yaml
 
+- name: Refuse a host of another distribution
+  fail: { msg: "this host has <%= kube_other_distribution %>, so it is not reset: set distribution in the inventory" }
+  when: kube_other_distribution !== null
+
+- include_role: { name: api_vip, tasks_from: remove }
+  when: facts.api_vip === true
+
 - name: Look for k3s on the host
   script: host.sh look <%= k3s_reset_arguments %>
   check_mode: false

@@ -18,6 +18,7 @@ export const k3sServerConfig = pure(
     k3s_disabled: readonly string[]
     k3s_apiserver_args: readonly string[]
     api_endpoint: string
+    api_vip?: string | null
     k3s_user_config: Settings
   }) => {
     const { k3s_joins: joins, k3s_disabled: disable, k3s_apiserver_args: args } = input
@@ -29,7 +30,15 @@ export const k3sServerConfig = pure(
       input.k3s_node_config,
       when(disable.length > 0, { disable }),
       when(args.length > 0, { 'kube-apiserver-arg': args }),
-      { 'tls-san': [...new Set([input.api_endpoint, ...listOf(input.k3s_user_config['tls-san'])])] },
+      {
+        'tls-san': [
+          ...new Set([
+            input.api_endpoint,
+            ...listOf(input.api_vip),
+            ...listOf(input.k3s_user_config['tls-san']),
+          ]),
+        ],
+      },
     )
   },
 )

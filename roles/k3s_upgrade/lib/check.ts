@@ -3,11 +3,11 @@ import {
   switchProblem,
 } from 'tsplay/roles/k3s_secrets_encryption/lib/secrets-encryption.js'
 import type { Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
+import { type NodeRelease, skewProblems } from 'tsplay/roles/kube_cluster/lib/version-skew.js'
 import { changesEtcd, etcdProblem } from './etcd.js'
 import { encryptsSecrets, type SettingsCheck, settingsProblems } from './matching-settings.js'
 import { notesOn, type Upgrade } from './notes.js'
 import { type Place, placeProblems } from './place.js'
-import { type NodeRelease, skewProblems } from './version-skew.js'
 
 export interface NodeChange extends Omit<Upgrade, 'to'> {
   readonly name: string

@@ -1,4 +1,4 @@
-import { versionCompare } from 'tsplay/kit'
+import { minorOfEtcd, missedEtcdStep } from 'tsplay/roles/kube_cluster/lib/etcd.js'
 import { isOlder, type Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
 
 /** The etcd in releases of k3s, from each release on. Only versions that restrict upgrades are listed. */
@@ -12,30 +12,12 @@ const embedded: readonly (readonly [since: Release, etcd: string])[] = [
   ['v1.32.11+k3s3', '3.5.26'],
 ]
 
-/**
- * From which etcd a minor can be reached, and the k3s release to go through.
- * https://etcd.io/blog/2025/zombie_members_upgrade/ and https://etcd.io/docs/v3.7/upgrades/upgrade_3_7/
- */
-const steps = [
-  {
-    to: '3.6',
-    from: '3.5.26',
-    through: 'v1.33.10+k3s1',
-    risk: 'members that were removed long ago can come back, and the cluster loses its majority',
-  },
-  {
-    to: '3.7',
-    from: '3.6.11',
-    through: 'v1.36.4+k3s1',
-    risk: 'servers with the old and the new etcd cannot work together',
-  },
-] as const
+/** The release of k3s to go through, by the minor of etcd to reach. */
+const through = { '3.6': 'v1.33.10+k3s1', '3.7': 'v1.36.4+k3s1' } as const
 
 /** The version of etcd in a release of k3s; releases older than the table count as 3.5.0. */
 export const etcdOf = (release: Release): string =>
   embedded.find(([since]) => !isOlder(release, since))?.[1] ?? '3.5.0'
-
-const minorOfEtcd = (version: string): string => version.split('.').slice(0, 2).join('.')
 
 /** Whether two releases have etcd of different minors: data of the newer one cannot be read by the older. */
 export const changesEtcd = (from: Release, to: Release): boolean =>
@@ -44,12 +26,10 @@ export const changesEtcd = (from: Release, to: Release): boolean =>
 /** Why etcd's data does not survive an upgrade of k3s in one step, and the release to go through; undefined: it does. */
 export function etcdProblem(from: Release, to: Release): string | undefined {
   const [old, next] = [etcdOf(from), etcdOf(to)]
-  const missed = steps.find(
-    (step) => versionCompare(old, step.from) < 0 && versionCompare(next, `${step.to}.0`) >= 0,
-  )
+  const missed = missedEtcdStep(old, next)
   return (
     missed &&
     `${to} has etcd ${minorOfEtcd(next)}. Upgrading to it needs etcd ${missed.from} or later, but ${from} has ${old}: ` +
-      `${missed.risk}. Upgrade all servers to ${missed.through} first`
+      `${missed.risk}. Upgrade all servers to ${through[missed.to]} first`
   )
 }

@@ -1,9 +1,10 @@
 # Settings of every distribution. The names that begin with k3s_ are older than this role.
 server_group: server
 agent_group: agent
-api_endpoint: <%= vars[kube_distribution + '_default_endpoint'] %>
-api_port: 6443
-cluster_context: k3s-ansible
+api_vip: null
+api_endpoint: <%= api_vip ?? vars[kube_distribution + '_default_endpoint'] %>
+api_port: "<%= api_vip === null ? vars[kube_distribution + '_default_port'] : 8443 %>"
+cluster_context: <%= vars[kube_distribution + '_default_name'] %>
 container_runtime: <%= vars[kube_distribution + '_runtime_default'] %>
 cgroup_driver: auto
 
@@ -15,6 +16,7 @@ k3s_zone: null
 k3s_region: null
 k3s_pool_sizes: {}
 
+k3s_agents_at_once: 25%
 k3s_upgrade_drain: auto
 k3s_drain: {}
 k3s_before_node: null

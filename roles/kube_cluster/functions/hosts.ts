@@ -1,4 +1,5 @@
 import { pure } from 'tsplay'
+import { serverUrl } from '../lib/address.js'
 import type { Hosts, HostVars, Installed } from '../lib/types.js'
 
 /** Other servers that this run has seen running. */
@@ -15,4 +16,8 @@ export const kubeRunningServers = pure(
       const { role, service } = input.hostvars[host]!.facts[input.kube_distribution]!
       return role === 'server' && service === 'active'
     }),
+)
+
+export const kubeUrl = pure((input: { api_endpoint: string; api_port: number }) =>
+  serverUrl(String(input.api_endpoint), input.api_port),
 )

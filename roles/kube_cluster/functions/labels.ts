@@ -47,6 +47,23 @@ const isCondition = ({ key }: Taint): boolean => /^node(\.cloudprovider)?\.kuber
 
 const asText = ({ key, value, effect }: Taint): string => `${key}${value ? `=${value}` : ''}:${effect}`
 
+/** All taints of a node, with those of its distribution; null if they are not managed. */
+export const kubeWantedTaints = pure(
+  (input: {
+    k3s_node_taints: readonly string[] | null
+    kube_own_taints: Readonly<Record<string, boolean>>
+    kube_listed_nodes?: readonly Pick<NodeObject, 'metadata' | 'spec'>[]
+    kube_node_name?: string
+  }) => {
+    const { k3s_node_taints: listed, kube_own_taints: own } = input
+    if (Object.keys(own).length === 0) return listed
+    const node = input.kube_listed_nodes?.find(({ metadata }) => metadata.name === input.kube_node_name)
+    const present = (node?.spec?.taints ?? []).filter((taint) => !isCondition(taint)).map(asText)
+    const others = listed ?? present.filter((taint) => own[taint] !== false)
+    return [...new Set([...others, ...Object.keys(own).filter((taint) => own[taint])])]
+  },
+)
+
 /** How a node differs from the inventory. One that an interrupted upgrade has left cordoned becomes schedulable. */
 export const kubeNodeChanges = pure(
   (input: {

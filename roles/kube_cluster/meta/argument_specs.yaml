@@ -2,12 +2,14 @@ argument_specs:
   main:
     short_description: Variables that all distributions share. It has no tasks.
     options:
+      distribution: { type: raw, description: 'kubeadm for a kubeadm cluster. With any other value, or none, the cluster is k3s.' }
       server_group: { type: str, default: server, description: The group of the servers. }
       agent_group: { type: str, default: agent, description: The group of the agents. }
-      api_endpoint: { type: str, description: "The address where nodes reach the API: a load balancer, a virtual address or a server. Default is the first server with an API." }
-      api_port: { type: int, default: 6443, description: The port of api_endpoint. }
-      cluster_context: { type: str, default: k3s-ansible, description: 'The name of the cluster, also in kubeconfig.' }
-      container_runtime: { type: str, choices: [k3s, docker, containerd, crio], description: 'The container runtime. Default is the containerd of k3s, or docker if the configuration of k3s has `docker`.' }
+      api_vip: { type: str, description: 'A free IPv4 address in the subnet of the servers. One of them holds it, and balances the API between all.' }
+      api_endpoint: { type: str, description: "The address where nodes reach the API: a load balancer, a virtual address or a server. Default is api_vip, or the first server with an API." }
+      api_port: { type: int, description: 'The port of api_endpoint. Default: 6443, or 8443 with api_vip.' }
+      cluster_context: { type: str, description: 'The name of the cluster, also in kubeconfig. Default: k3s-ansible, or kubernetes with kubeadm.' }
+      container_runtime: { type: str, choices: [k3s, docker, containerd, crio], description: 'The container runtime. Default is the containerd of k3s, or docker if the configuration of k3s has `docker`; containerd with kubeadm.' }
       cgroup_driver: { type: str, default: auto, choices: [auto, systemd, cgroupfs], description: 'The cgroup driver of kubelet and container runtime. auto: the one in kubelet-arg, else systemd on hosts with systemd.' }
       k3s_node_ip: { type: str, description: 'The address of this node for the other nodes. Default: ansible_host, if it is an address of the host; otherwise the address of the default route.' }
       k3s_node_labels: { type: dict, default: {}, description: 'Labels of the node; null removes one. Other labels stay.' }
@@ -16,7 +18,8 @@ argument_specs:
       k3s_zone: { type: str, description: 'For a host: its zone, the value of k3s_zone_label.' }
       k3s_region: { type: str, description: 'For a host: its region, the value of the label topology.kubernetes.io/region.' }
       k3s_pool_sizes: { type: dict, default: {}, description: 'The number of nodes for groups of agents, by group. The other hosts of such a group are spare, and no playbook joins them.' }
-      k3s_upgrade_drain: { type: str, default: auto, choices: [auto, always, never], description: 'Whether a node is drained before its k3s is replaced. auto: when the minor version changes.' }
+      k3s_agents_at_once: { type: raw, default: 25%, description: 'Maximum number of running agents to restart at the same time: a number or a percentage.' }
+      k3s_upgrade_drain: { type: str, default: auto, choices: [auto, always, never], description: 'Whether a node is drained before it is upgraded. auto: when the minor version changes.' }
       k3s_drain: { type: dict, default: {}, description: 'Options of every drain: timeout (300 s), pod_selector, force, grace_period, disable_eviction and others of the module k8s_node.' }
       k3s_before_node: { type: path, description: 'Task file to run on a node before it is restarted, upgraded, rebooted or removed. Relative paths start in the directory of the inventory.' }
       k3s_after_node: { type: path, description: 'Task file to run on a node once it is Ready again, or has left the cluster.' }

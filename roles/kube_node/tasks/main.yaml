@@ -7,11 +7,13 @@
     name: <%= kube_node_name %>
     kubectl: <%= kube_kubectl %>
     labels: <%= kube_node_changes.labels %>
-    taints: <%= k3s_node_taints ?? omit %>
+    taints: <%= kube_taints ?? omit %>
     schedulable: "<%= kube_node_changes.schedulable ? true : omit %>"
   delegate_to: <%= kube_api_servers[0] %>
   vars:
-    kube_node_changes: <%= kubeNodeChanges({ kube_listed_nodes, kube_node_name, kube_wanted_labels, k3s_node_taints }) %>
+    kube_taints: <%= kubeWantedTaints({ k3s_node_taints, kube_own_taints, kube_listed_nodes, kube_node_name }) %>
+    kube_node_changes: >-
+      <%= kubeNodeChanges({ kube_listed_nodes, kube_node_name, kube_wanted_labels, k3s_node_taints: kube_taints }) %>
   when: kube_node_changes.differs
 
 - name: Show the nodes

@@ -58,6 +58,10 @@
       when: "!ansible_check_mode"
       run_once: true
 
+# Before the other servers close their firewalls to it.
+- include_role: { name: api_vip, tasks_from: remove }
+  when: kube_leaving_host_answers && kube_own_facts?.api_vip === true && kube_removed_names.includes(kube_leaving_node.name)
+
 - include_role: { name: kube_node, tasks_from: after }
   vars: { k3s_node_action: remove }
   when: k3s_after_node !== null && kube_leaving_host_answers && kube_removed_names.includes(kube_leaving_node.name)

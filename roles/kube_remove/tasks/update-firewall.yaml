@@ -7,3 +7,7 @@
     firewall_nodes: <%= kube_node_hosts %>
     firewall_gone: >-
       <%= kube_removed_nodes.flatMap(node => [...node.addresses, ...(node.host === null ? [] : [hostvars[node.host].ansible_host ?? node.host])]) %>
+
+- include_role: { name: api_vip }
+  vars: { api_vip_nodes: <%= kube_node_hosts %> }
+  when: kube_balancers.includes(inventory_hostname)

@@ -51,14 +51,14 @@ export interface ClusterItem {
 
 const roleLabel = 'node-role.kubernetes.io/'
 
-function nodeOf({ metadata, spec, status }: ClusterItem) {
+function nodeOf({ metadata, spec, status }: ClusterItem, voters: StatusRequest['voters']) {
   const condition = (type: string) => status?.conditions?.find((found) => found.type === type)?.status
   const votes = condition('EtcdIsVoter')
   return {
     name: metadata.name,
     addresses: (status?.addresses ?? []).map(({ address }) => address),
     ready: condition('Ready') === 'True',
-    voter: votes === undefined ? null : votes === 'True',
+    voter: votes === undefined ? (voters?.[metadata.name] ?? null) : votes === 'True',
     cordoned: spec?.unschedulable === true,
     version: status?.nodeInfo?.kubeletVersion ?? null,
     roles: Object.keys(metadata.labels ?? {})
@@ -163,6 +163,8 @@ export interface StatusRequest {
   readonly asked: boolean
   /** Members of etcd that are not nodes. */
   readonly agentless?: readonly { readonly learner: boolean; readonly healthy: boolean }[]
+  /** Whether each node votes in etcd, if its conditions do not tell. */
+  readonly voters?: Readonly<Record<string, boolean>>
   readonly minDays: number
   readonly now: Date
 }
@@ -170,7 +172,8 @@ export interface StatusRequest {
 /** The state of a cluster and its differences from the inventory. status.yaml writes it as JSON. */
 export function statusOf(request: StatusRequest) {
   const { cluster, items, asked, now } = request
-  const nodes = items?.filter(({ kind }) => kind === 'Node').map(nodeOf) ?? null
+  const nodes =
+    items?.filter(({ kind }) => kind === 'Node').map((item) => nodeOf(item, request.voters)) ?? null
   const hosts = request.hosts.map((view) => hostOf(view, nodes, request))
   const unlisted = (nodes ?? [])
     .filter((node) => findHost(node, request.others ?? []) === null)

@@ -44,6 +44,10 @@ export const kubeStatusModule = defineControl({
       .array(z.looseObject({ learner: bool, healthy: bool }))
       .default([])
       .describe('Members of etcd that are not nodes.'),
+    voters: z
+      .record(z.string(), bool)
+      .default({})
+      .describe('Whether each node votes in etcd, if its conditions do not tell.'),
     etcd: bool.default(false).describe('Whether the inventory describes a cluster with etcd.'),
     min_days: int.default(30).describe('Report certificates that expire within this number of days.'),
     database: bool.default(false).describe('Whether the cluster uses an external database.'),
@@ -61,6 +65,7 @@ export const kubeStatusModule = defineControl({
     min_days: minDays,
     database,
     agentless,
+    voters,
     etcd,
   }) {
     const items = said === null ? null : (JSON.parse(said) as { items: ClusterItem[] }).items
@@ -72,6 +77,7 @@ export const kubeStatusModule = defineControl({
       problems,
       items,
       agentless,
+      voters,
       asked,
       minDays,
       now: new Date(),

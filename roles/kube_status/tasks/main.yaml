@@ -32,10 +32,11 @@
     distribution: <%= kube_distribution %>
     hosts: <%= kube_status_hosts %>
     others: <%= kubeInventoryHosts({ kube_nodes, kube_servers, hostvars, kube_addresses }).filter(host => !ansible_play_hosts_all.includes(host.name)) %>
-    problems: <%= vars.kube_pools?.problems ?? [] %>
+    problems: <%= [...vars.kube_pools?.problems ?? [], ...kube_status_members.problems ?? []] %>
     said: <%= kube_status_said %>
     asked: <%= kube_servers.some(host => ansible_play_hosts_all.includes(host)) %>
     agentless: <%= kube_status_members.agentless ?? [] %>
+    voters: <%= kube_status_members.voters ?? {} %>
     etcd: <%= kube_has_etcd %>
     min_days: <%= min_days %>
     database: <%= kube_external_database %>

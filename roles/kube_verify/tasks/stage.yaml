@@ -2,7 +2,7 @@
   kube_verify:
     stage: <%= kube_verify_stage %>
     namespace: <%= k3s_verify_namespace %>
-    image: <%= k3s_verify_image ?? kube_test_image %>
+    image: <%= k3s_verify_image ?? vars.kube_test_image %>
     checks: <%= k3s_verify_checks %>
     domain: <%= kube_networks.domain %>
     ports: <%= kube_ports %>

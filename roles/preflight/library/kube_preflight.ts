@@ -28,6 +28,9 @@ const args = z.strictObject({
         .looseObject({
           role: text.nullable().describe('`server` or `agent`; null if not installed.'),
           service: text.nullable().describe('State of the service.'),
+          holds_ports: bool
+            .default(false)
+            .describe('Whether its ports stay in use while the service is stopped.'),
         })
         .describe('The facts of the distribution on the host.'),
       kubelet_args: texts.default([]).describe('`kubelet-arg`'),
@@ -94,7 +97,8 @@ export const kubePreflightModule = defineControl({
       ...clusterProblems(cluster),
       ...findingProblems(given.findings, {
         distribution: cluster.distribution,
-        starting: ['activating', 'reloading', 'deactivating'].includes(service ?? ''),
+        starting:
+          host.installed.holds_ports || ['activating', 'reloading', 'deactivating'].includes(service ?? ''),
         installed: Boolean(role),
         disk_mb: limits.disk_mb,
       }),

@@ -1,3 +1,10 @@
+- name: Refuse a host of another distribution
+  fail: { msg: "this host has <%= kube_other_distribution %>, but the inventory is for <%= kube_distribution %>: set distribution, or reset the host with its former inventory" }
+  when: kube_other_distribution !== null
+
+- include_role: { name: api_vip, tasks_from: check }
+  when: api_vip !== null && kube_api_servers.includes(inventory_hostname)
+
 - include_role: { name: kube_distribution, tasks_from: check }
 
 # A host whose service runs is only checked by its facts, which makes a second run fast.

@@ -23,7 +23,7 @@ preflight_peers: >-
   <%= preflight_other_hosts.map(host => ({ address: kube_addresses[host], ports: hostvars[host].kube_ports })) %>
 preflight_other_hosts: <%= preflight_open_hosts.filter(host => host !== inventory_hostname) %>
 # A load balancer answers once a server runs.
-preflight_balancer: <%= kube_endpoint_server === null && kube_running_servers.some(host => preflight_open_hosts.includes(host)) %>
+preflight_balancer: <%= api_vip === null && kube_endpoint_server === null && kube_running_servers.some(host => preflight_open_hosts.includes(host)) %>
 preflight_look_words:
   - <%= kube_data_dir %>
   - <%= String(preflight_connect_timeout) %>

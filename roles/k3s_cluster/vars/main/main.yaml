@@ -1,10 +1,13 @@
 # Derived: nothing here is meant to be set by people.
 
 # A server is no agent, whatever other groups it is in: kubespray's inventories list control planes among the nodes.
-k3s_agent_hosts: <%= (groups[agent_group] ?? []).filter(host => !(groups[server_group] ?? []).includes(host)) %>
+k3s_agent_hosts: "<%= kube_distribution === 'k3s' ? (groups[agent_group] ?? []).filter(host => !(groups[server_group] ?? []).includes(host)) : [] %>"
+# The patterns of plays that only k3s has. For another distribution, they are empty.
+k3s_hosts: "<%= kube_distribution === 'k3s' ? [server_group, ...k3s_agents] : [] %>"
+k3s_server_hosts: "<%= kube_distribution === 'k3s' ? server_group : [] %>"
 # The servers of -e lost=a,b, and all others: as a pattern, and in upgrade order.
 k3s_lost_servers: <%= String(vars.lost ?? '').split(',').map(host => host.trim()).filter(host => host !== '') %>
-k3s_remaining_servers: <%= [server_group, ...k3s_lost_servers.map(host => '!' + host)].join(':') %>
+k3s_remaining_servers: "<%= kube_distribution === 'k3s' ? [server_group, ...k3s_lost_servers.map(host => '!' + host)].join(':') : [] %>"
 k3s_surviving_servers: <%= k3s_servers.filter(host => !k3s_lost_servers.includes(host)) %>
 k3s_first_server: <%= k3s_servers[0] %>
 k3s_is_first_server: <%= inventory_hostname === k3s_first_server %>

@@ -1,6 +1,6 @@
 # The record of k3s, which the shared roles read as kube_NAME: roles/kube_cluster/vars/main/record.yaml explains each value.
 # Servers in upgrade order: etcd-only servers first, control-plane-only servers last.
-k3s_servers: <%= k3sServers({ groups, server_group, hostvars }) %>
+k3s_servers: "<%= kube_distribution === 'k3s' ? k3sServers({ groups, server_group, hostvars }) : [] %>"
 k3s_agents: <%= k3s_agent_hosts.filter(host => !kube_spare.includes(host)) %>
 # All hosts, including spare ones: the configuration of nodes must not change with the size of a pool.
 k3s_nodes: <%= unique([...k3s_servers, ...k3s_agent_hosts]) %>
@@ -14,6 +14,8 @@ k3s_is_node: <%= !(kube_is_server && (k3s_agentless || k3s_settings['disable-age
 k3s_node_name: >-
   <%= String(k3s_settings['node-name'] ?? facts.hostname).toLowerCase() %>
 k3s_default_endpoint: <%= vars.k3s_registration_address ?? vars.master_ip ?? kube_addresses[k3s_api_servers[0] ?? k3s_servers[0]] %>
+k3s_default_port: 6443
+k3s_default_name: k3s-ansible
 
 k3s_kubectl: <%= k3s_binary_path %> kubectl
 k3s_kubectl_argv: [<%= k3s_binary_path %>, kubectl]
@@ -28,6 +30,7 @@ k3s_paths:
   config_file: <%= k3s_config_dir %>/config.yaml
   bin: <%= k3s_bin_dir %>
   host_record: <%= k3s_host_record %>
+  kubeconfig: <%= k3s_config_dir %>/k3s.yaml
 k3s_data_dir: <%= k3s_settings['data-dir'] ?? '/var/lib/rancher/k3s' %>
 k3s_cni_dirs: { bin: '<%= k3s_data_dir %>/data/cni', conf: '<%= k3s_data_dir %>/agent/etc/cni/net.d' }
 
@@ -65,4 +68,5 @@ k3s_host_files:
 k3s_host_packages: "<%= vars.node_prep_is_selinux && !k3s_skips_selinux ? ['container-selinux', 'k3s-selinux'] : [] %>"
 
 k3s_own_labels: <%= k3s_servicelb_labels %>
+k3s_own_taints: {}
 k3s_node_list_current: <%= vars.kube_node_list?.rc === 0 && k3s_steady_hosts.length === ansible_play_hosts.length %>

@@ -8,6 +8,10 @@ kube_running_servers: <%= kubeRunningServers({ kube_distribution, kube_servers, 
 # Null where this run has not gathered them.
 kube_own_facts: >-
   <%= 'facts' in hostvars[inventory_hostname] ? hostvars[inventory_hostname].facts : null %>
+# Another distribution that is installed on this host, or null.
+kube_other_distribution: <%= ['k3s', 'kubeadm'].find(name => name !== kube_distribution && facts[name]?.role) ?? null %>
+# The servers that share api_vip.
+kube_balancers: "<%= hostvars[kube_servers[0] ?? '']?.api_vip ? kube_api_servers : [] %>"
 
 # The sizes of all pools, from k3s_pool_sizes of any host, and the hosts that playbooks/pools.yaml has found spare.
 kube_declared_sizes: <%= kubePoolSizes({ groups, hostvars, server_group, agent_group }) %>

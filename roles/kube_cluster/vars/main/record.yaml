@@ -1,6 +1,7 @@
 # The record of the cluster's distribution, which defines each of these as DISTRIBUTION_NAME. It is not one mapping, because some
 # values need facts or results of tasks, and a variable is evaluated only when it is read.
-kube_distribution: k3s
+# The first server decides, because the patterns of plays do not see the variables of groups. Inventories may use `distribution` for their own purposes.
+kube_distribution: "<%= hostvars[groups[server_group]?.[0] ?? '']?.distribution === 'kubeadm' ? 'kubeadm' : 'k3s' %>"
 
 # The servers in upgrade order, the agents without spare hosts, and all hosts including spare ones.
 kube_servers: <%= vars[kube_distribution + '_servers'] %>
@@ -28,7 +29,7 @@ kube_kubectl_host: <%= vars[kube_distribution + '_kubectl_host'] %>
 kube_unit: <%= vars[kube_distribution + '_unit'] %>
 kube_units: <%= vars[kube_distribution + '_units'] %>
 
-# { config, config_file, bin, host_record }. They need no facts.
+# { config, config_file, bin, host_record, kubeconfig }. They need no facts.
 kube_paths: <%= vars[kube_distribution + '_paths'] %>
 
 # The data directory, and { bin, conf } of the CNI plugins.
@@ -61,6 +62,9 @@ kube_host_packages: <%= vars[kube_distribution + '_host_packages'] %>
 
 # Labels that the distribution adds to those of the inventory.
 kube_own_labels: <%= vars[kube_distribution + '_own_labels'] %>
+
+# Taints that the distribution sets (true) or removes (false), whatever the inventory lists.
+kube_own_taints: <%= vars[kube_distribution + '_own_taints'] %>
 
 # Whether kube_node_list, a result of `kubectl get nodes -o json`, exists and is still valid.
 kube_node_list_current: <%= vars[kube_distribution + '_node_list_current'] %>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { expiredBackups } from '../../../../roles/k3s_backup/lib/backups.js'
+import { expiredBackups } from '../../../../roles/kube_cluster/lib/backups.js'
 
 const at = (day: number) => `2026-03-0${day}T040000Z`
 

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { certificateExpiry, firstToExpire } from '../../../../roles/k3s_certificates/lib/certificates.js'
+import { certificateExpiry } from '../../../../roles/k3s_certificates/lib/certificates.js'
+import { firstToExpire } from '../../../../roles/kube_cluster/lib/certificates.js'
 import { issue } from '../../../lab/k3s/src/pki/issue.js'
 
 const file = (path: string, days: number) => `== ${path}\n${issue({ commonName: 'x', days }).cert}`

@@ -4,8 +4,8 @@ import { type ChangeRequest, checkChange, type NodeChange } from '../../../../ro
 import { etcdOf, etcdProblem } from '../../../../roles/k3s_upgrade/lib/etcd.js'
 import { notesOn } from '../../../../roles/k3s_upgrade/lib/notes.js'
 import { rollbackProblem } from '../../../../roles/k3s_upgrade/lib/rollback.js'
-import { skewProblems } from '../../../../roles/k3s_upgrade/lib/version-skew.js'
 import { refusesCgroupV1 } from '../../../../roles/kube_cluster/lib/cgroups.js'
+import { skewProblems } from '../../../../roles/kube_cluster/lib/version-skew.js'
 
 const node: NodeChange = {
   name: 's1',

@@ -1,9 +1,9 @@
-import { isOlder, minorOf, type Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
+import { isOlder, minorOf, type Release } from './releases.js'
 
 /** A node, with its releases before and after the change. */
 export interface NodeRelease {
   readonly name: string
-  /** null: it runs no k3s yet. */
+  /** null: it is not a node yet. */
   readonly from: Release | null
   readonly to: Release
 }

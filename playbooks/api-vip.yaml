@@ -1,0 +1,10 @@
+# Part of cluster.yaml: gives the servers the address api_vip, before any node needs it.
+# yaml-language-server: $schema=.schemas/playbook.schema.json
+- name: Set up the address of the API
+  hosts: <%= kube_balancers %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kube_distribution]
+  tasks:
+    - include_role: { name: api_vip }

@@ -1,0 +1,12 @@
+# addons.yaml for kubeadm.
+# yaml-language-server: $schema=../.schemas/playbook.schema.json
+- name: Apply the addons
+  hosts: <%= kubeadm_hosts %>
+  become: true
+  gather_facts: true
+  roles: [kube_distribution]
+  tasks:
+    - include_role: { name: kubeadm_cluster, tasks_from: require-answer }
+
+    - include_role: { name: kubeadm_addons }
+      vars: { kubeadm_prunes: true }

@@ -1,0 +1,16 @@
+# cluster.yaml for kubeadm, after the hosts are prepared.
+# yaml-language-server: $schema=../.schemas/playbook.schema.json
+- import_playbook: rollout.yaml
+
+- import_playbook: join.yaml
+
+- name: Install the pod network, labels and addons
+  hosts: <%= kubeadm_hosts %>
+  become: true
+  gather_facts: false
+  roles: [kube_distribution]
+  tasks:
+    - include_role: { name: kubeadm_addons }
+
+    - include_role: { name: k3s_kubeconfig }
+      when: inventory_hostname === kubeadm_api_host && (vars.kubeconfig ?? null) !== null

@@ -1,0 +1,18 @@
+# Part of scale.yaml: checks the hosts that are to join a kubeadm cluster.
+# yaml-language-server: $schema=../.schemas/playbook.schema.json
+- name: Plan the joins
+  hosts: <%= kube_checked_nodes.filter(host => kubeadm_nodes.includes(host)) %>
+  become: true
+  gather_facts: false
+  vars: { kubeadm_mode: scale, kubeadm_selected: <%= kube_joining %> }
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_cluster, tasks_from: check-inventory }
+
+    - include_role: { name: kubeadm_install, tasks_from: offered }
+
+    - include_role: { name: kubeadm_cluster, tasks_from: plan }
+
+    - name: Keep the plan for the patterns of later plays
+      group_by: { key: kubeadm_planned }

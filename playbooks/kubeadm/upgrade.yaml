@@ -1,0 +1,18 @@
+# upgrade.yaml for kubeadm.
+# yaml-language-server: $schema=../.schemas/playbook.schema.json
+- import_playbook: prepare.yaml
+  vars: { kubeadm_mode: upgrade }
+
+- import_playbook: rollout.yaml
+
+- name: Uncordon nodes that an interrupted run has drained
+  hosts: <%= kubeadm_hosts %>
+  become: true
+  gather_facts: false
+  roles: [kubeadm_cluster]
+  tasks:
+    - meta: end_host
+      when: "!facts.kubeadm.state.joined"
+
+    - include_role: { name: kube_node }
+      vars: { kube_api_servers: [<%= kubeadm_api_host %>] }

@@ -1,0 +1,12 @@
+# verify.yaml for kubeadm.
+# yaml-language-server: $schema=../.schemas/playbook.schema.json
+- name: Test the cluster
+  hosts: <%= kubeadm_servers %>
+  become: true
+  gather_facts: false
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_cluster, tasks_from: require-answer }
+
+    - include_role: { name: kube_verify }
+      when: inventory_hostname === kubeadm_api_host

@@ -1,0 +1,1 @@
+api_vip_router_id: null

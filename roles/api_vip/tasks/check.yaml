@@ -1,0 +1,21 @@
+- name: Check that the server can hold api_vip
+  assert: { that: api_vip_problem === null, fail_msg: "<%= api_vip_problem ?? '' %>", quiet: true }
+
+# A server that gets no advertisements from the others would take the address, too.
+- name: Check that all servers will know this one
+  assert:
+    that: facts.api_vip || api_vip_servers.every(host => ansible_play_hosts_all.includes(host))
+    fail_msg: "a new server of api_vip changes all servers: run this without --limit"
+    quiet: true
+
+- name: Check that no other machine has api_vip
+  command: { argv: [sh, -c, 'command -v ping >/dev/null && ping -c 1 -W 1 "$0"', <%= api_vip %>], expand_argument_vars: false }
+  check_mode: false
+  changed_when: false
+  failed_when: false
+  when: api_vip_servers.every(host => hostvars[host].kube_own_facts?.api_vip === false)
+  register: api_vip_ping
+
+- name: Refuse an address that is in use
+  fail: { msg: "api_vip <%= api_vip %> already answers, so another machine or program has it: choose a free address" }
+  when: api_vip_ping.rc === 0

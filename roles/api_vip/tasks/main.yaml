@@ -1,0 +1,53 @@
+- name: Check that the addresses of all servers are known
+  assert:
+    that: api_vip_unknown.length === 0
+    fail_msg: "this run has no address of <%= api_vip_unknown.join(', ') %> for api_vip: set k3s_node_ip for these hosts"
+    quiet: true
+
+- name: Install HAProxy and keepalived
+  package: { name: <%= item.package %>, update_cache: true }
+  loop: <%= api_vip_services %>
+  loop_control: { label: <%= item.package %> }
+  register: api_vip_packages
+
+# The role has units of its own, so that it never changes a configuration of yours.
+- name: Disable the services of the new packages
+  service: { name: <%= item.item.package %>, state: stopped, enabled: false }
+  loop: <%= api_vip_packages.results.filter(result => result.changed) %>
+  loop_control: { label: <%= item.item.package %> }
+
+- name: Let HAProxy use the ports of the API
+  seboolean: { name: haproxy_connect_any, state: true, persistent: true }
+  when: facts.selinux !== 'disabled'
+
+- name: Write the settings
+  template: { src: <%= item.src %>, dest: <%= item.config %>, mode: '0644' }
+  loop: <%= api_vip_services %>
+  loop_control: { label: <%= item.config %> }
+
+- name: Write the units
+  copy: { src: <%= item.name %>.service, dest: '/etc/systemd/system/<%= item.name %>.service', mode: '0644' }
+  loop: <%= api_vip_services %>
+  loop_control: { label: <%= item.name %> }
+  register: api_vip_units
+
+- name: Compare the settings with those that the services have read
+  inspect: { script: '[ ! -e "/run/$1/loaded" ] || cmp -s "$2" "/run/$1/loaded" || echo outdated', argv: [<%= item.name %>, <%= item.config %>] }
+  loop: <%= api_vip_services %>
+  loop_control: { label: <%= item.name %> }
+  register: api_vip_loaded
+
+# Before new servers start: they must get the advertisements of the one that has the address.
+- name: Reload the services
+  systemd: { name: <%= item.item.name %>, state: reloaded }
+  loop: <%= api_vip_loaded.results.filter(result => result.stdout === 'outdated') %>
+  loop_control: { label: <%= item.item.name %> }
+
+- name: Start the services
+  systemd: { name: <%= item.name %>, state: started, enabled: true, daemon_reload: <%= api_vip_units.changed %> }
+  loop: <%= api_vip_services %>
+  loop_control: { label: <%= item.name %> }
+
+- name: Wait until a server has the address
+  wait_for: { host: <%= api_vip %>, port: <%= api_port %>, timeout: 60 }
+  when: "!ansible_check_mode"

@@ -1,0 +1,2 @@
+kubeadm_network_manifest: null
+kubeadm_helm: helm

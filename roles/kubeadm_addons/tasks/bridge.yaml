@@ -1,0 +1,38 @@
+- name: Read the networks that the nodes have got
+  command:
+    argv: <%= [...kubeadm_kubectl_argv, 'get', 'nodes', '-o', kubeadm_columns] %>
+    expand_argument_vars: false
+  vars:
+    kubeadm_columns: 'jsonpath={range .items[*]}{.metadata.name}|{.spec.podCIDR}|{.status.addresses[?(@.type=="InternalIP")].address}{"\n"}{end}'
+  delegate_to: <%= kubeadm_api_host %>
+  run_once: true
+  check_mode: false
+  changed_when: false
+  until: kubeadm_pod_subnets.rc === 0 && !kubeadm_pod_subnets.stdout.includes('||')
+  retries: <%= kubeadm_timeout %>
+  delay: 1
+  register: kubeadm_pod_subnets
+
+- name: Create the directory of the CNI configuration
+  file: { path: /etc/cni/net.d, state: directory }
+
+- name: Write the routes and the CNI configuration
+  copy: { content: <%= item.content %>, dest: <%= item.dest %>, mode: '0644' }
+  loop: <%= kubeadmBridgeFiles(kubeadm_pod_subnets.stdout_lines, kubeadm_node_name, kubeadm_pod_subnet) %>
+  loop_control: { label: <%= item.dest %> }
+  register: kubeadm_routes
+
+- name: Install the service that keeps the routes
+  copy: { src: <%= item.src %>, dest: <%= item.dest %>, mode: '0644' }
+  loop:
+    - { src: routes.sh, dest: /etc/kubernetes/tsplay/routes.sh }
+    - { src: tsplay-pod-routes.service, dest: /etc/systemd/system/tsplay-pod-routes.service }
+  loop_control: { label: <%= item.dest %> }
+  register: kubeadm_routes_service
+
+- name: Apply the routes
+  systemd:
+    name: tsplay-pod-routes
+    enabled: true
+    state: "<%= kubeadm_routes.changed || kubeadm_routes_service.changed ? 'restarted' : 'started' %>"
+    daemon_reload: <%= kubeadm_routes_service.changed %>

@@ -1,0 +1,31 @@
+- include_role: { name: kubeadm_cluster, tasks_from: query }
+
+- name: Install the network and the addons
+  when: kubeadm_answering.length > 0 || !ansible_check_mode
+  block:
+    - include_tasks: bridge.yaml
+      when: kubeadm_pod_network === 'bridge'
+
+    - include_role: { name: kube_node }
+      vars: { kube_api_servers: [<%= kubeadm_api_host %>] }
+
+    - include_tasks: plugin.yaml
+      when: kubeadm_default_manifests[kubeadm_pod_network] !== undefined
+
+    - include_role: { name: k3s_addons, tasks_from: objects }
+      vars:
+        k3s_charts: null
+        k3s_traefik_values: null
+        k3s_disabled: []
+        k3s_addons_speaker: <%= kubeadm_api_host %>
+        k3s_addons_dir: <%= inventory_dir %>
+      when: vars.kubeadm_prunes === true || (vars.k3s_manifests ?? vars.k3s_namespaces ?? null) !== null
+
+    - name: Install the charts
+      helm: <%= kubeadmChart(item, kubeadm_helm) %>
+      loop: <%= kubeadm_charts %>
+      loop_control: { label: <%= item.name %> }
+      delegate_to: <%= kubeadm_api_host %>
+      run_once: true
+
+    - import_tasks: ready.yaml

@@ -1,0 +1,8 @@
+# After nodes have joined or left.
+- include_role: { name: kubeadm_cluster, tasks_from: query }
+
+- include_tasks: bridge.yaml
+  when: kubeadm_pod_network === 'bridge'
+
+- import_tasks: ready.yaml
+  when: (vars.kubeadm_selected ?? ansible_play_hosts_all).includes(inventory_hostname)

@@ -1,0 +1,11 @@
+- name: Wait until the node is Ready
+  k8s_wait:
+    node: <%= kubeadm_node_name %>
+    ready: true
+    without_network: <%= !kubeadm_may_have_network %>
+    since: <%= vars.kubeadm_ready_since ?? omit %>
+    kubectl: <%= kubeadm_kubectl %>
+    timeout: <%= kubeadm_timeout %>
+  delegate_to: <%= kubeadm_api_host %>
+  when: "!ansible_check_mode && (vars.kubeadm_ready_since !== undefined || !kubeadm_ready_nodes.includes(kubeadm_node_name))"
+  vars: { kubeadm_ready_nodes: "<%= (kubeadm_answers[0]?.nodes ?? []).filter(node => node.ready).map(node => node.name) %>" }

@@ -1,0 +1,2 @@
+backup_dir: <%= inventory_dir %>/backups
+keep: 7

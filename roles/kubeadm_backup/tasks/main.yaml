@@ -1,0 +1,38 @@
+- name: Refuse to back up an external etcd
+  assert:
+    that: kubeadm_has_etcd
+    fail_msg: this cluster has an external etcd. Back it up with etcdctl, and also /etc/kubernetes/pki of a server
+    quiet: true
+
+- name: Make the backup
+  block:
+    - import_tasks: save.yaml
+      vars: { kubeadm_saved_in: /var/lib/tsplay-kubeadm/backup }
+
+    - name: Create the directory of the backup on the controller
+      file: { path: <%= item %>, state: directory, mode: '0700' }
+      loop: <%= [backup_dir, kubeadm_backup_folder, kubeadm_backup_part] %>
+      delegate_to: localhost
+      become: false
+
+    - name: Copy the files to the controller
+      fetch: { src: '/var/lib/tsplay-kubeadm/backup/<%= item %>', dest: '<%= kubeadm_backup_part %>/<%= item %>', flat: true }
+      loop: [SHA256SUMS, manifest.json, snapshot, kubernetes.tar]
+      diff: false
+      when: "!ansible_check_mode"
+
+    - import_tasks: controller.yaml
+      delegate_to: localhost
+      become: false
+      when: "!ansible_check_mode"
+  always:
+    - name: Delete the copy on the server
+      file: { path: <%= item %>, state: absent }
+      loop: [/var/lib/tsplay-kubeadm/backup, /var/lib/tsplay-kubeadm/backup.part]
+      changed_when: false
+
+    - name: Delete an incomplete backup from the controller
+      file: { path: <%= kubeadm_backup_part %>, state: absent }
+      delegate_to: localhost
+      become: false
+      changed_when: false

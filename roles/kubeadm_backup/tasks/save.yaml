@@ -1,0 +1,5 @@
+- name: Take a snapshot of etcd, and save it with the keys
+  kubeadm_step:
+    src: save.sh
+    argv: [<%= kubeadm_saved_in %>, <%= kubeadm_node_name %>, '<%= toJson(kubeadm_backup_manifest, 2) %>']
+    installation: <%= kubeadm_installation %>

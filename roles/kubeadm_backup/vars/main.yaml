@@ -1,0 +1,12 @@
+kubeadm_backup_time: <%= new Date(facts.time.epoch * 1000).toISOString().slice(0, 19) %>Z
+kubeadm_backup_folder: <%= backup_dir %>/<%= cluster_context %>
+kubeadm_backup_name: <%= kubeadm_backup_time.replaceAll(':', '') %>
+kubeadm_backup_part: <%= kubeadm_backup_folder %>/.<%= kubeadm_backup_name %>.part
+kubeadm_backup_manifest:
+  format: 1
+  distribution: kubeadm
+  cluster: <%= cluster_context %>
+  time: <%= kubeadm_backup_time %>
+  version: <%= facts.kubeadm.state.api_release %>
+  server: <%= inventory_hostname %>
+  settings: <%= fromJson(facts.kubeadm.state.fixed) %>

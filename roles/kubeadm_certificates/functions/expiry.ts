@@ -1,0 +1,28 @@
+import { pure } from 'tsplay'
+import { certificateExpiry, firstToExpire } from 'tsplay/roles/kube_cluster/lib/certificates.js'
+import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
+import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+
+/** The table of certificates, those that expire within `minDays`, and the hosts with an expired one. */
+export const kubeadmExpiry = pure(
+  (
+    hosts: Hosts,
+    hostvars: HostVars<{ kubeadm_certificate_files?: TaskResult }>,
+    { now, minDays, all }: { now: number; minDays: number; all: boolean },
+  ) => {
+    const texts = hosts.map((host) => ({
+      host,
+      text: hostvars[host]!.kubeadm_certificate_files?.stdout ?? '',
+    }))
+    const rows = certificateExpiry(texts, now * 1000)
+    const short = rows.filter(({ days }) => days < minDays)
+    const first = firstToExpire(rows)
+    const shown = rows.filter((row) => all || short.includes(row) || first.includes(row))
+    const cells = shown.map(({ host, path, expires, days }) => [host, path, expires, String(days)])
+    return {
+      table: alignColumns([['HOST', 'CERTIFICATE', 'EXPIRES', 'DAYS'], ...cells]),
+      short: short.map(({ host, path }) => `${host} ${path}`),
+      expired: rows.filter(({ days }) => days < 0).map(({ host }) => host),
+    }
+  },
+)

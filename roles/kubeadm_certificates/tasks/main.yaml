@@ -1,0 +1,3 @@
+- name: Read the certificates
+  inspect: { src: certificates.sh }
+  register: kubeadm_certificate_files

@@ -1,0 +1,17 @@
+- meta: end_host
+  when: kubeadm_has_expired !== kubeadm_renews_expired
+
+# With expired certificates, etcd cannot be asked, and has already lost this member.
+- include_role: { name: kubeadm_cluster, tasks_from: quorum }
+  when: "!kubeadm_has_expired"
+
+- include_role: { name: kube_node, tasks_from: before }
+  vars: { k3s_node_action: restart }
+  when: k3s_before_node !== null
+
+- name: Renew the certificates, and restart the control plane
+  kubeadm_step: { src: renew.sh, installation: <%= kubeadm_installation %> }
+
+- include_role: { name: kube_node, tasks_from: after }
+  vars: { k3s_node_action: restart }
+  when: k3s_after_node !== null

@@ -1,0 +1,107 @@
+import { pure } from 'tsplay'
+import { combine } from 'tsplay/kit'
+import type { Listener, NodePorts, Port } from 'tsplay/roles/kube_cluster/lib/ports.js'
+import { minorOf } from 'tsplay/roles/kube_cluster/lib/releases.js'
+import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { apiVersion, argumentList } from '../lib/documents.js'
+import type { ClusterDocument, Component } from '../lib/types.js'
+
+const withArguments = (component: Component = {}, own: Settings = {}): Component => ({
+  ...component,
+  extraArgs: [...argumentList(own), ...argumentList(component.extraArgs)],
+})
+
+/** The ClusterConfiguration. It always has an endpoint: without one, kubeadm cannot add servers. */
+export const kubeadmClusterDocument = pure(
+  (input: {
+    kubeadm_cluster_config: Partial<ClusterDocument> & { scheduler?: Component }
+    kubeadm_url: string
+    api_vip: Text
+    kubeadm_pod_subnet: string
+    kubeadm_service_subnet: string
+    kubeadm_dns_domain: string
+    kubeadm_image_repository: string
+    kubeadm_encrypt_secrets: boolean
+  }) => {
+    const own = input.kubeadm_cluster_config
+    const encryption = { 'encryption-provider-config': '/etc/kubernetes/pki/encryption.yaml' }
+    return combine(own, {
+      apiVersion,
+      kind: 'ClusterConfiguration',
+      controlPlaneEndpoint: input.kubeadm_url.slice('https://'.length),
+      imageRepository: input.kubeadm_image_repository,
+      networking: {
+        podSubnet: input.kubeadm_pod_subnet,
+        serviceSubnet: input.kubeadm_service_subnet,
+        dnsDomain: input.kubeadm_dns_domain,
+      },
+      apiServer: {
+        ...withArguments(own.apiServer, input.kubeadm_encrypt_secrets ? encryption : {}),
+        certSANs: [...(input.api_vip === null ? [] : [input.api_vip]), ...(own.apiServer?.certSANs ?? [])],
+      },
+      controllerManager: withArguments(own.controllerManager),
+      scheduler: withArguments(own.scheduler),
+      ...(own.etcd?.local ? { etcd: { local: withArguments(own.etcd.local) } } : {}),
+    })
+  },
+)
+
+export const kubeadmNetworks = pure(
+  ({ kubeadm_cluster_document: cluster }: { kubeadm_cluster_document: ClusterDocument }) => ({
+    pods: cluster.networking.podSubnet.split(','),
+    services: cluster.networking.serviceSubnet.split(','),
+    domain: cluster.networking.dnsDomain,
+    node_ports:
+      cluster.apiServer.extraArgs?.findLast(({ name }) => name === 'service-node-port-range')?.value ??
+      '30000-32767',
+    manager_args: (cluster.controllerManager?.extraArgs ?? []).map(({ name, value }) => `${name}=${value}`),
+  }),
+)
+
+const podPorts: Readonly<Record<string, Port[]>> = { flannel: ['8472/udp'], calico: ['4789/udp'] }
+
+/** https://kubernetes.io/docs/reference/networking/ports-and-protocols/ */
+export const kubeadmPorts = pure(
+  (input: {
+    kube_is_server: boolean
+    kubeadm_has_etcd: boolean
+    kubeadm_listen_port: number
+    kubeadm_pod_network: string
+  }): NodePorts => {
+    const { kube_is_server: server, kubeadm_listen_port: api } = input
+    const etcd = server && input.kubeadm_has_etcd
+    const pods = podPorts[input.kubeadm_pod_network] ?? []
+    const on = (name: string, from: Listener['from'], ...ports: Port[]) =>
+      ports.map((port) => ({ name, port, from }))
+    const listeners = [
+      ...(etcd ? [...on('etcd', 'servers', '2379-2380/tcp'), ...on('etcd-metrics', 'host', '2381/tcp')] : []),
+      ...(server
+        ? [...on('api', 'nodes', `${api}/tcp`), ...on('control-plane', 'host', '10257/tcp', '10259/tcp')]
+        : []),
+      ...on('nodes', 'nodes', '10250/tcp', ...pods),
+      ...on('health', 'host', '10248/tcp', '10249/tcp', '10256/tcp'),
+    ]
+    const kernelModule = pods.length > 0 ? 'vxlan' : null
+    return {
+      server,
+      etcd,
+      agent: true,
+      api,
+      listeners,
+      pod_ports: pods,
+      kernel_module: kernelModule,
+      vpn_networks: [],
+    }
+  },
+)
+
+/** The sandbox image that kubeadm expects. */
+export const kubeadmPauseImage = pure(
+  ({
+    kubeadm_image_repository: repository,
+    kubeadm_release: release,
+  }: {
+    kubeadm_image_repository: string
+    kubeadm_release: Text
+  }) => `${repository}/pause:${release !== null && minorOf(release) < 34 ? '3.10' : '3.10.1'}`,
+)

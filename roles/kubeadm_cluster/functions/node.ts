@@ -1,0 +1,43 @@
+import { pure } from 'tsplay'
+import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { argumentList } from '../lib/documents.js'
+import { wantedState } from '../lib/state.js'
+import type { HostFacts, NodeSettings } from '../lib/types.js'
+
+export const kubeadmWantedState = pure(({ kubeadm_settings: settings }: { kubeadm_settings: NodeSettings }) =>
+  wantedState(settings),
+)
+
+/** The address of the inventory if the host has it, else that of its default route. Never the virtual address. */
+export const kubeadmDefaultAddress = pure(
+  (input: {
+    facts: HostFacts
+    kube_addresses: Settings
+    inventory_hostname: string
+    api_vip: Text
+  }): string => {
+    const { interfaces, default_ipv4: route4, default_ipv6: route6 } = input.facts.network
+    const candidates = [input.kube_addresses[input.inventory_hostname], route4?.address, route6?.address]
+    for (const candidate of candidates) {
+      const link = interfaces.find(({ ipv4, ipv6 }) => [...ipv4, ...ipv6].some((each) => each === candidate))
+      const address = candidate === input.api_vip ? link?.ipv4.find((each) => each !== candidate) : candidate
+      if (link && address) return String(address)
+    }
+    throw new Error('the address of this node is unknown: set k3s_node_ip')
+  },
+)
+
+/** The flags of the kubelet, and the settings that the shared roles know as flags. */
+export const kubeadmKubeletFlags = pure(
+  (input: { kubeadm_kubelet_args: Settings; kubeadm_kubelet_config: Settings }) => [
+    ...(input.kubeadm_kubelet_config.failCgroupV1 === false ? ['fail-cgroupv1=false'] : []),
+    ...argumentList(input.kubeadm_kubelet_args).map(({ name, value }) => `${name}=${value}`),
+  ],
+)
+
+/** Only what the host lacks: another package may provide it, such as curl-minimal. */
+export const kubeadmHostPackages = pure(({ facts }: { facts: HostFacts }) => {
+  const cni = ['suse', 'arch'].includes(facts.os.family) ? 'cni-plugins' : 'containernetworking-plugins'
+  const packages: Readonly<Record<string, string>> = { curl: 'curl', iptables: 'iptables', cni }
+  return facts.kubeadm.missing.flatMap((name) => packages[name] ?? [])
+})

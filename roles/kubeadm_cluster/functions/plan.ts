@@ -1,0 +1,66 @@
+import { pure } from 'tsplay'
+import type { Hosts, HostVars, Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { etcdProblem } from '../lib/guards.js'
+import { type HostVariables, inventoryProblems, k3sOnlyVariables } from '../lib/inventory.js'
+import type { PlannedHost } from '../lib/plan.js'
+import type { HostFacts, NodeState } from '../lib/types.js'
+
+export const kubeadmInventoryProblems = pure(
+  (input: { hostvars: HostVars<HostVariables>; ansible_play_hosts: Hosts }) => [
+    ...new Set(input.ansible_play_hosts.flatMap((host) => inventoryProblems(input.hostvars[host]!))),
+  ],
+)
+
+export const kubeadmK3sVariables = pure(k3sOnlyVariables)
+
+export const kubeadmEtcdProblem = pure(etcdProblem)
+
+type Answer = { readonly answered?: boolean }
+
+/** The results of the servers that answered, in the order of the inventory. */
+export const kubeadmAnswers = pure(
+  (input: {
+    kubeadm_servers: Hosts
+    hostvars: HostVars<{ kubeadm_info?: Answer }>
+    kubeadm_outside_info?: { results?: readonly (Answer & { item: string })[] }
+  }) =>
+    [
+      ...input.kubeadm_servers.map((host) => ({ ...input.hostvars[host]!.kubeadm_info, host })),
+      ...(input.kubeadm_outside_info?.results ?? []).map((result) => ({ ...result, host: result.item })),
+    ].filter(({ answered }) => answered === true),
+)
+
+/** The argument `hosts` of the module kubeadm_plan. */
+export const kubeadmPlannedHosts = pure(
+  (input: {
+    kubeadm_nodes: Hosts
+    ansible_play_hosts: Hosts
+    hostvars: HostVars<{
+      facts: HostFacts
+      kubeadm_wanted: NodeState
+      kubeadm_node_name: string
+      kubeadm_node_ip: string
+      kube_wanted_labels: Settings
+      k3s_zone_label: string
+    }>
+  }) =>
+    input.kubeadm_nodes
+      .filter((host) => input.ansible_play_hosts.includes(host))
+      .map((host): PlannedHost => {
+        const own = input.hostvars[host]!
+        return {
+          host,
+          server: own.kubeadm_wanted.role === 'server',
+          name: own.kubeadm_node_name,
+          addresses: own.kubeadm_node_ip.split(','),
+          zone: String(own.kube_wanted_labels[own.k3s_zone_label] ?? ''),
+          facts: own.facts.kubeadm,
+          wanted: own.kubeadm_wanted,
+        }
+      }),
+)
+
+/** Parts of the wanted state, for the module kubeadm_step. */
+export const kubeadmParts = pure((state: NodeState, keys: string) =>
+  Object.fromEntries(keys.split(' ').map((key) => [key, state[key as keyof NodeState]])),
+)

@@ -1,0 +1,49 @@
+import type { KnownNode, ServerAnswer } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
+import { isMemberOf, type Member, votes } from './members.js'
+
+/** The answer of a server. */
+export interface ClusterInfo extends ServerAnswer {
+  readonly members: readonly Member[]
+  /** SHA-256 of the certificate of its CA. */
+  readonly ca: string
+}
+
+/** For `kubectl get nodes -o jsonpath=`: a line for each node. The label of servers is empty, so all labels are read. */
+export const nodeColumns = [
+  '{range .items[*]}{.metadata.name}',
+  '{.spec.unschedulable}',
+  '{.status.conditions[?(@.type=="Ready")].status}',
+  '{.status.addresses[*].address}',
+  '{.status.nodeInfo.kubeletVersion}',
+  '{.metadata.labels}{"\\n"}{end}',
+].join('{"\\t"}')
+
+/** Combines nodes and members. Only etcd says who votes: a node stays Ready while its member is down. */
+export function combineAnswers(lines: readonly string[], members: readonly Member[]): ServerAnswer {
+  const nodes = lines
+    .map((line) => line.split('\t'))
+    .filter((fields) => fields.length === 6)
+    .map(([name = '', cordoned, ready, list = '', version, labels = '']): KnownNode => {
+      const addresses = list.split(' ').filter(Boolean)
+      const member = members.find((each) => isMemberOf(each, { name, addresses }))
+      return {
+        name,
+        addresses,
+        cordoned: cordoned === 'true',
+        ready: ready === 'True',
+        version: version || null,
+        server: member !== undefined || labels.includes('"node-role.kubernetes.io/control-plane"'),
+        etcd: member !== undefined,
+        voter: member !== undefined && votes(member),
+      }
+    })
+  const agentless = members
+    .filter((member) => !nodes.some((node) => isMemberOf(member, node)))
+    .map(({ id, name, address, learner, healthy }) => ({
+      name: name && `${name}-${BigInt(id).toString(16).padStart(16, '0').slice(0, 8)}`,
+      address,
+      learner,
+      healthy,
+    }))
+  return { nodes, agentless }
+}

@@ -1,0 +1,116 @@
+import { combine, toYaml } from 'tsplay/kit'
+import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Argument, NodeSettings } from './types.js'
+
+export const apiVersion = 'kubeadm.k8s.io/v1beta4'
+const patches = { directory: '/etc/kubernetes/tsplay/patches' }
+
+/** The first address of the node. Without it, etcd would advertise that of the default route. */
+export const addressOf = ({ addresses }: NodeSettings): string => addresses.split(',')[0]!.trim()
+
+/** v1beta4 takes a list of texts. A mapping is shorter, and its lists repeat a flag. */
+export function argumentList(given: unknown): Argument[] {
+  const pairs = Array.isArray(given)
+    ? given.map(({ name, value }) => [name, value] as const)
+    : Object.entries(given ?? {})
+  return pairs.flatMap(([name, value]) => [value].flat().map((each) => ({ name, value: String(each) })))
+}
+
+function taintOf(text: string): Settings {
+  const [, key, value, effect] = /^([^=:]+)(?:=(.*))?:(\w+)$/.exec(text) ?? [text, text]
+  return { key, ...(value ? { value } : {}), effect }
+}
+
+const registration = (node: NodeSettings): Settings => ({
+  nodeRegistration: {
+    name: node.name,
+    criSocket: node.socket,
+    taints: node.taints.map(taintOf),
+    kubeletExtraArgs: argumentList(node.labels.length > 0 ? { 'node-labels': node.labels.join(',') } : {}),
+    // The plan looks for data of etcd itself; kubeadm would refuse the lost+found of a disk.
+    ignorePreflightErrors: ['DirAvailable--var-lib-etcd', ...node.ignoredChecks],
+  },
+  patches,
+})
+
+const timeouts = ({ timeout }: NodeSettings): Settings =>
+  Object.fromEntries(
+    ['controlPlaneComponentHealthCheck', 'kubeletHealthCheck', 'etcdAPICall', 'upgradeManifests'].map(
+      (name) => [name, `${timeout}s`],
+    ),
+  )
+
+const localEndpoint = (node: NodeSettings): Settings => ({
+  localAPIEndpoint: { advertiseAddress: addressOf(node), bindPort: node.port },
+})
+
+/** The drop-in of the kubelet. kubeadm never rewrites it, so each node can have its own settings. */
+export const kubeletDocument = ({ kubelet, driver }: NodeSettings): Settings => ({
+  apiVersion: 'kubelet.config.k8s.io/v1beta1',
+  kind: 'KubeletConfiguration',
+  ...kubelet,
+  cgroupDriver: driver,
+})
+
+/** The documents for `kubeadm init` and its phases. */
+export const initDocuments = (node: NodeSettings): unknown[] => [
+  {
+    apiVersion,
+    kind: 'InitConfiguration',
+    bootstrapTokens: [{ ttl: '1m' }],
+    ...localEndpoint(node),
+    ...registration(node),
+    timeouts: timeouts(node),
+  },
+  combine(node.cluster, { kubernetesVersion: node.release }),
+  { apiVersion: 'kubeproxy.config.k8s.io/v1alpha1', kind: 'KubeProxyConfiguration', ...node.proxy },
+]
+
+export const joinDocument = (node: NodeSettings): Settings => ({
+  apiVersion,
+  kind: 'JoinConfiguration',
+  discovery: { file: { kubeConfigPath: '/run/tsplay-kubeadm/bootstrap.conf' } },
+  ...(node.server ? { controlPlane: localEndpoint(node) } : {}),
+  ...registration(node),
+  timeouts: timeouts(node),
+})
+
+export function upgradeDocument(node: NodeSettings): Settings {
+  const common = { patches, ignorePreflightErrors: node.ignoredChecks }
+  return { apiVersion, kind: 'UpgradeConfiguration', apply: common, node: common, timeouts: timeouts(node) }
+}
+
+export const yamlOf = (...documents: readonly unknown[]): string =>
+  documents.map((document) => `${toYaml(document)}\n`).join('---\n')
+
+/** Quoted for systemd, which expands `%` and `$`. */
+const unitWord = (word: string): string =>
+  /^[\w./=:,-]+$/.test(word) ? word : JSON.stringify(word).replace(/[%$]/g, '$&$&')
+
+/** The files that the kubelet reads at its start, in the order of the fact `kubelet_files`. */
+export function kubeletFiles(node: NodeSettings): { dest: string; content: string }[] {
+  const flags = argumentList({
+    'node-ip': node.addresses,
+    'hostname-override': node.name,
+    ...node.kubeletArgs,
+  })
+  const words = [
+    `${node.bin}/kubelet`,
+    '--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf',
+    '--kubeconfig=/etc/kubernetes/kubelet.conf',
+    '--config=/var/lib/kubelet/config.yaml',
+    '--config-dir=/etc/kubernetes/tsplay/kubelet',
+    '$KUBELET_KUBEADM_ARGS',
+    ...flags.map(({ name, value }) => unitWord(`--${name}=${value}`)),
+  ]
+  const service = [
+    '[Service]',
+    'EnvironmentFile=-/var/lib/kubelet/kubeadm-flags.env',
+    'ExecStart=',
+    `ExecStart=${words.join(' \\\n  ')}\n`,
+  ]
+  return [
+    { dest: '/etc/systemd/system/kubelet.service.d/20-tsplay.conf', content: service.join('\n') },
+    { dest: '/etc/kubernetes/tsplay/kubelet/50-tsplay.conf', content: yamlOf(kubeletDocument(node)) },
+  ]
+}

@@ -1,0 +1,147 @@
+import { versionCompare } from 'tsplay/kit'
+import { minorOfEtcd, missedEtcdStep } from 'tsplay/roles/kube_cluster/lib/etcd.js'
+import { skewProblems } from 'tsplay/roles/kube_cluster/lib/version-skew.js'
+import type { Member } from './members.js'
+import { differs, type Plan, type PlannedHost, type PlanRequest } from './plan.js'
+
+const joiners = (plan: Plan): string[] => [...plan.join_servers, ...plan.join_agents]
+
+/** A second cluster with another CA must never appear beside the first. */
+function clusterProblems({ hosts, servers, mode }: PlanRequest, plan: Plan): string[] {
+  const unseen = servers.filter((name) => !hosts.some(({ host }) => host === name)).join(', ')
+  if (plan.init.length > 0) {
+    const nodes = hosts.filter(({ facts }) => facts.state.joined).map(({ host }) => host)
+    if (unseen)
+      return [
+        `a new cluster needs all servers, because ${unseen} may already have one: run it without --limit`,
+      ]
+    if (nodes.length === 0) return []
+    return [
+      `no server has a cluster, but ${nodes.join(', ')} joined one: run reset.yaml. To restore that cluster, first run cluster.yaml for the servers only (--limit)`,
+    ]
+  }
+  const changesAll = plan.upgrade.length + plan.upload.length > 0
+  const needsAnswer = mode !== 'cluster' || plan.upgrade.length + joiners(plan).length > 0
+  return [
+    ...(changesAll && unseen ? [`this change needs all servers, but --limit excludes ${unseen}`] : []),
+    ...(needsAnswer && plan.answer === null
+      ? [
+          'no server of the cluster answers, so no host can join or be upgraded: see status.yaml. cluster.yaml with --limit for the existing servers repairs their settings',
+        ]
+      : []),
+  ]
+}
+
+function fixedProblems({ host, facts, wanted }: PlannedHost): string[] {
+  if (facts.state.joined === undefined) return []
+  const [old, next] = [JSON.parse(facts.state.fixed!), JSON.parse(wanted.fixed)]
+  return Object.keys(old)
+    .filter((name) => old[name] !== (next[name] ?? old[name]))
+    .map(
+      (name) =>
+        `${host} joined with ${name} ${old[name]}, which cannot change to ${next[name]}: set the former value`,
+    )
+}
+
+function identityProblems(own: PlannedHost, plan: Plan): string[] {
+  const { host, name, addresses, facts } = own
+  const { answer } = plan
+  if (facts.state.begun === 'restore') return [`${host}: a restore is unfinished: repeat restore.yaml`]
+  if (answer === null) return []
+  if (facts.ca !== null && facts.ca !== answer.ca && (facts.state.joined || facts.has_data))
+    return [`${host} belongs to another cluster, with another CA: run reset.yaml --limit ${host}`]
+  if (!joiners(plan).includes(host)) return []
+  const isOther = (known: readonly string[]) => !known.some((address) => addresses.includes(address))
+  const isTaken =
+    answer.nodes.some((node) => node.name === name && node.ready && isOther(node.addresses)) ||
+    answer.members.some((member) => member.name === name && member.healthy && isOther([member.address]))
+  return isTaken
+    ? [
+        `${host}: the cluster has a working node ${name} with another address: rename the host, or remove that node`,
+      ]
+    : []
+}
+
+/** kubeadm rewrites the manifests from its configuration, and drops every edit. */
+function driftProblems(host: PlannedHost, { force }: PlanRequest, plan: Plan): string[] {
+  const isUpgraded = plan.upgrade.includes(host.host)
+  if (isUpgraded && differs(host, 'control_plane', 'cluster'))
+    return [
+      `${host.host}: the release and the settings would change together. Run cluster.yaml with ${host.facts.state.api_release} first, then upgrade`,
+    ]
+  if (force || (!isUpgraded && !plan.configure.includes(host.host))) return []
+  return host.facts.edited.map(
+    (file) =>
+      `${host.host}: /etc/kubernetes/manifests/${file} was edited, and kubeadm would drop the edit. Compare it with /etc/kubernetes/tsplay/manifests/${file}, ` +
+      'move the edit to kubeadm_cluster_config or kubeadm_patches, and run cluster.yaml -e force=true',
+  )
+}
+
+function releaseProblems({ hosts, mode }: PlanRequest, plan: Plan): string[] {
+  const changing = hosts
+    .filter(({ host, facts }) => joiners(plan).includes(host) || (mode !== 'scale' && facts.state.joined))
+    .map(({ name, server, wanted, facts: { state } }) => ({
+      name,
+      server,
+      from: (server ? state.api_release : state.release) ?? null,
+      to: wanted.release,
+    }))
+  const others = (plan.answer?.nodes ?? [])
+    .filter(({ name, server, version }) => server && version && !changing.some((node) => node.name === name))
+    .map(({ name, version }) => ({ name, from: version, to: version! }))
+  const servers = [...changing.filter(({ server }) => server), ...others]
+  const joining = hosts.filter(({ host }) => joiners(plan).includes(host))
+  return [
+    ...changing.flatMap((node) => skewProblems(node, servers)),
+    ...joining.flatMap(({ host, wanted }) => {
+      const other = servers.find(({ to }) => to !== wanted.release)
+      return other
+        ? `${host} would join with ${wanted.release}, but ${other.name} runs ${other.to}: set kubeadm_version to that`
+        : []
+    }),
+  ]
+}
+
+function serverProblems({ hosts }: PlanRequest): string[] {
+  const [first, ...others] = hosts.filter(({ server }) => server)
+  return others
+    .filter(
+      ({ wanted }) => wanted.cluster !== first!.wanted.cluster || wanted.release !== first!.wanted.release,
+    )
+    .map(
+      ({ host }) =>
+        `${host} and ${first!.host} have different settings of the cluster or releases: set them for all servers`,
+    )
+}
+
+/** Why a plan must not run. */
+export const planProblems = (request: PlanRequest, plan: Plan): string[] => [
+  ...clusterProblems(request, plan),
+  ...serverProblems(request),
+  ...request.hosts.flatMap((host) => [
+    ...fixedProblems(host),
+    ...identityProblems(host, plan),
+    ...driftProblems(host, request, plan),
+  ]),
+  ...releaseProblems(request, plan),
+]
+
+/** Why the members cannot change to the etcd among these images; null if they can. */
+export function etcdProblem(members: readonly Member[], images: readonly string[]): string | null {
+  const next = images.map((image) => /\/etcd:v?(\d+\.\d+\.\d+)/.exec(image)?.[1]).find(Boolean)
+  if (next === undefined)
+    return 'the version of the new etcd is unknown: give etcd.local.imageTag a tag such as 3.6.5-0'
+  for (const { name, version } of members) {
+    // The quorum check stops the run at a member that does not answer.
+    if (version === null) continue
+    if (versionCompare(`${minorOfEtcd(next)}.0`, `${minorOfEtcd(version)}.0`) < 0)
+      return `${name} runs etcd ${version}, whose data ${next} cannot read: correct etcd.local.imageTag`
+    const missed = missedEtcdStep(version, next)
+    if (missed)
+      return (
+        `etcd ${next} needs ${missed.from} or later before it, but ${name} runs ${version}: ${missed.risk}. ` +
+        `Set etcd.local.imageTag of kubeadm_cluster_config to ${missed.from}-0, and run cluster.yaml with the present release. Upgrade then, and remove the tag afterwards`
+      )
+  }
+  return null
+}

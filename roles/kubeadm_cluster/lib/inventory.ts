@@ -1,0 +1,102 @@
+import { minorOf } from 'tsplay/roles/kube_cluster/lib/releases.js'
+import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Patch } from './types.js'
+
+/** The variables of a host that can be checked before connecting. */
+export interface HostVariables {
+  readonly kubeadm_release: Text
+  readonly kubeadm_cluster_config: Settings & { readonly etcd?: { readonly local?: Settings } }
+  readonly kubeadm_kubelet_config: Settings
+  readonly kubeadm_kubelet_args: Settings
+  readonly kubeadm_patches: readonly Patch[]
+  readonly kubeadm_files: Settings
+  readonly kubeadm_pod_network: string
+  readonly kubeadm_pod_subnet: string
+  readonly kubeadm_install: string
+  readonly container_runtime: string
+  readonly airgap_dir?: Text
+  readonly nvidia_runtime?: boolean
+}
+
+/** Fields that the roles must know, with the variables that set them. */
+const reserved = {
+  kubeadm_cluster_config: {
+    kubernetesVersion: 'use kubeadm_version',
+    controlPlaneEndpoint: 'use api_endpoint or api_vip',
+    networking: 'use kubeadm_pod_subnet, kubeadm_service_subnet and kubeadm_dns_domain',
+    imageRepository: 'use kubeadm_image_repository',
+    certificatesDir: 'certificates are in /etc/kubernetes/pki',
+  },
+  kubeadm_kubelet_config: {
+    cgroupDriver: 'use cgroup_driver',
+    containerRuntimeEndpoint: 'use container_runtime',
+  },
+  kubeadm_kubelet_args: {
+    'cgroup-driver': 'use cgroup_driver',
+    'container-runtime-endpoint': 'use container_runtime',
+    'node-ip': 'use k3s_node_ip',
+    'hostname-override': 'use kubeadm_hostname',
+    'root-dir': 'mount a disk at /var/lib/kubelet',
+  },
+} as const
+
+const targets =
+  'kube-apiserver kube-controller-manager kube-scheduler etcd kubeletconfiguration corednsdeployment'.split(
+    ' ',
+  )
+
+const isPatch = ({ target, type = 'strategic', patch }: Patch): boolean =>
+  targets.includes(target) && ['strategic', 'merge', 'json'].includes(type) && patch !== undefined
+
+function releaseProblem(release: Text): string | false {
+  if (release === null) return 'kubeadm_version is not set: set it to a release such as v1.34.3'
+  if (!/^v1\.\d+\.\d+(-(alpha|beta|rc)\.\d+)?$/.test(release))
+    return `kubeadm_version ${release} is not a release of Kubernetes; a valid name is v1.34.3`
+  return minorOf(release) < 32 && `kubeadm_version ${release} is too old: use v1.32 or later`
+}
+
+export function inventoryProblems(host: HostVariables): string[] {
+  const network = host.kubeadm_pod_network
+  return [
+    releaseProblem(host.kubeadm_release),
+    ...Object.entries(reserved).flatMap(([variable, fields]) =>
+      Object.entries(fields).map(
+        ([field, advice]) =>
+          field in host[variable as keyof typeof reserved] && `${variable} cannot set ${field}: ${advice}`,
+      ),
+    ),
+    host.kubeadm_cluster_config.etcd?.local?.dataDir !== undefined &&
+      'kubeadm_cluster_config cannot set etcd.local.dataDir: mount a disk at /var/lib/etcd',
+    !host.kubeadm_patches.every(isPatch) &&
+      `each item of kubeadm_patches needs a patch and a target (${targets.join(', ')}), and can have the type strategic, merge or json`,
+    ...Object.keys(host.kubeadm_files).map(
+      (name) => !/^\w[\w.-]*$/.test(name) && `'${name}' in kubeadm_files is not a file name`,
+    ),
+    host.container_runtime === 'k3s' &&
+      'container_runtime k3s is part of k3s: use containerd, crio or docker',
+    host.nvidia_runtime === true &&
+      'nvidia_runtime is for k3s: configure the runtime with nvidia-ctk instead',
+    network !== 'none' &&
+      host.kubeadm_pod_subnet.includes(':') &&
+      `kubeadm_pod_network ${network} is set up for IPv4 only: use none, and install a network with IPv6`,
+    host.kubeadm_install === 'packages' &&
+      Boolean(host.airgap_dir) &&
+      'airgap_dir has binaries: remove it, or kubeadm_install: packages',
+  ].filter((problem) => problem !== false)
+}
+
+const ofK3s = new RegExp(
+  `^(${[
+    '(agent_)?token',
+    '(server|agent|registries)_config_yaml',
+    'extra_(server_args|agent_args|service_envs|install_envs|manifests)',
+    'use_external_database|user_kubectl|systemd_dir|registry_files|containerd_config_.*',
+    'k3s_(version|channel.*|mirror|files|disable|bin_dir|server_(location|role)|agentless|datastore_endpoint|join_token_ttl)',
+    'k3s_(servicelb.*|traefik_values|pod_security|network_policy.*|(cloud|helm)_controller|kube_proxy|snapshotter)',
+    'k3s_(default_runtime|etcdctl_.*|upgrade_(rollback|snapshot|fetch))',
+  ].join('|')})$`,
+)
+
+/** Settings that only k3s has. */
+export const k3sOnlyVariables = (names: readonly string[]): string[] =>
+  [...new Set(names)].filter((name) => ofK3s.test(name)).sort()

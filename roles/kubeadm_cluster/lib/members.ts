@@ -1,0 +1,114 @@
+import type { ProbeHost } from 'tsplay'
+import { outputText, shellScript } from 'tsplay/kit'
+
+/** A member of etcd. */
+export interface Member {
+  /** In decimal: as a number it would be rounded. */
+  readonly id: string
+  /** The name of its node; empty until it has started. */
+  readonly name: string
+  readonly address: string
+  readonly learner: boolean
+  /** It has answered a read that needs the quorum. */
+  readonly healthy: boolean
+  readonly version: string | null
+}
+
+/** A host, as far as it identifies a member. */
+export interface Identity {
+  readonly name: string
+  readonly addresses: readonly string[]
+}
+
+/** `etcd URL` asks the gateway of etcd, which writes IDs as texts. */
+export const etcdFunction = `etcd() {
+  pki=/etc/kubernetes/pki/etcd
+  curl -sS --noproxy '*' --connect-timeout 3 --max-time 10 --cacert "$pki/ca.crt" --cert "$pki/healthcheck-client.crt" \\
+    --key "$pki/healthcheck-client.key" "$@" 2>&1 </dev/null
+}
+`
+
+const listing = shellScript(
+  'kubeadm-members',
+  'probe',
+  [],
+  `${etcdFunction}etcd -d '{}' https://127.0.0.1:2379/v3/cluster/member/list
+[ $? != 7 ] || grep -qsx etcd /proc/[0-9]*/comm || echo stopped`,
+)
+
+const health = shellScript(
+  'kubeadm-member-health',
+  'probe',
+  ['urls'],
+  `${etcdFunction}set -f
+for url in $urls; do
+  printf '%s %s\\n' "$url" "$(etcd --globoff --fail-early "$url/health" "$url/version" | tr -d '\\n')" &
+done
+wait`,
+)
+
+interface RawMember {
+  readonly ID: string
+  readonly name?: string
+  readonly peerURLs?: readonly string[]
+  readonly clientURLs?: readonly string[]
+  readonly isLearner?: boolean
+}
+
+function parseList(text: string): readonly RawMember[] {
+  try {
+    return JSON.parse(text).members ?? []
+  } catch {
+    return []
+  }
+}
+
+export interface MemberList {
+  readonly members: readonly Member[]
+  /** Why the members are unknown. */
+  readonly error: string | null
+  /** No etcd runs on this server. */
+  readonly stopped: boolean
+}
+
+/** Asks the etcd of a server for its members, and each member for its health. */
+export async function readMembers(host: ProbeHost): Promise<MemberList> {
+  const said = outputText((await host.query(listing({}))).stdout)
+  const raw = parseList(said)
+  if (raw.length === 0)
+    return {
+      members: [],
+      error: `etcd does not answer: ${said.split('\n')[0]}`,
+      stopped: /^stopped$/m.test(said),
+    }
+  const urls = raw.flatMap(({ clientURLs }) => clientURLs?.[0] ?? []).join(' ')
+  const lines = outputText((await host.query(health({ urls }))).stdout).split('\n')
+  const members = raw.map(
+    ({ ID: id, name = '', peerURLs = [], clientURLs = [], isLearner: learner = false }) => {
+      const answer = lines.find((line) => line.startsWith(`${clientURLs[0]} `)) ?? ''
+      return {
+        id,
+        name,
+        address: new URL(peerURLs[0]!).hostname.replace(/^\[|\]$/g, ''),
+        learner,
+        healthy: /"health":"true"/.test(answer),
+        version: /"etcdserver":"([^"]+)"/.exec(answer)?.[1] ?? null,
+      }
+    },
+  )
+  return { members, error: null, stopped: false }
+}
+
+export const isMemberOf = (member: Member, { name, addresses }: Identity): boolean =>
+  member.name === name || addresses.includes(member.address)
+
+export const votes = ({ healthy, learner }: Member): boolean => healthy && !learner
+
+/** Why etcd cannot spare the member of a host. Without an answer, it cannot. */
+export function spareProblem({ members, error }: MemberList, host: Identity): string | undefined {
+  if (error !== null) return error
+  const down = members.filter((member) => !isMemberOf(member, host) && !votes(member))
+  if (down.length === 0) return undefined
+  const names = down.map(({ name, address }) => name || address).join(', ')
+  return `the member of etcd on ${names} does not work. Repair it, or remove it with remove-node.yaml`
+}

@@ -1,0 +1,137 @@
+import { agentsAtOnce, batchSizes } from 'tsplay/roles/kube_cluster/lib/batches.js'
+import type { ClusterInfo } from './cluster-info.js'
+import { isMemberOf } from './members.js'
+import type { KubeadmFacts, NodeState } from './types.js'
+
+/** A host of this run. */
+export interface PlannedHost {
+  readonly host: string
+  readonly server: boolean
+  readonly name: string
+  readonly addresses: readonly string[]
+  readonly zone: string
+  readonly facts: KubeadmFacts
+  readonly wanted: NodeState
+}
+
+export interface PlanRequest {
+  /** `upgrade` joins no host and changes no setting; `scale` only joins. */
+  readonly mode: 'cluster' | 'upgrade' | 'scale'
+  readonly hosts: readonly PlannedHost[]
+  /** All servers of the inventory. */
+  readonly servers: readonly string[]
+  /** The hosts that may join; null: all. */
+  readonly joinable: readonly string[] | null
+  readonly answers: readonly (ClusterInfo & { readonly host: string })[]
+  readonly etcd: boolean
+  readonly atOnce: string | number
+  /** Discard edits of the manifests. */
+  readonly force: boolean
+}
+
+/** The hosts of each step, in order. */
+export interface Plan {
+  readonly init: readonly string[]
+  /** A server whose API answers after `init`, and the answer that it has given. */
+  readonly api_host: string
+  readonly answer: ClusterInfo | null
+  /** Whether nothing of the upgrade has happened yet, so that a snapshot is due. */
+  readonly saves: boolean
+  readonly upgrade: readonly string[]
+  /** The server that runs `kubeadm upgrade apply`. */
+  readonly applies: string | null
+  readonly configure: readonly string[]
+  readonly changes_etcd: boolean
+  /** The servers that record the upload of the ConfigMaps; the first one does it. */
+  readonly upload: readonly string[]
+  readonly restarts_proxy: boolean
+  readonly server_kubelets: readonly string[]
+  readonly agent_kubelets: readonly string[]
+  readonly batches: readonly number[]
+  readonly join_servers: readonly string[]
+  readonly join_agents: readonly string[]
+}
+
+const names = (hosts: readonly PlannedHost[]): string[] => hosts.map(({ host }) => host)
+
+/** Whether the record of a host differs from the inventory in one of these parts. */
+export const differs = ({ facts, wanted }: PlannedHost, ...keys: readonly (keyof NodeState)[]): boolean =>
+  keys.some((key) => facts.state[key] !== wanted[key])
+
+/** The server that creates the cluster: the one that has begun to, or the first one if no server has anything. */
+function creator({ hosts, answers }: PlanRequest): PlannedHost | undefined {
+  const servers = hosts.filter(({ server }) => server)
+  const used = servers.filter(({ facts }) => facts.has_data || facts.state.joined || facts.state.begun)
+  if (used.length === 0) return answers.length === 0 ? servers[0] : undefined
+  const [only] = used
+  const isAlone = used.length === 1 && answers.every(({ host }) => host === only!.host)
+  return isAlone && only!.facts.state.begun === 'init' ? only : undefined
+}
+
+/** A file does not prove a join: a server whose member was removed must join again. */
+function hasJoined(host: PlannedHost, answer: ClusterInfo | null, etcd: boolean): boolean {
+  if (host.facts.state.joined === undefined) return false
+  return !host.server || !etcd || answer === null || answer.members.some((member) => isMemberOf(member, host))
+}
+
+function needsKubelet(host: PlannedHost, mode: PlanRequest['mode'], answer: ClusterInfo | null): boolean {
+  if (mode !== 'cluster') return mode === 'upgrade' && differs(host, 'release')
+  // A kubelet registers its node only when it starts.
+  const isUnregistered = answer !== null && !answer.nodes.some(({ name }) => name === host.name)
+  const isEdited = host.facts.kubelet_files !== host.wanted.kubelet
+  return isUnregistered || isEdited || differs(host, 'release', 'kubelet', 'kubelet_patches', 'driver')
+}
+
+/** Plans the steps. `planProblems` decides whether they may run. */
+export function planCluster(request: PlanRequest): Plan {
+  const { mode, hosts, joinable, answers, etcd, force } = request
+  const init = mode === 'cluster' ? creator(request) : undefined
+  const isUnfinished = (name: string) => hosts.some(({ host, facts }) => host === name && !facts.state.joined)
+  const answer = init ? null : (answers.find(({ host }) => !isUnfinished(host)) ?? null)
+  const members = hosts.filter((host) => hasJoined(host, answer, etcd))
+  const joining = hosts.filter(
+    (host) =>
+      mode !== 'upgrade' &&
+      host !== init &&
+      !members.includes(host) &&
+      (joinable?.includes(host.host) ?? true),
+  )
+  // A broken server is repaired before a working one is touched.
+  const works = ({ host }: PlannedHost) => Number(answers.some((each) => each.host === host))
+  const servers = members.filter(({ server }) => server).sort((a, b) => works(a) - works(b))
+  const upgrade = mode === 'scale' ? [] : servers.filter((host) => differs(host, 'api_release'))
+  const configure = servers.filter(
+    (host) =>
+      mode === 'cluster' && (differs(host, 'control_plane') || (force && host.facts.edited.length > 0)),
+  )
+  const interrupted = upgrade.find(({ facts }) => facts.state.begun === 'upgrade')
+  const isUpgradeNew = upgrade.length > 0 && upgrade.length === servers.length
+  const applies = isUpgradeNew ? (interrupted ?? upgrade[0]) : undefined
+  const etcdChanges = configure.filter((host) => etcd && differs(host, 'etcd'))
+  const kubelets = members.filter((host) => needsKubelet(host, mode, answer))
+  const agents = kubelets.filter(({ server }) => !server).sort((a, b) => a.zone.localeCompare(b.zone))
+  const limit = agentsAtOnce(request.atOnce, members.length - servers.length)
+  return {
+    init: names(init ? [init] : []),
+    api_host: init?.host ?? answer?.host ?? servers[0]?.host ?? request.servers[0]!,
+    answer,
+    saves:
+      etcd &&
+      answer !== null &&
+      (isUpgradeNew ? !interrupted : etcdChanges.length === servers.length && servers.length > 0),
+    upgrade: names([...new Set([...(applies ? [applies] : []), ...upgrade])]),
+    applies: applies?.host ?? null,
+    configure: names(configure),
+    changes_etcd: etcd && upgrade.length + etcdChanges.length > 0,
+    upload: names(mode === 'cluster' && servers.some((host) => differs(host, 'cluster')) ? servers : []),
+    restarts_proxy: servers.some((host) => differs(host, 'proxy')),
+    server_kubelets: names(servers.filter((host) => kubelets.includes(host))),
+    agent_kubelets: names(agents),
+    batches: batchSizes(
+      agents.map(({ zone }) => ({ zone, runs: true })),
+      limit,
+    ),
+    join_servers: names(joining.filter(({ server }) => server)),
+    join_agents: names(joining.filter(({ server }) => !server)),
+  }
+}

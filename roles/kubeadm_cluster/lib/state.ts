@@ -1,0 +1,56 @@
+import { sha256 } from 'tsplay/kit'
+import { kubeletFiles } from './documents.js'
+import type { NodeSettings, NodeState } from './types.js'
+
+/** The order of keys in an inventory must not restart a server. */
+const sorted = (_key: string, value: unknown): unknown =>
+  value?.constructor === Object
+    ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
+    : value
+
+const digest = (...parts: readonly unknown[]): string => sha256(JSON.stringify(parts, sorted)).slice(0, 16)
+
+/** What cannot change once a node has joined, by the names of the variables. */
+export function fixedSettings(node: NodeSettings): Record<string, string> {
+  const { networking, controlPlaneEndpoint, etcd } = node.cluster
+  const ofCluster = {
+    kubeadm_pod_subnet: networking.podSubnet,
+    kubeadm_service_subnet: networking.serviceSubnet,
+    kubeadm_dns_domain: networking.dnsDomain,
+    kubeadm_pod_network: node.network,
+    kubeadm_listen_port: String(node.port),
+    kubeadm_encrypt_secrets: String(node.encrypts),
+    etcd: etcd?.external === undefined ? 'stacked' : 'external',
+  }
+  return {
+    api_endpoint: controlPlaneEndpoint,
+    role: node.server ? 'server' : 'agent',
+    kubeadm_hostname: node.name,
+    k3s_node_ip: node.addresses,
+    container_runtime: node.socket,
+    kubeadm_install: node.install,
+    ...(node.server ? ofCluster : {}),
+  }
+}
+
+/** The record of a node that has all settings of the inventory. */
+export function wantedState(node: NodeSettings): NodeState {
+  const { cluster, files, proxy } = node
+  const patchesOf = (target: RegExp) => node.patches.filter((patch) => target.test(patch.target))
+  const texts = kubeletFiles(node).map(({ content }) => content)
+  return {
+    role: node.server ? 'server' : 'agent',
+    joined: 'yes',
+    fixed: JSON.stringify(fixedSettings(node)),
+    release: node.release,
+    api_release: node.release,
+    driver: node.driver,
+    kubelet: sha256(texts.join('')),
+    kubelet_patches: digest(patchesOf(/^kubeletconfiguration$/)),
+    control_plane: digest(cluster, files, patchesOf(/^(kube-|etcd)/)),
+    etcd: digest(cluster.etcd, cluster.imageRepository, patchesOf(/^etcd$/)),
+    mounted: digest(files, cluster.apiServer.certSANs),
+    cluster: digest(cluster, proxy, patchesOf(/^corednsdeployment$/)),
+    proxy: digest(proxy),
+  }
+}

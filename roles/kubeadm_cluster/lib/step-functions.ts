@@ -1,0 +1,79 @@
+/** The shell functions that the scripts of the module kubeadm_step can call. */
+export const stepFunctions = `# record KEYS LINES: deletes these keys from the state of the host, and adds the lines.
+record() {
+  (
+    umask 077
+    mkdir -p /etc/kubernetes/tsplay && cd /etc/kubernetes/tsplay && touch state || exit
+    { grep -vE "^($1) " state || true; [ -z "$2" ] || printf '%s\\n' "$2"; } >state.new
+    sync state.new && mv -f state.new state
+  )
+}
+kube() {
+  eval "$kubectl --request-timeout=30s \\"\\$@\\""
+}
+# wait_until TEXT COMMAND...
+wait_until() {
+  awaited=$1 deadline=$(($(date +%s) + limit))
+  shift
+  until "$@" >/dev/null 2>&1; do
+    if [ "$(date +%s)" -ge "$deadline" ]; then
+      echo "waited $limit s until $awaited: see journalctl -u kubelet, and /var/log/pods/kube-system_*"
+      return 1
+    fi
+    sleep 1
+  done
+}
+# The process of a component. Other pods with such a program have networks of their own.
+process_of() {
+  grep -lsx "$(printf '%.15s' "$1")" /proc/[0-9]*/comm | while read -r file; do
+    if [ "$(readlink "\${file%comm}ns/net")" = "$(readlink /proc/self/ns/net)" ]; then basename "\${file%/comm}"; fi
+  done
+}
+is_stopped() {
+  [ -z "$(process_of "$1")" ]
+}
+is_healthy() {
+  pki=/etc/kubernetes/pki/etcd
+  case $1 in
+    kube-apiserver) kube get --raw /readyz; return ;;
+    kube-controller-manager) set -- --insecure https://127.0.0.1:10257/healthz ;;
+    kube-scheduler) set -- --insecure https://127.0.0.1:10259/healthz ;;
+    etcd) set -- --cacert $pki/ca.crt --cert $pki/healthcheck-client.crt --key $pki/healthcheck-client.key https://127.0.0.1:2379/health ;;
+  esac
+  curl -fs --noproxy '*' --max-time 10 "$@"
+}
+components() {
+  for each in etcd kube-apiserver kube-controller-manager kube-scheduler; do
+    [ ! -e "/etc/kubernetes/manifests/$each.yaml" ] || echo "$each"
+  done
+}
+wait_for_components() {
+  for each in $(components); do wait_until "$each is healthy" is_healthy "$each"; done
+}
+# wait_for_successor COMPONENT PROCESS
+wait_for_successor() {
+  for old in $2; do wait_until "the old $1 has ended" test ! -e "/proc/$old"; done
+  wait_until "$1 is healthy" is_healthy "$1"
+}
+# restart COMPONENT...: a restart of the kubelet would leave them running.
+restart() {
+  processes=$(for each; do process_of "$each"; done)
+  # An API server would wait a minute for its watches to end.
+  for signal in TERM 0 0 0 0 0 KILL; do
+    for each in $processes; do if kill "-$signal" "$each" 2>/dev/null; then sleep 0.5; fi; done
+  done
+  for each; do wait_for_successor "$each" "$processes"; done
+}
+# Copies of the manifests show later whether somebody has edited them.
+forget_manifests() {
+  rm -rf /etc/kubernetes/tsplay/manifests
+}
+keep_manifests() {
+  mkdir -p /etc/kubernetes/tsplay/manifests
+  for each in $(components); do cp "/etc/kubernetes/manifests/$each.yaml" /etc/kubernetes/tsplay/manifests/; done
+}
+# phase NAME...: a phase of kubeadm init.
+phase() {
+  kubeadm init phase "$@" --config /etc/kubernetes/tsplay/init.yaml
+}
+`

@@ -1,0 +1,43 @@
+import { defineModule, z } from 'tsplay'
+import { bool, outputLines, shellScript } from 'tsplay/kit'
+import { kubectl, kubectlFunction, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
+import { combineAnswers, nodeColumns } from '../lib/cluster-info.js'
+import { readMembers } from '../lib/members.js'
+
+const listing = shellScript(
+  'kubeadm-cluster-info',
+  'probe',
+  ['kubectl', 'columns'],
+  `${kubectlFunction}if nodes=$(kube get nodes --request-timeout=10s -o "jsonpath=$columns" 2>&1); then
+  sha256sum </etc/kubernetes/pki/ca.crt
+  printf '%s\\n' "$nodes"
+else
+  echo error
+  printf '%s\\n' "$nodes" | tail -n 1
+fi`,
+)
+
+const silent = (error: string) => ({ answered: false, error, nodes: [], agentless: [], members: [] })
+
+export const kubeadmClusterInfo = defineModule({
+  name: 'kubeadm_cluster_info',
+  doc: {
+    summary: 'Get the nodes of a kubeadm cluster and its etcd members',
+    description:
+      'Runs on a server. Returns `nodes`, `members`, and `agentless`: the members without a node. If the API or etcd does not answer, ' +
+      'the task does not fail: `answered` is false, and `error` has the reason. Changes nothing.',
+    examples: ['- kubeadm_cluster_info: { kubectl: <%= kube_kubectl %> }\n  register: cluster'],
+  },
+  args: z.strictObject({ kubectl, etcd: bool.default(true).describe('Whether the servers run etcd.') }),
+  async probe(host, args) {
+    const { stdout } = await host.query(listing({ kubectl: kubectlLine(args.kubectl), columns: nodeColumns }))
+    const [head = 'error', ...lines] = outputLines(stdout)
+    if (head === 'error') return silent(lines.join(' ') || 'the API does not answer')
+    const { members, error } = args.etcd ? await readMembers(host) : { members: [], error: null }
+    if (error !== null) return silent(error)
+    return { answered: true, error, ca: head.slice(0, 64), members, ...combineAnswers(lines, members) }
+  },
+  diff: () => undefined,
+  apply: async () => ({}),
+  result: (_args, answer) => answer,
+})

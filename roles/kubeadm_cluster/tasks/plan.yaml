@@ -1,0 +1,14 @@
+- import_tasks: wake.yaml
+
+- name: Plan the steps
+  kubeadm_plan:
+    mode: <%= kubeadm_mode %>
+    hosts: <%= kubeadmPlannedHosts({ kubeadm_nodes, ansible_play_hosts, hostvars }) %>
+    servers: <%= kubeadm_servers %>
+    joinable: <%= vars.kubeadm_selected ?? null %>
+    answers: <%= kubeadm_answers %>
+    etcd: <%= kubeadm_has_etcd %>
+    at_once: <%= k3s_agents_at_once %>
+    force: <%= toBool(vars.force ?? false) %>
+  run_once: true
+  register: kubeadm_plan

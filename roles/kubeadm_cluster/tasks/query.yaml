@@ -1,0 +1,18 @@
+# Sets kubeadm_answers. A server that is down does not stop the run.
+- name: Read the nodes and the members of etcd
+  kubeadm_cluster_info: &query { kubectl: <%= kubeadm_kubectl %>, etcd: <%= kubeadm_has_etcd %> }
+  when: kube_is_server
+  until: kubeadm_info.answered === true || !vars.kubeadm_waits
+  retries: 20
+  delay: 3
+  failed_when: false
+  register: kubeadm_info
+
+- name: Read them from the servers outside this run
+  kubeadm_cluster_info: *query
+  delegate_to: <%= item %>
+  loop: <%= kubeadm_servers.filter(host => !ansible_play_hosts_all.includes(host)) %>
+  when: "!kubeadm_servers.some(host => hostvars[host].kubeadm_info?.answered)"
+  run_once: true
+  ignore_unreachable: true
+  register: kubeadm_outside_info

@@ -1,0 +1,19 @@
+# Brings the cluster to rest, so that its state can be read.
+- name: Wait for the step of an earlier run
+  command: { argv: [flock, -w, '<%= kubeadm_timeout * 10 %>', /run/tsplay-kubeadm/lock, 'true'] }
+  check_mode: false
+  changed_when: false
+  when: facts.kubeadm.busy
+
+- name: Gather the facts of kubeadm again
+  setup: { gather_subset: ['!all', '!min', kubeadm] }
+  when: facts.kubeadm.busy
+
+# Also after an unfinished join: the quorum may need the member of that server.
+- name: Start a stopped kubelet
+  service: { name: kubelet, state: started, enabled: true }
+  when: kubeadm_was_started && (vars.kubeadm_selected ?? ansible_play_hosts_all).includes(inventory_hostname)
+  vars: { kubeadm_was_started: "<%= facts.kubeadm.state.joined !== undefined || (facts.kubeadm.holds_ports && facts.kubeadm.has_data) %>" }
+
+- import_tasks: query.yaml
+  vars: { kubeadm_waits: <%= facts.kubeadm.state.joined !== undefined && !ansible_check_mode %> }

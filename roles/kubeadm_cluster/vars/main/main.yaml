@@ -1,0 +1,52 @@
+# Derived: not meant to be set. For another distribution, all lists of hosts are empty.
+kubeadm_agent_hosts: "<%= kube_distribution === 'kubeadm' ? (groups[agent_group] ?? []).filter(host => !kubeadm_servers.includes(host)) : [] %>"
+kubeadm_hosts: <%= [...kubeadm_servers, ...kubeadm_agents] %>
+kubeadm_runs_pods: <%= kubeadm_schedulable ?? (kubeadm_agent_hosts.length === 0 || group_names.includes(agent_group)) %>
+
+kubeadm_sockets:
+  containerd: unix:///run/containerd/containerd.sock
+  crio: unix:///var/run/crio/crio.sock
+  docker: unix:///var/run/cri-dockerd.sock
+kubeadm_pause_image: <%= kubeadmPauseImage({ kubeadm_image_repository, kubeadm_release }) %>
+kubeadm_url: <%= kubeUrl({ api_endpoint, api_port }) %>
+# The addresses of this node, with a comma for dual stack.
+kubeadm_node_ip: <%= k3s_node_ip ?? kubeadmDefaultAddress({ facts, kube_addresses, inventory_hostname, api_vip }) %>
+
+kubeadm_cluster_document: >-
+  <%= kubeadmClusterDocument({
+    kubeadm_cluster_config, kubeadm_url, api_vip, kubeadm_pod_subnet, kubeadm_service_subnet, kubeadm_dns_domain, kubeadm_image_repository,
+    kubeadm_encrypt_secrets
+  }) %>
+# Everything that decides the configuration of this node: NodeSettings in lib/types.ts.
+kubeadm_settings:
+  server: <%= kube_is_server %>
+  name: <%= kubeadm_node_name %>
+  addresses: <%= kubeadm_node_ip %>
+  port: <%= kubeadm_listen_port %>
+  release: <%= kubeadm_release %>
+  socket: <%= kubeadm_runtime_wanted %>
+  driver: <%= kube_cgroup_driver %>
+  install: <%= kubeadm_install %>
+  bin: <%= kubeadm_paths.bin %>
+  network: <%= kubeadm_pod_network %>
+  encrypts: <%= kubeadm_encrypt_secrets %>
+  cluster: <%= kubeadm_cluster_document %>
+  proxy: <%= kubeadm_proxy_config %>
+  kubelet: <%= kubeadm_kubelet_config %>
+  kubeletArgs: <%= kubeadm_kubelet_args %>
+  patches: <%= kubeadm_patches %>
+  files: <%= kubeadm_files %>
+  ignoredChecks: <%= kubeadm_ignore_preflight_errors %>
+  timeout: <%= kubeadm_timeout %>
+  labels: <%= kubeKubeletLabels({ kube_wanted_labels }) %>
+  taints: <%= kubeWantedTaints({ k3s_node_taints, kube_own_taints }) ?? [] %>
+# The record of this host after the run: NodeState in lib/types.ts.
+kubeadm_wanted: <%= kubeadmWantedState({ kubeadm_settings }) %>
+
+# The servers that answered tasks/query.yaml, and the plan of tasks/plan.yaml.
+kubeadm_answers: >-
+  <%= kubeadmAnswers({ kubeadm_servers, hostvars, kubeadm_outside_info: vars.kubeadm_outside_info }) %>
+kubeadm_answering: <%= kubeadm_answers.map(answer => answer.host) %>
+kubeadm_api_host: <%= vars.kubeadm_plan?.api_host ?? kubeadm_answering[0] ?? kubeadm_servers[0] %>
+kubeadm_steps: <%= hostvars[groups.kubeadm_planned?.[0] ?? '']?.kubeadm_plan ?? {} %>
+kubeadm_installation: { bin: <%= kubeadm_paths.bin %>, kubectl: <%= kubeadm_kubectl %>, timeout: <%= kubeadm_timeout %> }

@@ -1,0 +1,55 @@
+# The record of kubeadm, which the shared roles read as kube_NAME: roles/kube_cluster/vars/main/record.yaml explains each value.
+kubeadm_servers: "<%= kube_distribution === 'kubeadm' ? groups[server_group] : [] %>"
+kubeadm_agents: <%= kubeadm_agent_hosts.filter(host => !kube_spare.includes(host)) %>
+kubeadm_nodes: <%= [...kubeadm_servers, ...kubeadm_agent_hosts] %>
+kubeadm_api_servers: <%= kubeadm_servers %>
+kubeadm_etcd_servers: <%= kubeadm_servers %>
+kubeadm_has_etcd: <%= !kubeadm_external_database %>
+kubeadm_external_database: <%= hostvars[kubeadm_servers[0]].kubeadm_cluster_config.etcd?.external !== undefined %>
+kubeadm_is_node: true
+kubeadm_node_name: <%= (kubeadm_hostname ?? facts.hostname).toLowerCase() %>
+kubeadm_default_endpoint: <%= kube_addresses[kubeadm_servers[0]].split(',')[0] %>
+kubeadm_default_port: <%= kubeadm_listen_port %>
+kubeadm_default_name: kubernetes
+
+# Each server asks its own API server: admin.conf leads to api_endpoint.
+kubeadm_kubectl: <%= kubeadm_kubectl_argv.join(' ') %>
+kubeadm_kubectl_argv:
+  - <%= kubeadm_paths.bin %>/kubectl
+  - --kubeconfig=/etc/kubernetes/admin.conf
+  - --server=https://127.0.0.1:<%= kubeadm_listen_port %>
+  - --tls-server-name=kubernetes
+  - --cache-dir=/run/tsplay-kubeadm/cache
+kubeadm_kubectl_host: "<%= kubeadm_answering.includes(inventory_hostname) ? inventory_hostname : kubeadm_api_host %>"
+kubeadm_unit: kubelet
+kubeadm_units: [kubelet]
+
+kubeadm_paths:
+  config: /etc/kubernetes/tsplay
+  config_file: /etc/kubernetes/tsplay/state
+  bin: "<%= kubeadm_install === 'packages' ? '/usr/bin' : kubeadm_bin_dir %>"
+  host_record: /etc/kubernetes/tsplay/host
+  kubeconfig: /etc/kubernetes/admin.conf
+kubeadm_data_dir: /var/lib/kubelet
+kubeadm_cni_dirs: { bin: /opt/cni/bin, conf: /etc/cni/net.d }
+
+kubeadm_ports: <%= kubeadmPorts({ kube_is_server, kubeadm_has_etcd, kubeadm_listen_port, kubeadm_pod_network }) %>
+kubeadm_networks: <%= kubeadmNetworks({ kubeadm_cluster_document }) %>
+kubeadm_kubelet:
+  args: <%= kubeadmKubeletFlags({ kubeadm_kubelet_args, kubeadm_kubelet_config }) %>
+  node_ip: <%= k3s_node_ip %>
+  external_ip: null
+
+kubeadm_runtime_default: containerd
+kubeadm_runtime: { query: [], packages: [], pause_image: <%= kubeadm_pause_image %> }
+kubeadm_runtime_wanted: <%= kubeadm_sockets[container_runtime] ?? '' %>
+
+kubeadm_requested_release: <%= kubeadm_release %>
+kubeadm_release: <%= kubeadm_version?.replace(/^v?/, 'v') ?? null %>
+
+kubeadm_host_files: []
+kubeadm_host_packages: <%= kubeadmHostPackages({ facts }) %>
+
+kubeadm_own_labels: "<%= kube_is_server ? { 'node-role.kubernetes.io/control-plane': '' } : {} %>"
+kubeadm_own_taints: "<%= kube_is_server ? { 'node-role.kubernetes.io/control-plane:NoSchedule': !kubeadm_runs_pods } : {} %>"
+kubeadm_node_list_current: false

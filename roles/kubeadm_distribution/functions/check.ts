@@ -1,0 +1,60 @@
+import { pure } from 'tsplay'
+import type { Hosts, Removal, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { HostFacts } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
+
+/** The result of the step `check`. */
+export const kubeadmHostCheck = pure(
+  (input: {
+    facts: HostFacts
+    container_runtime: string
+    kubeadm_install: string
+    kubeadm_kubelet_config: Settings
+    kubeadm_servers: Hosts
+    kube_endpoint_server: Text
+    inventory_hostname: string
+    node_prep_swap_off?: boolean
+  }) => {
+    const { facts, kube_endpoint_server: endpoint } = input
+    const allowsSwap = input.node_prep_swap_off === true || input.kubeadm_kubelet_config.failSwapOn === false
+    const problems = [
+      facts.kubeadm.foreign &&
+        'distribution: another tool has run kubeadm here, and tsplay does not take over such clusters',
+      facts.kubeadm.has_data &&
+        facts.kubeadm.role === null &&
+        'leftovers: /var/lib/etcd has the data of another etcd: move it away',
+      facts.init !== 'systemd' && `system: the init is ${facts.init}, but kubeadm needs systemd`,
+      facts.arch === 'arm' && 'system: Kubernetes has no kubelet for 32-bit ARM',
+      facts.memory.swap_mb > 0 &&
+        !allowsSwap &&
+        'swap: the kubelet does not start with swap: set node_prep_swap_off: true, or failSwapOn: false in kubeadm_kubelet_config',
+      input.container_runtime === 'docker' &&
+        facts.kubeadm.missing.includes('cri-dockerd') &&
+        'runtime: the kubelet reaches Docker through /run/cri-dockerd.sock: install and start cri-dockerd',
+      input.kubeadm_install === 'packages' &&
+        !['apt', 'dnf', 'yum'].includes(facts.package_manager ?? '') &&
+        'system: kubeadm_install: packages needs apt, dnf or yum: use binaries',
+    ]
+    const isSinglePoint =
+      endpoint === input.inventory_hostname && input.kubeadm_servers.length > 1 && facts.kubeadm.role === null
+    return {
+      problems: problems.filter((problem) => problem !== false),
+      warnings: isSinglePoint
+        ? [
+            'all nodes reach the API through this server alone, and that cannot change later: set api_vip or api_endpoint',
+          ]
+        : [],
+    }
+  },
+)
+
+/** The leaving server that this node reaches the API through; null if there is none. */
+export const kubeadmLeavingEndpoint = pure(
+  ({ facts, kube_removal: removal }: { facts: HostFacts; kube_removal: Removal }) => {
+    const { api_endpoint: endpoint = '' } = JSON.parse(facts.kubeadm.state.fixed ?? '{}')
+    const address = endpoint.replace(/^\[|\]?:\d+$/g, '')
+    return (
+      removal.leave.find(({ name, host, addresses }) => [name, host, ...addresses].includes(address))?.name ??
+      null
+    )
+  },
+)

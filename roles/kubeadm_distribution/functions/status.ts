@@ -1,0 +1,57 @@
+import { pure } from 'tsplay'
+import type { Hosts, HostVars, Settings, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { ClusterInfo } from 'tsplay/roles/kubeadm_cluster/lib/cluster-info.js'
+import type { HostFacts, NodeState } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
+
+/** The result of the step `status`. */
+export const kubeadmStatusText = pure(
+  (input: { facts: HostFacts & { firewall: Settings }; kubeadm_certificate_files: TaskResult }) => {
+    const { kubeadm, firewall } = input.facts
+    return [
+      ...(kubeadm.role === null ? [] : ['unit kubelet', `state ${kubeadm.service}`]),
+      ...(kubeadm.installed === null ? [] : [`version ${kubeadm.installed}`]),
+      `firewall ${['ufw', 'firewalld', 'nftables'].find((kind) => firewall[kind] === 'active') ?? 'none'}`,
+      input.kubeadm_certificate_files.stdout,
+    ].join('\n')
+  },
+)
+
+/** The result of the step `members`. */
+export const kubeadmStatusMembers = pure(
+  (input: {
+    kubeadm_answers: readonly ClusterInfo[]
+    kubeadm_has_etcd: boolean
+    kubeadm_servers: Hosts
+    ansible_play_hosts: Hosts
+    hostvars: HostVars<{
+      facts: HostFacts
+      kubeadm_wanted: NodeState
+      kubeadm_info?: { error: string | null }
+    }>
+  }) => {
+    const { nodes = [], agentless = [] } = input.kubeadm_answers[0] ?? {}
+    const ofServers = input.kubeadm_servers
+      .filter((host) => input.ansible_play_hosts.includes(host))
+      .flatMap((host) => {
+        const own = input.hostvars[host]!
+        const { state, edited } = own.facts.kubeadm
+        return [
+          state.begun && `the step ${state.begun} is unfinished: repeat its playbook`,
+          state.joined && own.kubeadm_info?.error,
+          state.joined &&
+            state.control_plane !== own.kubeadm_wanted.control_plane &&
+            'its control plane lacks settings of the inventory',
+          ...edited.map((file) => `/etc/kubernetes/manifests/${file} was edited`),
+        ].flatMap((problem) => (problem ? `${host}: ${problem}` : []))
+      })
+    const servers = input.kubeadm_has_etcd ? nodes.filter(({ server }) => server) : []
+    return {
+      agentless,
+      voters: Object.fromEntries(servers.map(({ name, voter }) => [name, voter])),
+      problems: [
+        ...ofServers,
+        ...agentless.map(({ address }) => `the member of etcd at ${address} has no node`),
+      ],
+    }
+  },
+)

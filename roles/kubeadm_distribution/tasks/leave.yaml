@@ -1,0 +1,9 @@
+- name: Remove the nodes from the cluster
+  kubeadm_leave:
+    nodes: <%= kube_removal.leave.filter(node => !kube_not_drained.includes(node.name)) %>
+    kubectl: <%= kubeadm_kubectl %>
+    etcd: <%= kubeadm_has_etcd %>
+    timeout: <%= k3s_member_timeout %>
+  delegate_to: <%= kube_removal.api_host %>
+  run_once: true
+  register: kube_removed

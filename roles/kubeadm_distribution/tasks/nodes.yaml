@@ -1,0 +1,15 @@
+# A server that is down does not stop the run.
+- name: Read the nodes from the servers
+  kubeadm_cluster_info: &query { kubectl: <%= kubeadm_kubectl %>, etcd: <%= kubeadm_has_etcd %> }
+  when: kube_is_server
+  ignore_unreachable: true
+  register: kube_cluster_info
+
+# Servers that --limit leaves out are not down.
+- name: Read the nodes from a server outside this run
+  kubeadm_cluster_info: *query
+  delegate_to: <%= item %>
+  loop: <%= kube_outside_servers %>
+  run_once: true
+  ignore_unreachable: true
+  register: kube_outside_info

@@ -1,0 +1,9 @@
+- name: Gather the facts of kubeadm
+  setup: { gather_subset: ['!all', '!min', firewall, network, kubeadm] }
+
+- include_role: { name: kubeadm_certificates }
+
+- name: Describe the host
+  set_fact:
+    kube_status_probe: { stdout: "<%= kubeadmStatusText({ facts, kubeadm_certificate_files }) %>" }
+    kube_digests: "<%= facts.kubeadm.state.joined ? [facts.kubeadm.kubelet_files, facts.kubeadm.state.kubelet ?? ''] : [] %>"

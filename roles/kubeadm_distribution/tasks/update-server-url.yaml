@@ -1,0 +1,12 @@
+# A node of kubeadm knows one address of the API, and keeps it.
+- name: Gather the facts of kubeadm
+  setup: { gather_subset: ['!all', '!min', kubeadm] }
+
+- name: Check that the node does not need the server that leaves
+  assert:
+    that: kubeadmLeavingEndpoint({ facts, kube_removal }) === null
+    fail_msg: >-
+      all nodes reach the API through <%= kubeadmLeavingEndpoint({ facts, kube_removal }) ?? '' %>, so it cannot leave. Create a cluster with
+      api_vip or a load balancer, and restore a backup there. Nothing was changed
+    quiet: true
+  any_errors_fatal: true

@@ -1,0 +1,43 @@
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { pure } from 'tsplay'
+import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+
+/** The directory of the release on the controller; null without `airgap_dir`. */
+export const kubeadmAirgapDir = pure(
+  (input: { airgap_dir?: Text; inventory_dir?: Text; kubeadm_release: string }) =>
+    input.airgap_dir ? resolve(input.inventory_dir ?? '.', input.airgap_dir, input.kubeadm_release) : null,
+)
+
+const ofServers = /^(etcd|kube-(apiserver|controller-manager|scheduler))\b/
+
+function program(dir: string, name: string) {
+  const src = join(dir, name)
+  const missing = [src, `${src}.sha256`].find((file) => !existsSync(file))
+  if (missing) throw new Error(`airgap_dir lacks ${missing}: download it from dl.k8s.io`)
+  const sha256 = /^[0-9a-f]{64}\b/i.exec(readFileSync(`${src}.sha256`, 'utf8').trim())?.[0]
+  if (!sha256) throw new Error(`${src}.sha256 does not begin with a SHA-256 checksum`)
+  return { name, src, sha256 }
+}
+
+/** The binaries and image archives for a host. `record` names an archive with its size and time, so a changed one is imported again. */
+export function kubeadmAirgapFiles(input: {
+  kubeadm_airgap_dir: Text
+  facts: { arch: string }
+  kubeadm_node_programs: readonly string[]
+  kube_is_server: boolean
+}) {
+  if (input.kubeadm_airgap_dir === null) return { programs: [], images: [] }
+  const dir = join(input.kubeadm_airgap_dir, input.facts.arch)
+  const programs = ['kubeadm', ...input.kubeadm_node_programs].map((name) => program(dir, name))
+  const images = readdirSync(dir)
+    .filter((name) => name.endsWith('.tar') && (input.kube_is_server || !ofServers.test(name)))
+    .map((name) => {
+      const { size, mtimeMs } = statSync(join(dir, name))
+      return { name, src: join(dir, name), record: `${name}-${size}-${Math.floor(mtimeMs / 1000)}` }
+    })
+  return { programs, images }
+}
+
+export const kubeadmHasAirgapRelease = ({ kubeadm_airgap_dir: dir }: { kubeadm_airgap_dir: Text }): boolean =>
+  dir === null || existsSync(dir)

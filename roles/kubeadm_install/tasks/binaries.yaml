@@ -1,0 +1,25 @@
+- name: Download the binaries
+  get_url:
+    url: <%= kubeadm_download %>
+    checksum: sha256:<%= kubeadm_download %>.sha256
+    dest: <%= kubeadm_release_dir %>/<%= item %>
+    mode: '0755'
+    timeout: 30
+  vars: { kubeadm_download: '<%= kubeadm_mirror %>/<%= kubeadm_release %>/bin/linux/<%= facts.arch %>/<%= item %>' }
+  loop: <%= kubeadm_missing_programs %>
+  when: kubeadm_airgap_dir === null
+
+- name: Copy the binaries
+  copy:
+    src: <%= item.src %>
+    dest: <%= kubeadm_release_dir %>/<%= item.name %>
+    mode: '0755'
+    validate: sh -c 'echo "<%= item.sha256 %>  $0" | sha256sum --check --status || { echo "its checksum is not that in <%= item.name %>.sha256" >&2; exit 1; }' %s
+  loop: <%= kubeadm_offered.programs.filter(program => kubeadm_missing_programs.includes(program.name)) %>
+  loop_control: { label: <%= item.name %> }
+
+- name: Write the unit of the kubelet
+  copy: { src: kubelet.service, dest: /etc/systemd/system/kubelet.service, mode: '0644' }
+
+- name: Create the directory of the links
+  file: { path: <%= kubeadm_bin_dir %>, state: directory }

@@ -1,0 +1,30 @@
+# Nothing here affects a running node: its kubelet changes in tasks/activate.yaml.
+- name: Record the role of the host
+  kubeadm_step: { after: { role: <%= kubeadm_wanted.role %> }, installation: <%= kubeadm_installation %> }
+  when: facts.kubeadm.role !== kubeadm_wanted.role
+
+- name: Create the directories of the programs
+  file: { path: <%= item %>, state: directory, mode: '0755' }
+  loop: [<%= kubeadm_release_dir %>, /opt/cni/bin]
+
+- include_tasks: binaries.yaml
+  when: kubeadm_install === 'binaries'
+
+- include_tasks: repository.yaml
+  when: kubeadm_install === 'packages'
+
+- include_tasks: activate.yaml
+  vars:
+    kubeadm_activated: "<%= facts.kubeadm.state.joined && facts.kubeadm.installed !== kubeadm_release ? ['kubeadm'] : ['kubeadm', ...kubeadm_node_programs] %>"
+
+- name: Look for the CNI plugins
+  stat: { path: /opt/cni/bin/portmap, get_checksum: false }
+  register: kubeadm_plugins
+
+- name: Link the CNI plugins of the system
+  script: link-plugins.sh
+  when: "!kubeadm_plugins.stat.exists"
+
+- include_tasks: image.yaml
+  loop: <%= kubeadm_offered.images.filter(image => !facts.kubeadm.staged.includes(kubeadm_release + '/' + image.record)) %>
+  loop_control: { loop_var: kubeadm_image, label: <%= kubeadm_image.name %> }

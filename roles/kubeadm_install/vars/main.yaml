@@ -1,0 +1,10 @@
+# Each release has its own directory. A node switches to it in its turn.
+kubeadm_release_dir: /opt/tsplay-kubeadm/<%= kubeadm_release %>
+kubeadm_node_programs: "<%= kube_is_server ? ['kubelet', 'kubectl'] : ['kubelet'] %>"
+kubeadm_missing_programs: <%= ['kubeadm', ...kubeadm_node_programs].filter(name => !facts.kubeadm.staged.includes(kubeadm_release + '/' + name)) %>
+
+kubeadm_airgap_dir: >-
+  <%= kubeadmAirgapDir({ airgap_dir: vars.airgap_dir, inventory_dir: vars.inventory_dir, kubeadm_release }) %>
+kubeadm_offered: <%= kubeadmAirgapFiles({ kubeadm_airgap_dir, facts, kubeadm_node_programs, kube_is_server }) %>
+
+kubeadm_repository: <%= kubeadm_package_repository %>/<%= kubeadm_release.split('.').slice(0, 2).join('.') %>

@@ -1,0 +1,26 @@
+# kubespray creates k8s_cluster during its run, and group_vars/k8s_cluster depends on it.
+- name: Put the hosts into the groups of tsplay
+  add_host: { name: <%= item.name %>, groups: <%= item.groups %> }
+  loop: <%= kubeadmKubesprayGroups({ groups }) %>
+  loop_control: { label: <%= item.name %> }
+
+- name: Translate the variables of kubespray
+  set_fact: { kubeadm_translation: "<%= kubeadmFromKubespray({ groups, hostvars }) %>" }
+  run_once: true
+
+- name: Check that tsplay can create this cluster
+  assert:
+    that: kubeadm_translation.problems.length === 0
+    fail_msg: <%= kubeadm_translation.problems.join('; ') %>
+    quiet: true
+  run_once: true
+
+- name: Show what differs from kubespray
+  debug: { msg: <%= kubeadm_translation.warnings %> }
+  run_once: true
+  when: kubeadm_translation.warnings.length > 0
+
+- name: Set the variables of tsplay
+  add_host: <%= item %>
+  loop: <%= kubeadm_translation.hosts %>
+  loop_control: { label: <%= item.name %> }

@@ -1,0 +1,44 @@
+#!/bin/sh
+# Rewrites the manifests of a running server, one component at a time. configure.sh [etcd] [mounted]
+changed=" $* "
+cd /etc/kubernetes || exit
+[ ! -e tsplay/manifests/etcd.yaml ] || cmp -s tsplay/manifests/etcd.yaml manifests/etcd.yaml || changed="$changed etcd "
+forget_manifests
+
+# rewrite COMPONENT PHASE...
+rewrite() {
+  component=$1 before=$(cksum "manifests/$1.yaml" || true) running=$(process_of "$1")
+  shift
+  phase "$@"
+  if [ "$(cksum "manifests/$component.yaml")" != "$before" ]; then
+    wait_for_successor "$component" "$running"
+    return
+  fi
+  case $changed in
+    *' mounted '*) [ "$component" = etcd ] || restart "$component" ;;
+  esac
+}
+
+# A component must not wait for its image while it is down.
+phase preflight --ignore-preflight-errors=all
+case $changed in
+  *' etcd '*)
+    if [ -e pki/etcd/ca.key ]; then
+      rm -f pki/etcd/server.* pki/etcd/peer.*
+      phase certs etcd-server
+      phase certs etcd-peer
+      rewrite etcd etcd local
+    fi
+    ;;
+esac
+case $changed in
+  *' mounted '*)
+    rm -f pki/apiserver.crt pki/apiserver.key
+    phase certs apiserver
+    ;;
+esac
+rewrite kube-apiserver control-plane apiserver
+rewrite kube-controller-manager control-plane controller-manager
+rewrite kube-scheduler control-plane scheduler
+wait_for_components
+keep_manifests

@@ -1,0 +1,4 @@
+#!/bin/sh
+systemctl daemon-reload
+systemctl restart kubelet
+wait_for_components

@@ -1,0 +1,8 @@
+#!/bin/sh
+# upgrade.sh apply RELEASE --yes | node
+forget_manifests
+kubeadm upgrade "$@" --config /etc/kubernetes/tsplay/upgrade.yaml
+wait_for_components
+keep_manifests
+# kubeadm's copies of a running etcd are large, and not consistent.
+rm -rf /etc/kubernetes/tmp/kubeadm-backup-etcd-*

@@ -1,0 +1,56 @@
+import { pure } from 'tsplay'
+import {
+  initDocuments,
+  joinDocument,
+  kubeletDocument,
+  kubeletFiles,
+  upgradeDocument,
+  yamlOf,
+} from 'tsplay/roles/kubeadm_cluster/lib/documents.js'
+import type { NodeSettings } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
+
+type Input = { kubeadm_settings: NodeSettings }
+
+/** The files that only kubeadm reads. It applies patches in the order of their names. */
+export const kubeadmConfigFiles = pure(({ kubeadm_settings: node }: Input) =>
+  [
+    ...(node.server ? [['init.yaml', yamlOf(...initDocuments(node))]] : []),
+    ['join.yaml', yamlOf(joinDocument(node))],
+    ['upgrade.yaml', yamlOf(upgradeDocument(node))],
+    ...node.patches.map(({ target, type = 'strategic', patch }, at) => [
+      `patches/${target}${String(at).padStart(3, '0')}+${type}.yaml`,
+      yamlOf(patch),
+    ]),
+  ].map(([name, content]) => ({ dest: `/etc/kubernetes/tsplay/${name}`, content })),
+)
+
+export const kubeadmMountedFiles = pure(({ kubeadm_settings: { files } }: Input) =>
+  Object.entries(files).map(([name, value]) => ({
+    dest: `/etc/kubernetes/pki/tsplay/${name}`,
+    content: typeof value === 'string' ? value : yamlOf(value),
+  })),
+)
+
+export const kubeadmKubeletFiles = pure(({ kubeadm_settings: node }: Input) => kubeletFiles(node))
+
+/** All documents of a node, for `kubeadm config validate`. */
+export const kubeadmAllDocuments = pure(({ kubeadm_settings: node }: Input) =>
+  yamlOf(...initDocuments(node), kubeletDocument(node)),
+)
+
+/** The kubeconfig with which a new kubelet asks for its certificate. */
+export const kubeadmBootstrapConfig = pure((server: string, ca: string, token: string) =>
+  yamlOf({
+    apiVersion: 'v1',
+    kind: 'Config',
+    clusters: [
+      {
+        name: 'cluster',
+        cluster: { server, 'certificate-authority-data': Buffer.from(`${ca}\n`).toString('base64') },
+      },
+    ],
+    users: [{ name: 'bootstrap', user: { token } }],
+    contexts: [{ name: 'bootstrap', context: { cluster: 'cluster', user: 'bootstrap' } }],
+    'current-context': 'bootstrap',
+  }),
+)

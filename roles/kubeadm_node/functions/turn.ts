@@ -1,0 +1,40 @@
+import { pure } from 'tsplay'
+import { minorOf } from 'tsplay/roles/kube_cluster/lib/releases.js'
+import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { HostFacts, NodeState } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
+
+/** Whether a node is drained before its kubelet restarts. */
+export const kubeadmDrains = pure(
+  (input: {
+    kubeadm_wanted: NodeState
+    facts: HostFacts
+    k3s_upgrade_drain: string
+    kubeadm_hosts: Hosts
+  }) => {
+    const { kubeadm_wanted: wanted, k3s_upgrade_drain: policy } = input
+    const { driver, release = wanted.release } = input.facts.kubeadm.state
+    if (input.kubeadm_hosts.length === 1) return false
+    if (driver !== wanted.driver) return true
+    return policy === 'always'
+      ? release !== wanted.release
+      : policy === 'auto' && minorOf(release) !== minorOf(wanted.release)
+  },
+)
+
+/**
+ * The record of a node that has joined. kubeadm takes the settings of a server from the cluster. If those may differ from the inventory,
+ * they are not recorded, and cluster.yaml applies them.
+ */
+export const kubeadmJoinedState = pure(
+  (input: {
+    kubeadm_wanted: NodeState
+    kubeadm_plan: { api_host: string; init: Hosts; upload: Hosts }
+    hostvars: HostVars<{ kube_own_facts: HostFacts | null }>
+  }) => {
+    const { kubeadm_wanted: wanted, kubeadm_plan: plan } = input
+    const uploaded = input.hostvars[plan.api_host]!.kube_own_facts?.kubeadm.state.cluster
+    const isCurrent = plan.init.length + plan.upload.length > 0 || uploaded === wanted.cluster
+    const unknown = { control_plane: null, etcd: null, mounted: null, cluster: null, proxy: null }
+    return { ...wanted, begun: null, ...(isCurrent && wanted.role === 'server' ? {} : unknown) }
+  },
+)

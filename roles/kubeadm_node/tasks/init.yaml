@@ -1,0 +1,11 @@
+- import_tasks: kubelet-files.yaml
+
+- import_tasks: mounted-files.yaml
+
+- name: Create the cluster
+  kubeadm_step:
+    src: init.sh
+    argv: ["<%= facts.kubeadm.state.begun ? 'again' : 'first' %>", "<%= kubeadm_encrypt_secrets ? 'encrypt' : 'plain' %>"]
+    before: { begun: init }
+    after: <%= kubeadm_joined_state %>
+    installation: <%= kubeadm_installation %>

@@ -1,0 +1,45 @@
+- include_role: { name: kubeadm_cluster, tasks_from: quorum }
+  vars: { kubeadm_quorum_host: <%= kubeadm_api_host %> }
+
+# An unfinished join, or a former host with this name or address, may have left a member. It must go before its data does.
+- name: Remove a former member and node of this host
+  kubeadm_leave:
+    nodes: [{ name: <%= kubeadm_node_name %>, addresses: "<%= kubeadm_node_ip.split(',') %>", server: <%= kube_is_server %> }]
+    kubectl: <%= hostvars[kubeadm_api_host].kubeadm_kubectl %>
+    etcd: <%= kubeadm_has_etcd %>
+  delegate_to: <%= kubeadm_api_host %>
+  when: "!ansible_check_mode"
+  register: kubeadm_former
+
+- name: Check that they are gone
+  assert:
+    that: "!kubeadm_former.stdout_lines[0].startsWith('kept ')"
+    fail_msg: "the host cannot join, and keeps its data: <%= kubeadm_former.stdout_lines[0] %>"
+    quiet: true
+  when: "!ansible_check_mode"
+
+- include_role: { name: kubeadm_reset, tasks_from: clean }
+  when: facts.kubeadm.holds_ports
+
+- import_tasks: kubelet-files.yaml
+
+- import_tasks: mounted-files.yaml
+  when: kube_is_server
+
+- name: Copy the keys of the cluster
+  when: kube_is_server && !ansible_check_mode
+  no_log: true
+  block:
+    - name: Read the keys from a server
+      inspect: { src: shared-keys.sh }
+      delegate_to: <%= kubeadm_api_host %>
+      register: kubeadm_keys
+
+    - name: Write the keys
+      shell: { cmd: base64 -d | tar -C /etc/kubernetes/pki -xf -, stdin: <%= kubeadm_keys.stdout %> }
+
+- import_tasks: bootstrap.yaml
+  when: "!ansible_check_mode"
+
+- name: Join the cluster
+  kubeadm_step: { src: join.sh, before: { begun: join, joined: null }, after: <%= kubeadm_joined_state %>, installation: <%= kubeadm_installation %> }

@@ -1,0 +1,62 @@
+- include_role: { name: kube_node, tasks_from: before }
+  vars: &action { k3s_node_action: "<%= kubeadm_upgrades ? 'upgrade' : 'restart' %>" }
+  when: k3s_before_node !== null
+
+- include_role: { name: kubeadm_cluster, tasks_from: quorum }
+
+- include_role: { name: kube_node, tasks_from: drain }
+  vars: &asked { kube_other_api_host: <%= kubeadm_other_server %> }
+  when: kubeadm_drains
+
+- name: Change the cgroup driver
+  when: kubeadm_changes_driver
+  block:
+    - name: Stop the kubelet and its pods
+      kubeadm_step: { src: remove-pods.sh, argv: [<%= container_runtime %>], before: { driver: changing }, installation: <%= kubeadm_installation %> }
+
+    - include_role: { name: cgroup_driver }
+      vars: { cgroup_driver_rolls: true, kube_drained_before: true }
+
+    # It forgets the removed pods only at its start.
+    - name: Restart the container runtime
+      service: { name: <%= container_runtime %>, state: restarted }
+
+- name: Update kubeadm's settings of the kubelet
+  kubeadm_step: { src: kubelet-config.sh, installation: <%= kubeadm_installation %> }
+  when: kubeadm_upgrades || facts.kubeadm.state.kubelet_patches !== kubeadm_wanted.kubelet_patches
+
+- import_tasks: kubelet-files.yaml
+
+- include_role: { name: kubeadm_install, tasks_from: activate }
+  vars: { kubeadm_activated: <%= kubeadm_node_programs %> }
+
+- name: Restart the kubelet
+  kubeadm_step: { src: restart-kubelet.sh, before: { kubelet: null }, installation: <%= kubeadm_installation %> }
+  register: kubeadm_restarted
+
+- name: Wait until the node is Ready
+  k8s_wait:
+    node: <%= kubeadm_node_name %>
+    ready: true
+    without_network: true
+    since: <%= kubeadm_restarted.began %>
+    version: <%= kubeadm_release %>
+    kubectl: <%= kubeadm_kubectl %>
+    timeout: <%= kubeadm_timeout %>
+  delegate_to: <%= kubeadm_other_server %>
+  when: "!ansible_check_mode"
+
+- include_role: { name: kube_node, tasks_from: uncordon }
+  vars: *asked
+  when: kubeadm_drains
+
+- name: Record the settings of the kubelet, and delete other releases
+  kubeadm_step:
+    src: prune.sh
+    argv: [<%= kubeadm_release %>]
+    after: <%= kubeadmParts(kubeadm_wanted, 'release driver kubelet kubelet_patches') %>
+    installation: <%= kubeadm_installation %>
+
+- include_role: { name: kube_node, tasks_from: after }
+  vars: *action
+  when: k3s_after_node !== null

@@ -1,0 +1,17 @@
+# Only kubeadm reads these files, so they change no running node.
+- name: Validate the configuration
+  command:
+    argv: [sh, -c, 'file=$(mktemp) && cat >"$file" && "$0" config validate --config "$file"; code=$?; rm -f "$file"; exit "$code"', '<%= kubeadm_paths.bin %>/kubeadm']
+    stdin: <%= kubeadmAllDocuments({ kubeadm_settings }) %>
+    expand_argument_vars: false
+  changed_when: false
+  when:
+    - "!ansible_check_mode"
+    - facts.kubeadm.state.kubelet !== kubeadm_wanted.kubelet || (kube_is_server && facts.kubeadm.state.cluster !== kubeadm_wanted.cluster)
+
+- name: Create the directories of the configuration
+  file: { path: <%= item %>, state: directory, mode: '0700' }
+  loop: [/etc/kubernetes/tsplay/patches, /etc/kubernetes/tsplay/kubelet]
+
+- import_tasks: write.yaml
+  vars: { kubeadm_written: <%= kubeadm_config_files %>, kubeadm_pruned: /etc/kubernetes/tsplay/patches }

@@ -1,0 +1,45 @@
+# Only the boot of a run that was interrupted in the last twelve hours counts.
+- name: Check whether an interrupted run has rebooted the host
+  inspect:
+    script: 'cmp -s "$1" /proc/sys/kernel/random/boot_id && find "$1" -mmin -720; exit 0'
+    argv: [/etc/kubernetes/tsplay/rebooted]
+  register: kubeadm_rebooted
+
+- name: Reboot the node
+  when: kubeadm_rebooted.stdout === '' && facts.uptime_s >= Number(vars.min_uptime ?? 0)
+  vars: { k3s_node_action: reboot }
+  block:
+    - include_role: { name: kube_node, tasks_from: before }
+      when: k3s_before_node !== null
+
+    - include_role: { name: kubeadm_cluster, tasks_from: quorum }
+
+    - include_role: { name: kube_node, tasks_from: drain }
+      vars: &asked { kube_other_api_host: <%= kubeadm_other_server %> }
+      when: toBool(vars.drain ?? false)
+
+    - name: Reboot the host
+      reboot: { reboot_timeout: <%= vars.k3s_reboot_timeout ?? 600 %>, test_command: systemctl is-active --quiet kubelet }
+
+    - name: Wait for the control plane of the host
+      kubeadm_step: { src: rebooted.sh, installation: <%= kubeadm_installation %> }
+      changed_when: false
+
+    - name: Read when the host booted
+      inspect: { script: 'echo "$(($(date +%s) - $(cut -d . -f 1 /proc/uptime)))"' }
+      register: kubeadm_boot
+
+    - name: Wait until the node is Ready
+      k8s_wait: { node: <%= kubeadm_node_name %>, ready: true, since: <%= Number(kubeadm_boot.stdout) %>, kubectl: <%= kubeadm_kubectl %>, timeout: <%= kubeadm_timeout %> }
+      delegate_to: <%= kubeadm_other_server %>
+
+    - include_role: { name: kube_node, tasks_from: uncordon }
+      vars: *asked
+      when: toBool(vars.drain ?? false)
+
+    - name: Record that the host was rebooted
+      shell: cat /proc/sys/kernel/random/boot_id >/etc/kubernetes/tsplay/rebooted
+      changed_when: false
+
+    - include_role: { name: kube_node, tasks_from: after }
+      when: k3s_after_node !== null

@@ -1,0 +1,38 @@
+#!/bin/sh
+# Makes a node a prepared host again. Unlike `kubeadm reset`, it does not touch the members of etcd. clean.sh SOCKET
+if systemctl cat kubelet >/dev/null 2>&1; then systemctl disable --now kubelet; fi
+
+# /proc/mounts writes a space as \040, and printf %b needs \0040.
+mounts_below() {
+  parent=$(readlink -f "$1") || return 0
+  sed 's/\\/\\0/g' /proc/mounts | while read -r _ point _; do
+    point=$(printf '%b' "$point")
+    case $point in "$parent"/*) printf '%s\n' "$point" ;; esac
+  done | LC_ALL=C sort -r
+}
+
+# The data of volumes belongs to their owners: nothing is deleted while one is mounted.
+mounts_below /var/lib/kubelet | while IFS= read -r point; do
+  timeout -s KILL 15 umount "$point" || timeout -s KILL 15 umount -l "$point" || true
+done
+mounted=$(for folder in /var/lib/kubelet /var/lib/etcd /etc/kubernetes; do mounts_below "$folder"; done)
+if [ -n "$mounted" ]; then
+  printf 'nothing was deleted, because these are mounted; unmount them:\n%s\n' "$mounted"
+  exit 1
+fi
+
+# With a kubeconfig, kubeadm would wait for the API.
+rm -f /etc/kubernetes/*.conf /etc/kubernetes/manifests/*.yaml
+if command -v kubeadm >/dev/null; then kubeadm reset phase cleanup-node "--cri-socket=$1"; fi
+systemctl stop kubepods.slice 2>/dev/null || true
+for component in etcd kube-apiserver kube-controller-manager kube-scheduler kube-proxy; do
+  for process in $(process_of "$component"); do kill -9 "$process" || true; done
+  wait_until "$component has ended" is_stopped "$component"
+done
+
+forget_manifests
+rm -f /etc/cni/net.d/10-tsplay.conflist
+for folder in /var/lib/etcd /var/lib/kubelet /etc/kubernetes/pki; do
+  [ ! -d "$folder" ] || find "$folder/" -xdev -mindepth 1 ! -name lost+found -delete
+done
+ip link delete cni0 2>/dev/null || true

@@ -1,0 +1,62 @@
+#!/bin/sh
+# Removes what is left after clean.sh. uninstall.sh BIN_DIR
+[ ! -e /etc/systemd/system/tsplay-pod-routes.service ] || systemctl disable --now tsplay-pod-routes
+ip route flush proto 201 || true
+for link in /sys/class/net/*; do
+  case ${link##*/} in
+    cni0 | flannel.1 | flannel-v6.1 | kube-ipvs0 | cali* | vxlan.calico | cilium_* | lxc_health) ip link delete "${link##*/}" || true ;;
+  esac
+done
+
+# All other rules are restored as they were, with their counters.
+chains='KUBE-|CNI-|FLANNEL-|cali-|CILIUM_|OLD_CILIUM_'
+ours="^:($chains)|-[Ajg] ($chains)|--comment \"?(flannel|cali:|tsplay-pods)"
+for family in iptables ip6tables; do
+  if "$family-save" 2>/dev/null | grep -qE -e "$ours"; then "$family-save" -c | grep -vE -e "$ours" | "$family-restore" -c; fi
+done
+for family in ip ip6; do nft delete table "$family" kube-proxy 2>/dev/null || true; done
+ipset list -n 2>/dev/null | grep -E '^(KUBE-|cali)' | while read -r set; do ipset destroy "$set"; done
+
+# This namespace of containerd belongs to Kubernetes alone.
+if [ -S /run/containerd/containerd.sock ]; then
+  ctr --namespace k8s.io images list --quiet | xargs -r ctr --namespace k8s.io images remove --sync
+fi
+
+for link in "$1/kubeadm" "$1/kubelet" "$1/kubectl" /opt/cni/bin/*; do
+  case $(readlink "$link" || true) in /opt/tsplay-kubeadm/* | /usr/lib/cni/* | /usr/libexec/cni/*) rm -f -- "$link" ;; esac
+done
+rm -f /etc/cni/net.d/10-flannel.conflist /etc/cni/net.d/10-calico.conflist /etc/cni/net.d/calico-kubeconfig /etc/cni/net.d/*-cilium.conf* \
+  /opt/cni/bin/flannel /opt/cni/bin/calico* /opt/cni/bin/cilium-cni \
+  /etc/systemd/system/kubelet.service /etc/systemd/system/kubelet.service.d/20-tsplay.conf /etc/systemd/system/tsplay-pod-routes.service \
+  /etc/modules-load.d/tsplay-kubeadm.conf /etc/sysctl.d/90-tsplay-kubeadm.conf /etc/NetworkManager/conf.d/tsplay-kubeadm.conf \
+  /etc/crio/crio.conf.d/99-tsplay-kubeadm.conf
+rm -rf --one-file-system /opt/tsplay-kubeadm /var/lib/tsplay-kubeadm /var/lib/cni /var/lib/calico /run/flannel
+for folder in /var/log/pods /var/log/containers; do
+  [ ! -d "$folder" ] || find "$folder/" -xdev -mindepth 1 -delete
+done
+[ ! -d /usr/libexec/kubernetes ] || find /usr/libexec/kubernetes -depth -type d -empty -delete
+rmdir /var/lib/etcd /var/lib/kubelet /var/log/pods /var/log/containers /opt/cni/bin /opt/cni /etc/systemd/system/kubelet.service.d 2>/dev/null || true
+systemctl daemon-reload
+systemctl reset-failed kubelet 2>/dev/null || true
+
+# What node_prep and cgroup_driver have recorded. A file that somebody has changed since stays, and so does forwarding for other bridges.
+is_as_left() {
+  [ "$(sha256sum <"$1" | cut -d ' ' -f 1)" = "$2" ]
+}
+touch /etc/kubernetes/tsplay/host
+while read -r kind name value; do
+  case $kind in
+    sysctl)
+      case $name in *forward* | net.bridge.*) if ls -d /sys/class/net/*/bridge >/dev/null 2>&1; then continue; fi ;; esac
+      sysctl -q -w "$name=$value" || true
+      ;;
+    unit) systemctl enable --now "$name" ;;
+    made) if is_as_left "$name" "$value"; then rm -f -- "$name"; fi ;;
+    file | boot) if [ -f "$name.before-tsplay" ] && is_as_left "$name" "$value"; then mv -f -- "$name.before-tsplay" "$name"; fi ;;
+  esac
+done </etc/kubernetes/tsplay/host
+
+# Last: until here, the record tells the next run that this host is to be reset.
+find /etc/kubernetes/ -xdev -mindepth 1 -delete
+rmdir /etc/kubernetes 2>/dev/null || true
+rm -rf /run/tsplay-kubeadm

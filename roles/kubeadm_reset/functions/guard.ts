@@ -1,0 +1,35 @@
+import { pure } from 'tsplay'
+import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { ClusterInfo } from 'tsplay/roles/kubeadm_cluster/lib/cluster-info.js'
+
+/** Why the hosts of this run must not be wiped while other servers remain. A member counts even without its node. */
+export const kubeadmResetProblem = pure(
+  (input: {
+    kubeadm_remaining: { results?: readonly (Partial<ClusterInfo> & { answered?: boolean })[] }
+    kubeadm_servers: Hosts
+    ansible_play_hosts_all: Hosts
+    kube_addresses: Readonly<Record<string, string>>
+    hostvars: HostVars<{ kubeadm_hostname: Text; facts?: { hostname: string } }>
+  }): Text => {
+    const { ansible_play_hosts_all: wiped, kubeadm_servers: servers } = input
+    const remaining = servers.filter((host) => !wiped.includes(host))
+    if (remaining.length === 0) return null
+    const answer = input.kubeadm_remaining.results?.find(({ answered }) => answered)
+    if (answer === undefined)
+      return remaining.length === servers.length
+        ? null
+        : `none of ${remaining.join(', ')} answers, so it is unknown whether their etcd needs these servers`
+    const known = [
+      ...answer.nodes!.flatMap(({ name, addresses }) => [name, ...addresses]),
+      ...answer.members!.flatMap(({ name, address }) => [name, address]),
+    ]
+    const members = wiped.filter((host) => {
+      const { kubeadm_hostname: name, facts } = input.hostvars[host]!
+      const names = [name ?? facts?.hostname ?? host, ...input.kube_addresses[host]!.split(',')]
+      return names.some((each) => known.includes(each.toLowerCase()))
+    })
+    return members.length === 0
+      ? null
+      : `${members.join(', ')}: still a node or an etcd member of the remaining cluster. Run remove-node.yaml -e node=NAME`
+  },
+)

@@ -1,0 +1,26 @@
+- name: Check that tsplay has installed kubeadm here
+  assert:
+    that: kube_other_distribution === null && !facts.kubeadm.foreign
+    fail_msg: "this host has <%= kube_other_distribution ?? 'a cluster that tsplay has not created' %>, so it is not reset"
+    quiet: true
+
+- name: Look for an installation
+  stat: { path: <%= kubeadm_paths.config %> }
+  register: kubeadm_installed
+
+- include_role: { name: api_vip, tasks_from: remove }
+  when: facts.api_vip
+
+- name: Remove Kubernetes
+  when: kubeadm_installed.stat.exists
+  block:
+    - include_tasks: clean.yaml
+      when: facts.kubeadm.role !== null
+
+    - include_tasks: packages.yaml
+      when: kubeadm_install === 'packages'
+
+    - name: Remove the programs, the network and the settings
+      kubeadm_step: { src: uninstall.sh, argv: [<%= kubeadm_bin_dir %>], installation: <%= kubeadm_installation %> }
+
+- include_role: { name: firewall, tasks_from: remove }

@@ -1,0 +1,19 @@
+#!/bin/sh
+# unpack.sh POD
+manifest=/etc/kubernetes/manifests/tsplay-restore.yaml
+trap 'rm -f "$manifest" /var/lib/etcd/tsplay-snapshot' EXIT
+tar -tf /var/lib/etcd/tsplay-keys.tar ./pki/ca.key ./pki/sa.key ./pki/etcd/ca.key
+rm -rf /var/lib/etcd/tsplay-restored /var/log/pods/kube-system_tsplay-restore-*
+
+# With the same manifest, the kubelet would take an earlier attempt for this one.
+printf '%s\n' "$1" | sed "s/ATTEMPT/at-$(date +%s)/" >/etc/kubernetes/tsplay/restore.yaml
+mv /etc/kubernetes/tsplay/restore.yaml "$manifest"
+logged() {
+  cat /var/log/pods/kube-system_tsplay-restore-*/restore/*.log
+}
+has_ended() {
+  logged | grep -qE 'restored snapshot|Error: |panic'
+}
+wait_until 'the snapshot is unpacked' has_ended
+logged | tail -n 4
+logged | grep -q 'restored snapshot'

@@ -1,0 +1,113 @@
+import { resolve } from 'node:path'
+import { pure } from 'tsplay'
+import { versionCompare } from 'tsplay/kit'
+import { serverUrl } from 'tsplay/roles/kube_cluster/lib/address.js'
+import type { Hosts, HostVars, Settings, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { addressOf, yamlOf } from 'tsplay/roles/kubeadm_cluster/lib/documents.js'
+import type { HostFacts, NodeSettings, NodeState } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
+
+export const kubeadmAbsolutePath = pure((path: string) => resolve(path))
+
+/** The objects in a snapshot depend on these. */
+const ofData = [
+  'kubeadm_pod_subnet',
+  'kubeadm_service_subnet',
+  'kubeadm_dns_domain',
+  'kubeadm_pod_network',
+  'kubeadm_encrypt_secrets',
+  'etcd',
+]
+
+/** Why a backup cannot be restored on this host. */
+export const kubeadmRestoreProblems = pure(
+  (input: {
+    kubeadm_restore_manifest: { format?: number; version: string; settings: Settings }
+    kubeadm_wanted: NodeState
+    facts: HostFacts
+    kubeadm_answering: Hosts
+    cluster_context: string
+    confirm?: unknown
+  }): string[] => {
+    const { kubeadm_restore_manifest: backup, kubeadm_wanted: wanted } = input
+    if (backup.format !== 1) return [`the backup has the format ${backup.format}: use a newer tsplay`]
+    const { state } = input.facts.kubeadm
+    const isServer = wanted.role === 'server'
+    if (!state.joined)
+      return isServer ? ['this server has no cluster to restore into: run cluster.yaml first'] : []
+    const settings = JSON.parse(wanted.fixed)
+    const release = [wanted.release, state.release, isServer ? state.api_release : wanted.release].find(
+      (each) => each !== backup.version,
+    )
+    const needsConfirmation = input.kubeadm_answering.length > 0 && state.begun !== 'restore' && isServer
+    return [
+      release !== undefined &&
+        `the backup is of ${backup.version}, not of ${release}: run reset.yaml, then cluster.yaml with kubeadm_version ${backup.version}`,
+      ...ofData.map(
+        (name) =>
+          isServer &&
+          settings[name] !== backup.settings[name] &&
+          `the backup needs ${name} ${backup.settings[name]}, not ${settings[name]}: create the cluster with that`,
+      ),
+      needsConfirmation &&
+        input.confirm !== input.cluster_context &&
+        `the cluster works, and would lose its present data: to restore it anyway, add -e confirm=${input.cluster_context}`,
+    ].filter((problem) => problem !== false)
+  },
+)
+
+const peerUrl = (node: NodeSettings): string => serverUrl(addressOf(node), 2380)
+
+export const kubeadmRestoredMembers = pure(
+  (input: { kubeadm_servers: Hosts; hostvars: HostVars<{ kubeadm_settings: NodeSettings }> }) =>
+    input.kubeadm_servers
+      .map((host) => input.hostvars[host]!.kubeadm_settings)
+      .map((node) => `${node.name}=${peerUrl(node)}`)
+      .join(','),
+)
+
+/**
+ * A static pod that turns the snapshot into the data of this member. It works with every runtime, and without an API. The revision
+ * moves forward, so that no client keeps a cache of the former data.
+ */
+export const kubeadmRestorePod = pure(
+  (input: {
+    kubeadm_settings: NodeSettings
+    kubeadm_restore_members: string
+    kubeadm_images: TaskResult
+  }) => {
+    const { kubeadm_settings: node } = input
+    const image = input.kubeadm_images.stdout_lines!.find((each) => each.includes('/etcd:'))!
+    // The images of etcd 3.5 have no etcdutl.
+    const program =
+      versionCompare(/:v?(\d+\.\d+\.\d+)[^/]*$/.exec(image)?.[1] ?? '3.6.0', '3.6.0') < 0
+        ? 'etcdctl'
+        : 'etcdutl'
+    const command = [
+      ...[
+        program,
+        'snapshot',
+        'restore',
+        '/var/lib/etcd/tsplay-snapshot',
+        '--data-dir=/var/lib/etcd/tsplay-restored',
+      ],
+      `--name=${node.name}`,
+      `--initial-advertise-peer-urls=${peerUrl(node)}`,
+      `--initial-cluster=${input.kubeadm_restore_members}`,
+      ...['--bump-revision=1000000000', '--mark-compacted'],
+    ]
+    return yamlOf({
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { name: 'tsplay-restore', namespace: 'kube-system', annotations: { attempt: 'ATTEMPT' } },
+      spec: {
+        hostNetwork: true,
+        restartPolicy: 'Never',
+        priorityClassName: 'system-node-critical',
+        containers: [
+          { name: 'restore', image, command, volumeMounts: [{ name: 'data', mountPath: '/var/lib/etcd' }] },
+        ],
+        volumes: [{ name: 'data', hostPath: { path: '/var/lib/etcd' } }],
+      },
+    })
+  },
+)

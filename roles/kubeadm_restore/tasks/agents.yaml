@@ -1,0 +1,10 @@
+- include_role: { name: kubeadm_node, tasks_from: bootstrap }
+  when: "!ansible_check_mode"
+
+- name: Let the kubelet ask the restored cluster for a certificate
+  kubeadm_step:
+    src: rejoin.sh
+    argv: [<%= vars.kubeadm_ca?.stdout ?? '' %>]
+    after: <%= kubeadmParts(kubeadm_wanted, 'fixed') %>
+    installation: <%= kubeadm_installation %>
+  register: kubeadm_restored

@@ -1,0 +1,21 @@
+# Before any host is contacted.
+- name: Check the options of the restore
+  assert:
+    that: vars.backup !== undefined && ['snapshot', 'from', 'lost', 'delete_stale'].every(name => vars[name] === undefined) && kubeadm_has_etcd
+    fail_msg: >-
+      a kubeadm cluster is restored with -e backup=DIRECTORY alone, and only if its servers run etcd. Remove lost servers from the inventory
+    quiet: true
+
+- name: Check that the limit includes all servers
+  assert:
+    that: kubeadm_servers.every(host => ansible_play_hosts_all.includes(host))
+    fail_msg: "a restore needs all servers: run it without --limit. Nothing was changed"
+    quiet: true
+
+- name: Check that this is a backup of kubeadm
+  assert: { that: kubeadm_restore_manifest.distribution === 'kubeadm', fail_msg: this is a backup of k3s, quiet: true }
+
+- import_role: { name: kubeadm_backup, tasks_from: verify }
+  vars: { kubeadm_verified: <%= kubeadm_backup_dir %> }
+  delegate_to: localhost
+  become: false

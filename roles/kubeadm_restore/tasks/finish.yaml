@@ -1,0 +1,24 @@
+- name: Wait until the kubelet reports to the restored cluster
+  k8s_wait:
+    node: <%= kubeadm_node_name %>
+    ready: true
+    without_network: true
+    since: <%= kubeadm_restored.began %>
+    kubectl: <%= kubeadm_kubectl %>
+    timeout: <%= kubeadm_timeout %>
+  delegate_to: <%= kubeadm_servers[0] %>
+  when: "!ansible_check_mode"
+
+- name: Record the end of the restore
+  kubeadm_step: { after: { begun: null }, installation: <%= kubeadm_installation %> }
+
+- include_role: { name: kubeadm_addons, tasks_from: network }
+  vars: { kubeadm_ready_since: <%= kubeadm_restored.began %> }
+  when: "!ansible_check_mode"
+
+- name: Show nodes that are not in the inventory
+  debug: { msg: "the backup has nodes that this run has not restored: <%= kubeadm_stale.join(', ') %>. scale.yaml -e prune=true removes those that are not in the inventory" }
+  vars:
+    kubeadm_stale: <%= kubeadm_answers[0].nodes.map(node => node.name).filter(name => !ansible_play_hosts.some(host => hostvars[host].kubeadm_node_name === name)) %>
+  run_once: true
+  when: "!ansible_check_mode && kubeadm_stale.length > 0"

@@ -1,0 +1,31 @@
+- include_role: { name: kubeadm_cluster, tasks_from: wake }
+
+- name: Check that the backup fits the host
+  assert:
+    that: kubeadm_restore_problems.length === 0
+    fail_msg: <%= kubeadm_restore_problems.join('; ') %>. Nothing was changed
+    quiet: true
+
+# A snapshot that etcd cannot read is found here, while the cluster still runs.
+- name: Unpack the snapshot
+  when: kube_is_server
+  block:
+    - include_role: { name: kubeadm_node }
+
+    - name: Ask kubeadm for its images
+      command: { argv: ['<%= kubeadm_paths.bin %>/kubeadm', config, images, list, --config=/etc/kubernetes/tsplay/init.yaml] }
+      check_mode: false
+      changed_when: false
+      register: kubeadm_images
+
+    - name: Copy the backup to the server
+      copy: { src: '<%= kubeadm_backup_dir %>/<%= item.src %>', dest: '/var/lib/etcd/<%= item.dest %>', mode: '0600' }
+      loop: [{ src: snapshot, dest: tsplay-snapshot }, { src: kubernetes.tar, dest: tsplay-keys.tar }]
+      loop_control: { label: <%= item.src %> }
+      diff: false
+
+    - name: Turn the snapshot into the data of a member
+      kubeadm_step:
+        src: unpack.sh
+        argv: ['<%= kubeadmRestorePod({ kubeadm_settings, kubeadm_restore_members, kubeadm_images }) %>']
+        installation: <%= kubeadm_installation %>

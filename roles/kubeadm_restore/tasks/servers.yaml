@@ -1,0 +1,11 @@
+- include_role: { name: kubeadm_node, tasks_from: mounted-files }
+
+- name: Replace the data and the keys, and start the control plane
+  kubeadm_step:
+    src: replace.sh
+    after: <%= kubeadmParts(kubeadm_wanted, 'fixed control_plane etcd mounted') %>
+    installation: <%= kubeadm_installation %>
+  register: kubeadm_restored
+
+- include_role: { name: kubeadm_node, tasks_from: upload }
+  vars: { kubeadm_restarts_proxy: true }

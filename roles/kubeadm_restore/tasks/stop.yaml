@@ -1,0 +1,3 @@
+- name: Stop the kubelet and the control plane
+  kubeadm_step: { src: stop.sh, before: { begun: restore }, installation: <%= kubeadm_installation %> }
+  when: facts.kubeadm.state.joined !== undefined

@@ -1,0 +1,97 @@
+import { createHash } from 'node:crypto'
+import {
+  copyFileSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
+import { dirname, join } from 'node:path'
+import { parseLdd } from '../busybox.js'
+import { must } from '../run.js'
+
+/** Nothing listens there, so an image that is missing is never pulled. */
+export const repository = 'localhost:5999/k8s'
+export const arch = process.arch === 'x64' ? 'amd64' : process.arch
+
+/** A tar file with its digest. */
+export interface Layer {
+  readonly file: string
+  readonly sha256: string
+}
+
+export const sha256Of = (file: string): string =>
+  createHash('sha256').update(readFileSync(file)).digest('hex')
+
+/** A layer of what `fill` writes into a directory. */
+async function makeLayer(work: string, fill: (root: string) => void | Promise<void>): Promise<Layer> {
+  const root = mkdtempSync(join(work, 'layer-'))
+  await fill(root)
+  await must('tar', ['-C', root, '--mode=a+rX', '-cf', `${root}.tar`, '.'])
+  rmSync(root, { recursive: true })
+  return { file: `${root}.tar`, sha256: sha256Of(`${root}.tar`) }
+}
+
+function copyInto(root: string, path: string, source: string): void {
+  mkdirSync(dirname(join(root, path)), { recursive: true })
+  copyFileSync(source, join(root, path))
+}
+
+/** A layer with programs in /usr/local/bin: files of this machine, or scripts. */
+export const programLayer = (work: string, programs: Readonly<Record<string, string>>): Promise<Layer> =>
+  makeLayer(work, (root) => {
+    mkdirSync(join(root, 'usr/local/bin'), { recursive: true })
+    for (const [name, source] of Object.entries(programs)) {
+      const content = source.startsWith('#!') ? source : readFileSync(source)
+      writeFileSync(join(root, 'usr/local/bin', name), content, { mode: 0o755 })
+    }
+  })
+
+/** The layer of all images: busybox, and glibc and iptables from the image of the hosts. */
+export const baseLayer = (work: string, debian: string): Promise<Layer> =>
+  makeLayer(work, async (root) => {
+    const busybox = (await must('sh', ['-c', 'command -v busybox'])).trim()
+    copyInto(root, 'bin/busybox', busybox)
+    const applets = (await must(busybox, ['--list'])).trim().split('\n')
+    for (const name of applets.filter((each) => each !== 'busybox'))
+      symlinkSync('busybox', join(root, 'bin', name))
+
+    const iptables = '/usr/sbin/xtables-nft-multi'
+    const extensions = (await must('chroot', [debian, 'sh', '-c', 'echo /usr/lib/*/xtables'])).trim()
+    const shared = ['libm.so.6', 'libpthread.so.0', 'libdl.so.2', 'libresolv.so.2'].map((name) =>
+      join(extensions, '..', name),
+    )
+    for (const path of [iptables, ...shared, ...parseLdd(await must('chroot', [debian, 'ldd', iptables]))])
+      copyInto(root, path, (await must('chroot', [debian, 'realpath', path])).trim().replace(/^/, debian))
+    cpSync(join(debian, extensions), join(root, extensions), { recursive: true, verbatimSymlinks: true })
+    for (const family of ['iptables', 'ip6tables'])
+      for (const suffix of ['', '-save', '-restore'])
+        symlinkSync('xtables-nft-multi', join(root, 'usr/sbin', family + suffix))
+    await must('install', ['-d', '-m', '1777', join(root, 'tmp')])
+  })
+
+/** Writes an image as `docker save` would. @param name with its tag */
+export async function writeImage(
+  archive: string,
+  name: string,
+  layers: readonly Layer[],
+  program: string,
+): Promise<void> {
+  const work = dirname(layers[0]!.file)
+  const config = {
+    architecture: arch,
+    os: 'linux',
+    config: { Entrypoint: [program], Env: ['PATH=/usr/local/bin:/usr/sbin:/bin'] },
+    rootfs: { type: 'layers', diff_ids: layers.map(({ sha256 }) => `sha256:${sha256}`) },
+  }
+  const files = layers.map(({ file }) => file.slice(work.length + 1))
+  writeFileSync(join(work, 'config.json'), JSON.stringify(config))
+  writeFileSync(
+    join(work, 'manifest.json'),
+    JSON.stringify([{ Config: 'config.json', RepoTags: [`${repository}/${name}`], Layers: files }]),
+  )
+  await must('tar', ['-C', work, '-cf', archive, 'manifest.json', 'config.json', ...files])
+}

@@ -1,0 +1,115 @@
+import { copyFileSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { LabError } from '../errors.js'
+import { hashOf, imageOf, systemdImage } from '../image.js'
+import { must, run } from '../run.js'
+import { arch, baseLayer, programLayer, repository, sha256Of, writeImage } from './images.js'
+
+/** The release of a new cluster, and the one to upgrade to. */
+export const kubeadmReleases = ['v1.33.4', 'v1.34.3'] as const
+
+/** The tag of Debian's etcd. conda-forge has none that kubeadm supports. */
+export const etcdTag = '3.5.16-0'
+
+type Say = (line: string) => void
+const slow = { timeoutMs: 900_000 }
+
+/** `kubeadm upgrade` runs this image with `-v`, and waits for its end. */
+const pause = '#!/bin/sh\n[ "$1" != -v ] || exit 0\nexec sleep 2147483647\n'
+
+/** conda-forge's CoreDNS is older than kubeadm's Corefile, and must not forward queries out of the lab. */
+const corednsWrapper = `#!/bin/sh
+sed -e '/disable /d' -e '/^ *loop$/d' -e '/forward .*{/,/}/d' /etc/coredns/Corefile >/dev/shm/Corefile
+exec coredns -conf /dev/shm/Corefile
+`
+
+/** Where the programs come from; undefined if there is no source. */
+export async function kubeadmSource(): Promise<'download' | 'conda-forge' | undefined> {
+  const url = `https://dl.k8s.io/release/${kubeadmReleases[0]}/bin/linux/${arch}/kubeadm.sha256`
+  if ((await run('micromamba', ['--version'])).code === 0) return 'conda-forge'
+  return (await run('curl', ['-fsSL', '--max-time', '4', url])).code === 0 ? 'download' : undefined
+}
+
+export const noKubeadm =
+  'a kubeadm lab needs micromamba, which installs Kubernetes from conda-forge, or access to dl.k8s.io and registry.k8s.io'
+
+/** Unpacks etcd from the Debian release of the hosts, and returns the directory of its programs. */
+async function fetchEtcd(work: string, debian: string): Promise<string> {
+  mkdirSync(join(work, 'apt/lists/partial'), { recursive: true })
+  const options = Object.entries({
+    'Dir::State': join(work, 'apt'),
+    'Dir::State::status': '/dev/null',
+    'Dir::Cache': join(work, 'apt'),
+    'Dir::Etc::sourcelist': join(debian, 'etc/apt/sources.list'),
+    'Dir::Etc::sourceparts': '/dev/null',
+    'Dir::Etc::trustedparts': join(debian, 'etc/apt/trusted.gpg.d'),
+    'Acquire::Languages': 'none',
+    'APT::Sandbox::User': 'root',
+  }).flatMap(([name, value]) => ['-o', `${name}=${value}`])
+  await must('apt-get', [...options, 'update', '-qq'], slow)
+  await must('apt-get', [...options, 'download', '-qq', 'etcd-server', 'etcd-client'], { ...slow, cwd: work })
+  for (const file of readdirSync(work).filter((name) => name.endsWith('.deb')))
+    await must('dpkg-deb', ['-x', file, 'etcd'], { cwd: work })
+  return join(work, 'etcd/usr/bin')
+}
+
+async function assemble(root: string, release: string, debian: string): Promise<void> {
+  const [work, target] = [join(root, 'work'), join(root, release, arch)]
+  for (const dir of [work, target]) mkdirSync(dir, { recursive: true })
+  const packages = ['server', 'client'].map((name) => `kubernetes-${name}=${release.slice(1)}`)
+  const conda = [
+    '--yes',
+    '--quiet',
+    '--prefix',
+    join(work, 'conda'),
+    '--override-channels',
+    '--channel',
+    'conda-forge',
+  ]
+  const [etcd, base] = await Promise.all([
+    fetchEtcd(work, debian),
+    baseLayer(work, debian),
+    must('micromamba', ['create', ...conda, ...packages, 'coredns=1.8.4'], slow),
+  ])
+  const bin = (name: string) => join(work, 'conda/bin', name)
+  for (const name of ['kubeadm', 'kubelet', 'kubectl']) {
+    copyFileSync(bin(name), join(target, name))
+    writeFileSync(join(target, `${name}.sha256`), sha256Of(bin(name)))
+  }
+  // The first program is the entry point.
+  const programs: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+    etcd: { etcd: join(etcd, 'etcd'), etcdctl: join(etcd, 'etcdctl') },
+    coredns: { 'lab-coredns': corednsWrapper, coredns: bin('coredns') },
+    pause: { pause },
+    busybox: { pause },
+  }
+  const listed = await must(bin('kubeadm'), [
+    'config',
+    'images',
+    'list',
+    `--kubernetes-version=${release}`,
+    `--image-repository=${repository}`,
+  ])
+  const names = listed
+    .trim()
+    .replaceAll(`${repository}/`, '')
+    .replace(/^etcd:.*/m, `etcd:${etcdTag}`)
+    .split('\n')
+  for (const tagged of [...names, 'busybox:lab']) {
+    const name = tagged.split(':')[0]!
+    const own = programs[name] ?? { [name]: bin(name) }
+    const layers = [base, await programLayer(work, own)]
+    await writeImage(join(target, `${name}.tar`), tagged, layers, Object.keys(own)[0]!)
+  }
+  rmSync(work, { recursive: true })
+}
+
+/** The `airgap_dir` of a release, with the programs of conda-forge and images that are made of them. It is kept for later labs. */
+export async function kubeadmFolder(release: string, say: Say): Promise<string> {
+  if ((await kubeadmSource()) !== 'conda-forge') throw new LabError(noKubeadm)
+  const debian = await systemdImage(say, 13)
+  return imageOf(hashOf(['kubeadm', release, debian, pause, corednsWrapper]), (root) => {
+    say(`assembling Kubernetes ${release} from conda-forge: once, about a minute`)
+    return assemble(root, release, debian)
+  })
+}

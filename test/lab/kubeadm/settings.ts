@@ -1,0 +1,48 @@
+import { readFileSync } from 'node:fs'
+import type { LabState } from '../state.js'
+import { repository } from './images.js'
+import { etcdTag, kubeadmReleases } from './releases.js'
+
+/** No host of the lab has this address. */
+export const labVip = ({ subnet }: LabState): string => `${subnet}.5`
+
+/** All hosts share a few cores: with the usual leases, controllers lose them and restart. */
+const leases = { extraArgs: { 'leader-elect-lease-duration': '40s', 'leader-elect-renew-deadline': '30s' } }
+
+/** The variables of the inventory of a kubeadm lab. */
+export function kubeadmVariables(state: LabState): Record<string, unknown> {
+  const { folder } = state.kubeadm!
+  const offline = {
+    airgap_dir: folder,
+    kubeadm_image_repository: repository,
+    k3s_verify_image: `${repository}/busybox:lab`,
+  }
+  const etcd = {
+    extraArgs: { 'heartbeat-interval': 200, 'election-timeout': 2000 },
+    ...(folder ? { imageTag: etcdTag } : {}),
+  }
+  return {
+    distribution: 'kubeadm',
+    kubeadm_version: kubeadmReleases[0],
+    api_vip: labVip(state),
+    kubeadm_pod_network: 'bridge',
+    ...(folder ? offline : {}),
+    kubeadm_cluster_config: { etcd: { local: etcd }, controllerManager: leases, scheduler: leases },
+    // The table of connections and the disk belong to the machine.
+    kubeadm_proxy_config: { conntrack: { maxPerCore: 0 } },
+    kubeadm_kubelet_config: {
+      failSwapOn: false,
+      imageGCHighThresholdPercent: 100,
+      evictionHard: { 'nodefs.available': '0%', 'imagefs.available': '0%' },
+    },
+  }
+}
+
+const capSysResource = 24n
+
+/** Without CAP_SYS_RESOURCE, no container can have a lower oom_score_adj than containerd. */
+export function containerdConfig(): string | undefined {
+  const capabilities = BigInt(`0x${/^CapEff:\s*(\w+)/m.exec(readFileSync('/proc/self/status', 'utf8'))![1]}`)
+  if ((capabilities >> capSysResource) & 1n) return undefined
+  return 'version = 2\n[plugins."io.containerd.grpc.v1.cri"]\n  restrict_oom_score_adj = true\n'
+}

@@ -1,0 +1,128 @@
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { combine } from '../../../runner/expression/helpers/data.js'
+import { kubeadmFolder, kubeadmReleases } from '../../lab/kubeadm/releases.js'
+import { stateOf } from '../../lab/lab.js'
+import { sleep } from '../../lab/run.js'
+import { askCanary, secret } from './canaries.js'
+import type { Cluster } from './cluster.js'
+
+const apiManifest = '/etc/kubernetes/manifests/kube-apiserver.yaml'
+
+/** Settings of all components reach a running cluster. An edited manifest is not overwritten unasked. */
+export async function settings(cluster: Cluster): Promise<void> {
+  const { vars, servers } = cluster
+  const audit = { 'audit-policy-file': '/etc/kubernetes/pki/tsplay/audit.yaml', 'audit-log-path': '-' }
+  cluster.set({
+    kubeadm_files: {
+      'audit.yaml': { apiVersion: 'audit.k8s.io/v1', kind: 'Policy', rules: [{ level: 'None' }] },
+    },
+    kubeadm_cluster_config: combine(vars.kubeadm_cluster_config, {
+      apiServer: { extraArgs: audit, certSANs: ['api.example.com'] },
+    }),
+    kubeadm_patches: [{ target: 'etcd', patch: { metadata: { labels: { patched: 'yes' } } } }],
+    kubeadm_kubelet_config: combine(vars.kubeadm_kubelet_config, { maxPods: 77 }),
+    kubeadm_proxy_config: combine(vars.kubeadm_proxy_config, { iptables: { syncPeriod: '41s' } }),
+  })
+  await cluster.sh(servers.at(-1)!, `echo '# edited' >>${apiManifest}`)
+  await cluster.refuses(/kube-apiserver.yaml was edited/, 'cluster')
+  await cluster.refuses(/cannot change to 10.245/, 'cluster', 'kubeadm_pod_subnet=10.245.0.0/16')
+  await cluster.play('cluster', 'force=true')
+
+  for (const args of await cluster.onAll('pgrep -a -x kube-apiserver', servers))
+    assert.match(args, /audit-log-path/)
+  for (const names of await cluster.onAll(
+    'openssl x509 -in /etc/kubernetes/pki/apiserver.crt -noout -ext subjectAltName',
+    servers,
+  ))
+    assert.match(names, /api\.example\.com/)
+  const pods = await cluster.kubectl("get nodes -o 'jsonpath={.items[*].status.capacity.pods}'")
+  assert.deepEqual(new Set(pods.split(' ')), new Set(['77']))
+  for (const host of servers)
+    assert.match(cluster.read(host, '/etc/kubernetes/manifests/etcd.yaml'), /patched/)
+  assert.match(await cluster.kubectl('get configmap -n kube-system kube-proxy -o yaml'), /syncPeriod: 41s/)
+}
+
+/** The Deployment answers every request during an upgrade, which is killed once. */
+export async function upgrade(cluster: Cluster): Promise<void> {
+  const [, release] = kubeadmReleases
+  const isOffline = stateOf(cluster.lab.dir).kubeadm!.folder !== undefined
+  cluster.set({
+    kubeadm_version: release,
+    ...(isOffline ? { airgap_dir: await kubeadmFolder(release, console.error) } : {}),
+  })
+  const [first] = cluster.servers as [string]
+  const answers: string[] = []
+  let isDone = false
+  const asking = (async () => {
+    for (; !isDone; await sleep(500)) answers.push(await askCanary(cluster, first))
+  })()
+  try {
+    await cluster.kill('upgrade', first, apiManifest, new RegExp(release))
+    await cluster.play('upgrade')
+  } finally {
+    isDone = true
+    await asking
+  }
+  console.log(
+    `the Deployment answered ${answers.filter((each) => each === secret).length} of ${answers.length} requests`,
+  )
+  assert.deepEqual(new Set(answers), new Set([secret]))
+  const kubelets = await cluster.kubectl("get nodes -o 'jsonpath={.items[*].status.nodeInfo.kubeletVersion}'")
+  assert.deepEqual(new Set(kubelets.split(' ')), new Set([release]))
+  assert.doesNotMatch(await cluster.kubectl("get pods -n kube-system -o 'jsonpath={..image}'"), /:v1\.33/)
+  const saved = await cluster.sh(
+    first,
+    'cd /var/lib/tsplay-kubeadm/before-upgrade && sha256sum -c SHA256SUMS && cat manifest.json',
+  )
+  assert.ok(saved.includes(`"version": "${kubeadmReleases[0]}"`), saved)
+}
+
+/** status.yaml compares the drivers of kubelet and runtime afterwards. */
+export async function driver(cluster: Cluster): Promise<void> {
+  // The budget needs a second node for the pods.
+  cluster.set({ kubeadm_schedulable: true })
+  await cluster.play('cluster')
+  cluster.set({ cgroup_driver: 'cgroupfs' })
+  await cluster.play('cluster')
+  assert.match(await cluster.play('status'), /cgroup driver: cgroupfs \(containerd\)\n/)
+}
+
+export async function certificates(cluster: Cluster): Promise<void> {
+  const served = () =>
+    cluster.onAll(
+      'openssl s_client -connect 127.0.0.1:6443 </dev/null 2>/dev/null | openssl x509 -noout -serial',
+      cluster.servers,
+    )
+  const before = await served()
+  await cluster.refuses(/apiserver\.crt/, 'certificates', 'min_days=400')
+  await cluster.play('certificates', 'rotate=true')
+  for (const serial of await served()) assert.ok(!before.includes(serial))
+}
+
+export async function reboot(cluster: Cluster): Promise<void> {
+  const starts = () => cluster.onAll('cut -d " " -f 22 /proc/1/stat')
+  const before = await starts()
+  await cluster.play('reboot')
+  for (const start of await starts()) assert.ok(!before.includes(start))
+}
+
+export async function addons(cluster: Cluster): Promise<void> {
+  const file = join(cluster.dir, 'kubeconfig')
+  await cluster.play('kubeconfig', `kubeconfig=${file}`)
+  assert.ok(readFileSync(file, 'utf8').includes(`https://${cluster.vars.api_vip}:8443`))
+  cluster.set({
+    k3s_manifests: [{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'addon' } }],
+    k3s_node_labels: { pool: 'a' },
+  })
+  await cluster.play('addons')
+  await cluster.kubectl('get configmap addon')
+  assert.equal(
+    (await cluster.kubectl('get nodes -l pool=a -o name')).split('\n').length,
+    cluster.hosts.length,
+  )
+  cluster.set({ k3s_manifests: undefined })
+  await cluster.play('addons')
+  assert.doesNotMatch(await cluster.kubectl('get configmaps'), /addon/)
+}

@@ -1,0 +1,88 @@
+import { parseArgs } from 'node:util'
+import { labDown, labUp, openLab } from '../../lab/lab.js'
+import { labDir } from '../../lab/paths.js'
+import { checkCanaries } from './canaries.js'
+import * as changes from './changes.js'
+import { Cluster } from './cluster.js'
+import { again, check, create, reset, scale, verify } from './daily.js'
+import * as failures from './failures.js'
+
+const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
+  ...{ check, create, again, verify, scale, reset },
+  ...changes,
+  ...failures,
+}
+
+/** Each starts on fresh hosts, with one agent. */
+const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = {
+  daily: { servers: 1, steps: 'check create again verify scale reset' },
+  single: { servers: 1, steps: 'create addons certificates driver reboot backup restore move' },
+  ha: {
+    servers: 3,
+    steps: 'check killed again check failover upgrade settings replace backup restore shrink reset',
+  },
+}
+
+const usage = `Usage: npm run test:kubeadm -- [--steps A,B] [--keep] [--continue] [${Object.keys(scenarios).join(' | ')}]
+
+  --steps A,B   ${Object.keys(steps).join(', ')}
+  --keep        leave the lab up
+  --continue    use the cluster that --keep has left`
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { steps: { type: 'string' }, keep: { type: 'boolean' }, continue: { type: 'boolean' } },
+})
+const scenario = scenarios[positionals[0] ?? 'daily']
+const chosen = (values.steps ?? scenario?.steps ?? '').split(/[ ,]/)
+if (!scenario || !chosen.every((name) => Object.hasOwn(steps, name))) {
+  console.error(usage)
+  process.exit(1)
+}
+const dir = `${labDir()}-kubeadm`
+const cleanUp = async () => values.keep || labDown(dir)
+
+async function freshCluster(servers: number): Promise<Cluster> {
+  await labDown(dir)
+  const lab = await labUp({ nodes: servers + 2, servers, kubeadm: true, k3s: '' }, console.error, dir)
+  const cluster = new Cluster(lab)
+  cluster.configure(
+    lab.hosts.filter(({ kind }) => kind === 'server').map(({ name }) => name),
+    ['agent-1'],
+  )
+  return cluster
+}
+
+/** Returns the number of steps that passed. Steps build on each other, so the first failure ends the scenario. */
+async function runSteps(cluster: Cluster): Promise<number> {
+  for (const [at, name] of chosen.entries()) {
+    const start = Date.now()
+    try {
+      await steps[name]!(cluster)
+      if (
+        !['check', 'again', 'verify', 'backup', 'reset'].includes(name) &&
+        cluster.vars.distribution === 'kubeadm'
+      )
+        await checkCanaries(cluster)
+    } catch (error) {
+      console.log(`\nFailed:\nkubeadm, step ${name}: ${(error as Error).message.replace(/\n+/g, '\n')}\n`)
+      return at
+    }
+    console.log(`ok ${name}, ${Math.round((Date.now() - start) / 1000)} s`)
+  }
+  return chosen.length
+}
+
+Object.assign(process.env, { TSPLAY_JOURNAL: 'none', TSPLAY_KEEP_CONNECTIONS: '0' })
+for (const signal of ['SIGINT', 'SIGTERM'])
+  process.once(signal, () => cleanUp().finally(() => process.exit(130)))
+try {
+  const passed = await runSteps(
+    values.continue ? new Cluster(openLab(dir)) : await freshCluster(scenario.servers),
+  )
+  const failed = Math.min(1, chosen.length - passed)
+  console.log(`${passed} passed, ${failed} failed, ${chosen.length - passed - failed} skipped`)
+  process.exitCode = failed
+} finally {
+  await cleanUp()
+}

@@ -1,0 +1,140 @@
+import assert from 'node:assert/strict'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { stringify } from 'yaml'
+import { k3sHosts } from '../../lab/k3s/hosts.js'
+import type { Lab } from '../../lab/lab.js'
+import { run, waitFor } from '../../lab/run.js'
+import { type Group, placeHosts, readCluster } from '../inventory.js'
+
+const root = resolve(import.meta.dirname, '../../..')
+
+/** A cluster in a kubeadm lab. Its state is its inventory, so that another process can continue with it. */
+export class Cluster {
+  readonly dir: string
+  readonly inventory: string
+
+  constructor(readonly lab: Lab) {
+    this.dir = join(lab.dir, 'cluster')
+    this.inventory = join(this.dir, 'inventory.yaml')
+  }
+
+  /** Starts from the inventory of the lab, with a firewall. */
+  configure(servers: readonly string[], agents: readonly string[]): void {
+    rmSync(this.dir, { recursive: true, force: true })
+    mkdirSync(this.dir, { mode: 0o700 })
+    this.save(readCluster(this.lab.inventoryPath))
+    this.set({ firewall_enable: true, k3s_drain: { timeout: 120 }, kubeadm_timeout: 180 })
+    this.place(servers, agents)
+  }
+
+  get vars(): Record<string, unknown> {
+    return readCluster(this.inventory).vars ?? {}
+  }
+
+  get servers(): string[] {
+    return Object.keys(readCluster(this.inventory).children!.server!.hosts!)
+  }
+
+  get agents(): string[] {
+    return Object.keys(readCluster(this.inventory).children!.agent!.hosts!)
+  }
+
+  get hosts(): string[] {
+    return [...this.servers, ...this.agents]
+  }
+
+  set(vars: Record<string, unknown>): void {
+    this.save({ ...readCluster(this.inventory), vars: { ...this.vars, ...vars } })
+  }
+
+  place(server: readonly string[], agent: readonly string[]): void {
+    const cluster = readCluster(this.inventory)
+    placeHosts(this.lab, cluster, { server, agent })
+    this.save(cluster)
+  }
+
+  /** Runs a playbook that must succeed, and returns its output. Words are options, or variables as NAME=VALUE. */
+  play(playbook: string, ...words: string[]): Promise<string> {
+    return this.expectExit(0, playbook, words)
+  }
+
+  /** Runs a playbook that must fail for this reason. */
+  async refuses(reason: RegExp, playbook: string, ...words: string[]): Promise<void> {
+    assert.match((await this.expectExit(2, playbook, words)).replace(/\s+/g, ' '), reason)
+  }
+
+  /** Kills a run, and kubeadm with it, as soon as a file of a host matches. */
+  async kill(playbook: string, host: string, file: string, content: RegExp): Promise<void> {
+    const child = spawn(process.execPath, this.argv(playbook, []), {
+      cwd: root,
+      stdio: ['ignore', 'pipe', 'ignore'],
+    })
+    const output: Buffer[] = []
+    child.stdout.on('data', (chunk) => output.push(chunk))
+    const ended = once(child, 'close')
+    await waitFor(() => child.exitCode !== null || content.test(this.read(host, file)), 900_000)
+    child.kill('SIGKILL')
+    await ended
+    this.log(`${playbook} (killed)`, Buffer.concat(output).toString())
+    assert.equal(
+      child.signalCode,
+      'SIGKILL',
+      `${playbook} ended early:\n${Buffer.concat(output).subarray(-3000)}`,
+    )
+    await this.sh(host, 'pkill -9 -x kubeadm')
+  }
+
+  /** A file of a host; empty if it does not exist. */
+  read(host: string, file: string): string {
+    const path = join(this.lab.hosts.find(({ name }) => name === host)!.root, file)
+    return existsSync(path) ? readFileSync(path, 'utf8') : ''
+  }
+
+  /** Runs a script as root, which must succeed. */
+  async sh(host: string, script: string): Promise<string> {
+    const { code, text } = await k3sHosts(this.lab).sh(host, script)
+    assert.equal(code, 0, `${host}: ${script}\n${text}`)
+    return text.trim()
+  }
+
+  onAll(script: string, hosts = this.hosts): Promise<string[]> {
+    return Promise.all(hosts.map((host) => this.sh(host, script)))
+  }
+
+  /** kubectl of a server, through the virtual address. */
+  get kubectlLine(): string {
+    const viaVip = `k3s kubectl --server=https://${this.vars.api_vip}:8443`
+    return this.vars.distribution === 'k3s' ? viaVip : 'kubectl --kubeconfig=/etc/kubernetes/admin.conf'
+  }
+
+  kubectl(words: string, server = this.servers[0]!): Promise<string> {
+    return this.sh(server, `${this.kubectlLine} ${words}`)
+  }
+
+  private save(cluster: Group): void {
+    writeFileSync(this.inventory, stringify({ k3s_cluster: cluster }), { mode: 0o600 })
+  }
+
+  private argv(playbook: string, words: readonly string[]): string[] {
+    const options = words.flatMap((word) => (word.startsWith('-') ? [word] : ['-e', word]))
+    return ['dist/runner/cli.cjs', '-i', this.inventory, `${playbook}.yaml`, '--output', 'plain', ...options]
+  }
+
+  private log(command: string, output: string): void {
+    appendFileSync(join(this.dir, 'playbooks.log'), `$ ${command}\n${output}\n`)
+  }
+
+  private async expectExit(expected: number, playbook: string, words: readonly string[]): Promise<string> {
+    const { code, stdout, stderr } = await run(process.execPath, this.argv(playbook, words), {
+      cwd: root,
+      timeoutMs: 1_500_000,
+    })
+    const [command, output] = [[playbook, ...words].join(' '), stdout + stderr]
+    this.log(command, output)
+    assert.ok(code === expected, `${command} ended with ${code}:\n${output.slice(-3000)}`)
+    return output
+  }
+}

@@ -1,0 +1,74 @@
+import assert from 'node:assert/strict'
+import { eventually } from '../canaries.js'
+import { createCanaries } from './canaries.js'
+import type { Cluster } from './cluster.js'
+
+const listing = "find /etc /opt /usr/local /var/lib/dpkg -xdev -printf '%p %T@\\n' | sort | sha256sum"
+
+/** Check mode writes nothing. */
+export async function check(cluster: Cluster): Promise<void> {
+  const before = await cluster.onAll(listing)
+  await cluster.play('cluster', '--check', '--diff')
+  assert.deepEqual(await cluster.onAll(listing), before)
+}
+
+export async function create(cluster: Cluster): Promise<void> {
+  await cluster.play('cluster')
+  await createCanaries(cluster)
+}
+
+export async function again(cluster: Cluster): Promise<void> {
+  assert.match(await cluster.play('cluster'), /no changes on/)
+}
+
+export async function verify(cluster: Cluster): Promise<void> {
+  for (const status of await cluster.onAll('ufw status')) assert.match(status, /Status: active/)
+  await cluster.play('verify')
+}
+
+/** A new agent joins. It leaves only when its budget allows, and the data of a mounted volume stays. */
+export async function scale(cluster: Cluster): Promise<void> {
+  const { servers, agents } = cluster
+  cluster.place(servers, [...agents, 'agent-2'])
+  await cluster.play('scale')
+  await cluster.kubectl(`cordon ${agents.join(' ')}`)
+  await cluster.kubectl('rollout restart deployment/canary')
+  await cluster.kubectl('rollout status deployment/canary --timeout=180s')
+  await cluster.refuses(/budget/i, 'scale', 'pool=agent', `replicas=${agents.length}`, 'k3s_drain_timeout=8')
+  assert.doesNotMatch(await cluster.kubectl('get node agent-2'), /SchedulingDisabled/)
+
+  await cluster.kubectl(`uncordon ${agents.join(' ')}`)
+  const volume = '"/var/lib/kubelet/plugins/a volume"'
+  await cluster.sh(
+    'agent-2',
+    `mkdir -p /srv/volume ${volume} && echo kept >/srv/volume/data && mount --bind /srv/volume ${volume}`,
+  )
+  await cluster.play('scale', 'pool=agent', `replicas=${agents.length}`)
+  cluster.place(servers, agents)
+  assert.equal(await cluster.sh('agent-2', 'cat /srv/volume/data'), 'kept')
+  assert.equal(await cluster.sh('agent-2', leftovers(cluster)), '')
+}
+
+/** A script that prints what the cluster has left on a host. */
+export const leftovers = ({
+  vars,
+}: Cluster): string => `ls -d /etc/kubernetes /var/lib/etcd /var/lib/kubelet /var/lib/cni /var/log/pods \\
+  /opt/cni /etc/cni/net.d/* /usr/local/bin/kube* /usr/bin/kube* /etc/systemd/system/kubelet* 2>/dev/null
+find /etc /opt /run /var/lib -xdev -name '*tsplay-*' ! -name tsplay-lab ! -path '/var/lib/containerd/*' ! -path '/run/systemd/*'
+systemctl list-units --state=active --no-legend 'kube*' 'tsplay*'
+ip -o address | grep -F ' ${vars.api_vip}/'
+ip -o link | grep -E 'cni0|veth'
+ip route | grep -F 10.244.
+iptables-save | grep -E 'KUBE-|CNI-|tsplay-pods|dport.*10250'
+ctr --namespace k8s.io containers list --quiet
+ctr --namespace k8s.io images list --quiet
+ps -eo comm= | grep -E '^(etcd|kube|coredns|httpd|haproxy|keepalived|containerd-shim)'
+exit 0`
+
+export async function reset(cluster: Cluster): Promise<void> {
+  await cluster.refuses(/still a node/, 'reset', 'confirm=yes', `--limit=${cluster.agents[0]}`)
+  await cluster.refuses(/this host has kubeadm/, 'reset', 'confirm=yes', 'distribution=k3s')
+  await cluster.play('reset', 'confirm=yes')
+  await eventually(async () => assert.equal((await cluster.onAll(leftovers(cluster))).join(''), ''))
+  assert.match(await cluster.play('reset', 'confirm=yes'), /no changes on/)
+}

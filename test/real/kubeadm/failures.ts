@@ -1,0 +1,118 @@
+import assert from 'node:assert/strict'
+import { appendFileSync, cpSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { hasCgroupV1 } from '../../lab/inventory.js'
+import { k3sHosts } from '../../lab/k3s/hosts.js'
+import { parseK3s } from '../../lab/k3s-releases.js'
+import { waitFor } from '../../lab/run.js'
+import { eventually } from '../canaries.js'
+import { createCanaries } from './canaries.js'
+import type { Cluster } from './cluster.js'
+
+/** A new cluster, whose run is killed during init and during the join of the second server. */
+export async function killed(cluster: Cluster): Promise<void> {
+  const [first, second] = cluster.servers as [string, string]
+  cluster.set({ kubeadm_encrypt_secrets: true })
+  await cluster.kill('cluster', first, '/var/lib/etcd/member/snap/db', /./)
+  await cluster.kill('cluster', second, '/var/lib/etcd/member/snap/db', /./)
+  await cluster.play('cluster')
+  await createCanaries(cluster)
+}
+
+/** The server with the virtual address loses its power. The API must answer within 10 s, and a new agent must join. */
+export async function failover(cluster: Cluster): Promise<void> {
+  const { servers, agents, lab } = cluster
+  const addresses = await cluster.onAll('ip -o address', servers)
+  const holders = servers.filter((_, at) => addresses[at]!.includes(` ${cluster.vars.api_vip}/`))
+  assert.equal(holders.length, 1)
+  const [holder, other] = [holders[0]!, servers.find((host) => host !== holders[0])!]
+  const cut = lab.cut(holder)
+  const start = Date.now()
+  await cut
+  const request = `${cluster.kubectlLine} get --raw /api/v1/namespaces/default --request-timeout=1s`
+  assert.ok(await waitFor(async () => (await k3sHosts(lab).sh(other, request)).code === 0, 120_000))
+  console.log(`the API answered ${((Date.now() - start) / 1000).toFixed(1)} s after ${holder} was cut off`)
+
+  cluster.place(servers, [...agents, 'agent-2'])
+  await cluster.play('scale', `--limit=!${holder}`)
+  assert.match(await cluster.kubectl('get node agent-2', other), / Ready /)
+  if (cluster.vars.distribution === 'kubeadm')
+    await cluster.refuses(/does not work/, 'reboot', `--limit=${other}`, 'kubeadm_timeout=10')
+  await lab.boot(holder)
+  await eventually(() =>
+    cluster.kubectl('get nodes --server=https://127.0.0.1:6443 --tls-server-name=kubernetes', holder),
+  )
+  await cluster.play('cluster')
+}
+
+/** The first server is reinstalled. It must replace its member, and not create a second cluster. */
+export async function replace(cluster: Cluster): Promise<void> {
+  const [first] = cluster.servers as [string]
+  await cluster.lab.fresh(first)
+  await cluster.refuses(
+    /does not answer|no server of the cluster answers|without --limit/,
+    'cluster',
+    `--limit=${first}`,
+  )
+  await cluster.play('cluster')
+}
+
+/** The first server leaves, and then another one. */
+export async function shrink(cluster: Cluster): Promise<void> {
+  for (const host of cluster.servers.slice(0, -1)) {
+    await cluster.play('remove-node', `node=${host}`)
+    cluster.place(cluster.servers.slice(1), cluster.agents)
+    const { address } = cluster.lab.hosts.find(({ name }) => name === host)!
+    for (const server of cluster.servers)
+      assert.ok(!cluster.read(server, '/etc/haproxy/tsplay-api.cfg').includes(`${address}:`))
+  }
+}
+
+const latestBackup = (cluster: Cluster): string => {
+  const folder = join(cluster.dir, 'backups', String(cluster.vars.cluster_context))
+  return join(folder, readdirSync(folder).sort().at(-1)!)
+}
+
+export async function backup(cluster: Cluster): Promise<void> {
+  await cluster.play('backup')
+  const damaged = join(cluster.dir, 'damaged')
+  cpSync(latestBackup(cluster), damaged, { recursive: true })
+  appendFileSync(join(damaged, 'snapshot'), 'x')
+  await cluster.refuses(/damaged.*snapshot/, 'restore', `backup=${damaged}`)
+  await cluster.refuses(/the cluster works/, 'restore', `backup=${latestBackup(cluster)}`)
+}
+
+export async function restore(cluster: Cluster): Promise<void> {
+  const revision = async () =>
+    Number(JSON.parse(await cluster.kubectl('get --raw /api/v1/namespaces')).metadata.resourceVersion)
+  await cluster.kubectl('delete secret canary --ignore-not-found')
+  const before = await revision()
+  await cluster.play('restore', `backup=${latestBackup(cluster)}`, `confirm=${cluster.vars.cluster_context}`)
+  await cluster.kubectl('get secret canary')
+  assert.ok((await revision()) > before)
+}
+
+/** The backup is restored on fresh hosts, which have other CAs and another key for Secrets. */
+export async function move(cluster: Cluster): Promise<void> {
+  for (const host of cluster.hosts) await cluster.lab.fresh(host)
+  await cluster.play('cluster')
+  await restore(cluster)
+}
+
+/** The real k3s of TSPLAY_LAB_K3S, on the hosts that kubeadm has left. */
+export async function k3s(cluster: Cluster): Promise<void> {
+  const { folder, versions } = parseK3s(process.env.TSPLAY_LAB_K3S ?? 'no folder in TSPLAY_LAB_K3S')
+  const servers = ['server-1', 'server-2', 'server-3']
+  const flag = hasCgroupV1() ? '--kubelet-arg=fail-cgroupv1=false' : ''
+  cluster.configure(servers, ['agent-1'])
+  cluster.set({
+    distribution: 'k3s',
+    k3s_version: versions[0],
+    airgap_dir: folder,
+    k3s_disable: ['traefik', 'servicelb', 'metrics-server', 'local-storage'],
+    extra_server_args: flag,
+    extra_agent_args: flag,
+  })
+  await cluster.play('cluster')
+  assert.match(await cluster.play('cluster'), /no changes on/)
+}
