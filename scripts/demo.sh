@@ -1,17 +1,20 @@
 #!/bin/sh
-# npm run demo: five real hosts, a k3s cluster on them, and a second run that changes nothing.
-# --k3s FOLDER|VERSION|stand-in says which k3s; unless told, it is the real one where that can be downloaded.
+# npm run demo: real hosts, a cluster on them, and a second run that changes nothing.
+# --k3s FOLDER|VERSION|stand-in or --kubeadm says which. The default is the first that can be had: k3s, kubeadm, the stand-in.
 set -eu
 release=v1.34.8+k3s1
 # TSPLAY_DEMO_MIRROR: where releases are downloaded from, as with the variable k3s_mirror
 mirror=${TSPLAY_DEMO_MIRROR:-https://github.com/k3s-io/k3s/releases/download}
 
-if [ $# -ne 0 ] && { [ $# -ne 2 ] || [ "$1" != --k3s ]; }; then
-  echo 'usage: npm run demo -- [--k3s FOLDER|VERSION|stand-in]' >&2
-  exit 1
-fi
-k3s=${2:-${TSPLAY_LAB_K3S:-}}
-if [ -d "$k3s" ]; then k3s=$(cd "$k3s" && pwd); fi
+case $#:${1-} in
+  0: | 2:--k3s) k3s=${2:-${TSPLAY_LAB_K3S:-}} ;;
+  1:--kubeadm) k3s=kubeadm ;;
+  *)
+    echo 'usage: npm run demo -- [--k3s FOLDER|VERSION|stand-in | --kubeadm]' >&2
+    exit 1
+    ;;
+esac
+if [ "$k3s" != kubeadm ] && [ -d "$k3s" ]; then k3s=$(cd "$k3s" && pwd); fi
 cd "$(dirname "$0")/.."
 say() { printf '\n\033[1m%s\033[0m\n' "$*"; }
 
@@ -19,22 +22,33 @@ say '1. What the demo needs: npm packages, the build, Debian packages'
 sh scripts/setup.sh
 
 reachable() {
-  curl -fsSL --max-time 4 -o /dev/null "$mirror/$(printf %s "$release" | sed 's/+/%2B/')/sha256sum-amd64.txt" 2>/dev/null
+  curl -fsSL --max-time 4 -o /dev/null "$1" 2>/dev/null
 }
-if [ -z "$k3s" ]; then
-  if reachable; then k3s=$release; else k3s=stand-in; fi
+if [ -n "$k3s" ]; then :
+elif reachable "$mirror/$(printf %s "$release" | sed 's/+/%2B/')/sha256sum-amd64.txt"; then k3s=$release
+elif command -v micromamba >/dev/null 2>&1 || reachable https://dl.k8s.io/release/stable.txt; then k3s=kubeadm
+else k3s=stand-in
 fi
-if [ "$k3s" = stand-in ]; then
-  which='a stand-in for k3s, which needs no internet'
-  set --
-else
-  which="the real k3s, $k3s"
-  set -- --k3s "$k3s"
-fi
+hosts='three servers and two agents' kubectl='/usr/local/bin/k3s kubectl'
+case $k3s in
+  stand-in)
+    which='a stand-in for k3s, which needs no internet'
+    set -- --nodes 5
+    ;;
+  kubeadm)
+    which='real Kubernetes, installed with kubeadm'
+    hosts='a server and two agents' kubectl='kubectl --kubeconfig /etc/kubernetes/admin.conf'
+    set -- --nodes 3 --kubeadm
+    ;;
+  *)
+    which="the real k3s, $k3s"
+    set -- --nodes 5 --k3s "$k3s"
+    ;;
+esac
 
-say '2. Five hosts: three servers, two agents (systemd, sshd, apt, ufw; the first time an image is built, about a minute)'
+say "2. Hosts: $hosts (systemd, sshd, apt, ufw; the first time an image is built, about a minute)"
 echo "They run $which."
-TSPLAY_LAB_K3S='' npx tsx test/lab/cli.ts up --nodes 5 "$@"
+TSPLAY_LAB_K3S='' npx tsx test/lab/cli.ts up "$@"
 
 tsplay() {
   printf '\n$ tsplay %s\n' "$*"
@@ -45,10 +59,15 @@ say '3. The cluster'
 tsplay -i .lab/inventory.yaml cluster.yaml
 
 say '4. Its nodes, as a server sees them'
-npx tsx test/lab/cli.ts ssh server-1 sudo /usr/local/bin/k3s kubectl get nodes -o wide
+npx tsx test/lab/cli.ts ssh server-1 "sudo $kubectl get nodes -o wide"
 
 say '5. The same again: nothing changes'
 tsplay -i .lab/inventory.yaml cluster.yaml
+
+if [ "$k3s" != stand-in ]; then
+  say '6. Pods on every node test the network'
+  tsplay -i .lab/inventory.yaml verify.yaml
+fi
 
 printf '\nThis was %s.\n' "$which"
 if [ "$k3s" = stand-in ]; then

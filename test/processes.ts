@@ -21,6 +21,7 @@ export const processTests = [
   'modules/files/*.test.ts',
   'modules/hostile.test.ts',
   'modules/kit/batched-query.test.ts',
+  'roles/kubeadm/inventories.test.ts',
   'roles/kubernetes/{api-server,collection,helm}.test.ts',
   'modules/network/{drained,uri}.test.ts',
   'modules/packages/{pip,tools}.test.ts',

@@ -1,7 +1,5 @@
 # The first part of playbooks that only k3s has.
 # yaml-language-server: $schema=../.schemas/playbook.schema.json
-- import_playbook: kubespray.yaml
-
 - name: Check the distribution
   hosts: <%= kubeadm_hosts %>
   gather_facts: false

@@ -27,11 +27,13 @@ const registration = (node: NodeSettings): Settings => ({
     criSocket: node.socket,
     taints: node.taints.map(taintOf),
     kubeletExtraArgs: argumentList(node.labels.length > 0 ? { 'node-labels': node.labels.join(',') } : {}),
-    // The plan looks for data of etcd itself; kubeadm would refuse the lost+found of a disk.
-    ignorePreflightErrors: ['DirAvailable--var-lib-etcd', ...node.ignoredChecks],
   },
   patches,
 })
+
+/** The plan looks for data of etcd itself; kubeadm would refuse the lost+found of a disk. */
+export const ignoredChecks = ({ ignoredChecks: own }: NodeSettings): string =>
+  own.includes('all') ? 'all' : ['DirAvailable--var-lib-etcd', ...own].join(',')
 
 const timeouts = ({ timeout }: NodeSettings): Settings =>
   Object.fromEntries(

@@ -59,9 +59,11 @@ export const differs = ({ facts, wanted }: PlannedHost, ...keys: readonly (keyof
   keys.some((key) => facts.state[key] !== wanted[key])
 
 /** The server that creates the cluster: the one that has begun to, or the first one if no server has anything. */
-function creator({ hosts, answers }: PlanRequest): PlannedHost | undefined {
+function creator({ hosts, answers, etcd }: PlanRequest): PlannedHost | undefined {
   const servers = hosts.filter(({ server }) => server)
-  const used = servers.filter(({ facts }) => facts.has_data || facts.state.joined || facts.state.begun)
+  const used = servers.filter(
+    ({ facts }) => (etcd && facts.has_data) || facts.state.joined || facts.state.begun,
+  )
   if (used.length === 0) return answers.length === 0 ? servers[0] : undefined
   const [only] = used
   const isAlone = used.length === 1 && answers.every(({ host }) => host === only!.host)

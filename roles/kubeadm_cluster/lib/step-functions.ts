@@ -50,6 +50,17 @@ components() {
 wait_for_components() {
   for each in $(components); do wait_until "$each is healthy" is_healthy "$each"; done
 }
+# Without a leader, nothing replaces the pods that a drain evicts.
+wait_for_leader() {
+  renewed=$(leader_time) || return 0
+  wait_until 'a controller manager leads' has_renewed
+}
+leader_time() {
+  kube get lease --namespace kube-system kube-controller-manager -o 'jsonpath={.spec.renewTime}'
+}
+has_renewed() {
+  now=$(leader_time) && [ "$now" != "$renewed" ]
+}
 # wait_for_successor COMPONENT PROCESS
 wait_for_successor() {
   for old in $2; do wait_until "the old $1 has ended" test ! -e "/proc/$old"; done

@@ -6,6 +6,7 @@ import type { HostFacts } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
 export const kubeadmHostCheck = pure(
   (input: {
     facts: HostFacts
+    kube_ports: { etcd: boolean }
     container_runtime: string
     kubeadm_install: string
     kubeadm_kubelet_config: Settings
@@ -19,7 +20,8 @@ export const kubeadmHostCheck = pure(
     const problems = [
       facts.kubeadm.foreign &&
         'distribution: another tool has run kubeadm here, and tsplay does not take over such clusters',
-      facts.kubeadm.has_data &&
+      input.kube_ports.etcd &&
+        facts.kubeadm.has_data &&
         facts.kubeadm.role === null &&
         'leftovers: /var/lib/etcd has the data of another etcd: move it away',
       facts.init !== 'systemd' && `system: the init is ${facts.init}, but kubeadm needs systemd`,

@@ -2,6 +2,6 @@
   set_fact:
     kube_check: >-
       <%= kubeadmHostCheck({
-        facts, container_runtime, kubeadm_install, kubeadm_kubelet_config, kubeadm_servers, kube_endpoint_server, inventory_hostname,
+        facts, kube_ports, container_runtime, kubeadm_install, kubeadm_kubelet_config, kubeadm_servers, kube_endpoint_server, inventory_hostname,
         node_prep_swap_off: vars.node_prep_swap_off
       }) %>

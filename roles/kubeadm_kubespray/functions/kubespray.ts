@@ -39,7 +39,7 @@ const others = new RegExp(
   `^(${[
     '(ansible|inventory|playbook|role|tsplay|k3s|firewall|preflight|node_prep|container_runtime|cgroup_driver|api)(_.*)?',
     'kubeadm_(?!certificate_key|patches_dir|feature_gates|upload|join|init|upgrade).*',
-    'groups?(_names)?|hostvars|vars|facts|omit|play_hosts|distribution|airgap_dir|cluster_context|manage_firewall|kubeconfig',
+    'groups?(_names)?|hostvars|vars|facts|omit|environment|play_hosts|distribution|airgap_dir|cluster_context|manage_firewall|kubeconfig',
   ].join('|')})$`,
 )
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# init.sh first|again encrypt|plain
+# init.sh IGNORED_CHECKS encrypt|plain
 # A second attempt keeps the CAs and the data of the first: somebody may have used that cluster.
 systemctl daemon-reload
 systemctl enable kubelet
@@ -20,13 +20,9 @@ END
   mv pki/encryption.new pki/encryption.yaml
 fi
 
-skipped=show-join-command
-if [ "$1" = again ]; then
-  # The failed attempt may have had other settings, and its components keep their ports.
-  rm -f ./*.conf pki/apiserver.crt pki/apiserver.key
-  phase preflight --ignore-preflight-errors=all
-  skipped=$skipped,preflight
-fi
-kubeadm init --config tsplay/init.yaml --skip-token-print "--skip-phases=$skipped"
+# A failed attempt may have had other settings, and its components keep their ports.
+rm -f ./*.conf pki/apiserver.crt pki/apiserver.key
+if [ -z "$(components)" ]; then ignored=$1; else ignored=all; fi
+kubeadm init --config tsplay/init.yaml --skip-token-print --skip-phases=show-join-command "--ignore-preflight-errors=$ignored"
 wait_for_components
 keep_manifests

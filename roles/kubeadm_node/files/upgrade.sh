@@ -3,6 +3,7 @@
 forget_manifests
 kubeadm upgrade "$@" --config /etc/kubernetes/tsplay/upgrade.yaml
 wait_for_components
+wait_for_leader
 keep_manifests
 # kubeadm's copies of a running etcd are large, and not consistent.
 rm -rf /etc/kubernetes/tmp/kubeadm-backup-etcd-*

@@ -1,5 +1,6 @@
 import { pure } from 'tsplay'
 import {
+  ignoredChecks,
   initDocuments,
   joinDocument,
   kubeletDocument,
@@ -32,6 +33,8 @@ export const kubeadmMountedFiles = pure(({ kubeadm_settings: { files } }: Input)
 )
 
 export const kubeadmKubeletFiles = pure(({ kubeadm_settings: node }: Input) => kubeletFiles(node))
+
+export const kubeadmIgnoredChecks = pure(({ kubeadm_settings: node }: Input) => ignoredChecks(node))
 
 /** All documents of a node, for `kubeadm config validate`. */
 export const kubeadmAllDocuments = pure(({ kubeadm_settings: node }: Input) =>

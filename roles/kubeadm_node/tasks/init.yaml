@@ -5,7 +5,7 @@
 - name: Create the cluster
   kubeadm_step:
     src: init.sh
-    argv: ["<%= facts.kubeadm.state.begun ? 'again' : 'first' %>", "<%= kubeadm_encrypt_secrets ? 'encrypt' : 'plain' %>"]
+    argv: ["<%= kubeadmIgnoredChecks({ kubeadm_settings }) %>", "<%= kubeadm_encrypt_secrets ? 'encrypt' : 'plain' %>"]
     before: { begun: init }
     after: <%= kubeadm_joined_state %>
     installation: <%= kubeadm_installation %>

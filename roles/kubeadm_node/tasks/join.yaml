@@ -42,4 +42,9 @@
   when: "!ansible_check_mode"
 
 - name: Join the cluster
-  kubeadm_step: { src: join.sh, before: { begun: join, joined: null }, after: <%= kubeadm_joined_state %>, installation: <%= kubeadm_installation %> }
+  kubeadm_step:
+    src: join.sh
+    argv: ["<%= kubeadmIgnoredChecks({ kubeadm_settings }) %>"]
+    before: { begun: join, joined: null }
+    after: <%= kubeadm_joined_state %>
+    installation: <%= kubeadm_installation %>

@@ -4,8 +4,7 @@
 
 - include_role: { name: kubeadm_cluster, tasks_from: quorum }
 
-- include_role: { name: kube_node, tasks_from: drain }
-  vars: &asked { kube_other_api_host: <%= kubeadm_other_server %> }
+- include_tasks: drain.yaml
   when: kubeadm_drains
 
 - name: Change the cgroup driver
@@ -47,7 +46,7 @@
   when: "!ansible_check_mode"
 
 - include_role: { name: kube_node, tasks_from: uncordon }
-  vars: *asked
+  vars: { kube_other_api_host: <%= kubeadm_other_server %> }
   when: kubeadm_drains
 
 - name: Record the settings of the kubelet, and delete other releases

@@ -14,8 +14,7 @@
 
     - include_role: { name: kubeadm_cluster, tasks_from: quorum }
 
-    - include_role: { name: kube_node, tasks_from: drain }
-      vars: &asked { kube_other_api_host: <%= kubeadm_other_server %> }
+    - include_tasks: drain.yaml
       when: toBool(vars.drain ?? false)
 
     - name: Reboot the host
@@ -34,7 +33,7 @@
       delegate_to: <%= kubeadm_other_server %>
 
     - include_role: { name: kube_node, tasks_from: uncordon }
-      vars: *asked
+      vars: { kube_other_api_host: <%= kubeadm_other_server %> }
       when: toBool(vars.drain ?? false)
 
     - name: Record that the host was rebooted

@@ -2,6 +2,11 @@
 # Makes a node a prepared host again. Unlike `kubeadm reset`, it does not touch the members of etcd. clean.sh SOCKET
 if systemctl cat kubelet >/dev/null 2>&1; then systemctl disable --now kubelet; fi
 
+# Any other etcd on this host is not part of the node. The record outlasts the keys, in case this step is interrupted.
+[ ! -e /etc/kubernetes/pki/etcd/ca.key ] || record stacked 'stacked yes'
+etcd='' data=''
+if grep -q '^stacked ' /etc/kubernetes/tsplay/state; then etcd=etcd data=/var/lib/etcd; fi
+
 # /proc/mounts writes a space as \040, and printf %b needs \0040.
 mounts_below() {
   parent=$(readlink -f "$1") || return 0
@@ -15,7 +20,7 @@ mounts_below() {
 mounts_below /var/lib/kubelet | while IFS= read -r point; do
   timeout -s KILL 15 umount "$point" || timeout -s KILL 15 umount -l "$point" || true
 done
-mounted=$(for folder in /var/lib/kubelet /var/lib/etcd /etc/kubernetes; do mounts_below "$folder"; done)
+mounted=$(for folder in /var/lib/kubelet $data /etc/kubernetes; do mounts_below "$folder"; done)
 if [ -n "$mounted" ]; then
   printf 'nothing was deleted, because these are mounted; unmount them:\n%s\n' "$mounted"
   exit 1
@@ -25,14 +30,14 @@ fi
 rm -f /etc/kubernetes/*.conf /etc/kubernetes/manifests/*.yaml
 if command -v kubeadm >/dev/null; then kubeadm reset phase cleanup-node "--cri-socket=$1"; fi
 systemctl stop kubepods.slice 2>/dev/null || true
-for component in etcd kube-apiserver kube-controller-manager kube-scheduler kube-proxy; do
+for component in $etcd kube-apiserver kube-controller-manager kube-scheduler kube-proxy; do
   for process in $(process_of "$component"); do kill -9 "$process" || true; done
   wait_until "$component has ended" is_stopped "$component"
 done
 
 forget_manifests
 rm -f /etc/cni/net.d/10-tsplay.conflist
-for folder in /var/lib/etcd /var/lib/kubelet /etc/kubernetes/pki; do
+for folder in $data /var/lib/kubelet /etc/kubernetes/pki; do
   [ ! -d "$folder" ] || find "$folder/" -xdev -mindepth 1 ! -name lost+found -delete
 done
 ip link delete cni0 2>/dev/null || true

@@ -1,5 +1,5 @@
 import { existsSync, writeFileSync } from 'node:fs'
-import { isIPv6 } from 'node:net'
+import { isIPv4, isIPv6 } from 'node:net'
 import { resolve } from 'node:path'
 import { usage } from '../../errors.js'
 import { type ExitCode, exitCodes } from '../../exit-codes.js'
@@ -12,14 +12,16 @@ const table = {
   agent: { type: 'string', multiple: true },
   user: { type: 'string', short: 'u' },
   'k3s-version': { type: 'string' },
+  'api-vip': { type: 'string' },
   help: { type: 'boolean', short: 'h' },
 } as const
 
 const page = `Usage: tsplay init [--server HOST]... [--agent HOST]... [--user USER]
-                   [--k3s-version VERSION] [FILE]
+                   [--k3s-version VERSION] [--api-vip ADDRESS] [FILE]
 
 Write an inventory for a k3s cluster (FILE: inventory.yaml). HOST is a name or an
-address; 10.0.0.[11:13] means three. Without --server, tsplay asks.
+address; 10.0.0.[11:13] means three. Without --server, tsplay asks. ADDRESS is a
+free address in the subnet of the servers, which they share for the API.
 `
 
 /** `tsplay init`: an inventory that is ready for preflight.yaml. @throws InputError; a file that exists stays as it is */
@@ -50,7 +52,17 @@ export async function initCommand(
   const user = values.user ?? (isAsking ? await answer('User to log in as (root: press Enter)') : '')
   const twice = agents.find((host) => servers.includes(host))
   if (twice !== undefined) throw usage(`${twice} cannot be a server and an agent`)
-  const text = inventoryText(servers, agents, user || 'root', values['k3s-version'])
+  const areSeveral = servers.length > 1 || servers[0]!.includes('[')
+  const vipQuestion = 'A free address for the API that survives a failed server (none: press Enter)'
+  const vip = (values['api-vip'] ?? (isAsking && areSeveral ? await answer(vipQuestion) : '')).trim()
+  if (vip !== '' && (!isIPv4(vip) || [...servers, ...agents].includes(vip)))
+    throw usage(`'${vip}' is not a free IPv4 address`, 'choose one in the subnet of the servers')
+  const offer = areSeveral
+    ? '    # A free address in the subnet of the servers keeps the API available if one fails:\n    # api_vip: ADDRESS\n'
+    : ''
+  const text =
+    inventoryText(servers, agents, user || 'root', values['k3s-version']) +
+    (vip ? `    api_vip: ${vip}\n` : offer)
   writeFileSync(path, text, { flag: 'wx' })
   if (servers.length === 2)
     stderr.write('warning: a cluster of two servers stops if one of them fails: use one server or three\n')

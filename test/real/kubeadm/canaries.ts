@@ -60,9 +60,7 @@ export async function checkCanaries(cluster: Cluster): Promise<void> {
     assert.equal(nodes.match(/ Ready /g)?.length, cluster.hosts.length, nodes)
     for (const host of cluster.hosts) assert.equal(await askCanary(cluster, host), secret)
     const { length } = cluster.servers
-    assert.match(
-      await cluster.play('status', 'strict=true'),
-      new RegExp(`etcd: ${length} of ${length} members vote`),
-    )
+    const expected = `etcd: (${length} of ${length} members vote|none, the data is in an external database)`
+    assert.match(await cluster.play('status', 'strict=true'), new RegExp(expected))
   })
 }

@@ -6,17 +6,20 @@ import * as changes from './changes.js'
 import { Cluster } from './cluster.js'
 import { again, check, create, reset, scale, verify } from './daily.js'
 import * as failures from './failures.js'
+import * as sources from './sources.js'
 
 const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   ...{ check, create, again, verify, scale, reset },
   ...changes,
   ...failures,
+  ...sources,
 }
 
 /** Each starts on fresh hosts, with one agent. */
 const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = {
   daily: { servers: 1, steps: 'check create again verify scale reset' },
   single: { servers: 1, steps: 'create addons certificates driver reboot backup restore move' },
+  sources: { servers: 1, steps: 'external mirror packages chart release' },
   ha: {
     servers: 3,
     steps: 'check killed again check failover upgrade settings replace backup restore shrink reset',
@@ -60,7 +63,7 @@ async function runSteps(cluster: Cluster): Promise<number> {
     try {
       await steps[name]!(cluster)
       if (
-        !['check', 'again', 'verify', 'backup', 'reset'].includes(name) &&
+        !['check', 'again', 'verify', 'backup', 'reset', 'release'].includes(name) &&
         cluster.vars.distribution === 'kubeadm'
       )
         await checkCanaries(cluster)

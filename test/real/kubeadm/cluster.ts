@@ -50,6 +50,12 @@ export class Cluster {
     this.save({ ...readCluster(this.inventory), vars: { ...this.vars, ...vars } })
   }
 
+  setHost(agent: string, vars: object): void {
+    const cluster = readCluster(this.inventory)
+    Object.assign(cluster.children!.agent!.hosts![agent] as object, vars)
+    this.save(cluster)
+  }
+
   place(server: readonly string[], agent: readonly string[]): void {
     const cluster = readCluster(this.inventory)
     placeHosts(this.lab, cluster, { server, agent })

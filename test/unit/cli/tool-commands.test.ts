@@ -23,6 +23,17 @@ function world(cwd: string) {
 describe('tsplay init', () => {
   const noTerminal = () => Promise.reject(new Error('there is no terminal'))
 
+  it('offers api_vip for several servers', async () => {
+    const cwd = temporaryFolder()
+    const answers = ['10.0.0.[11:13]', '', '', '10.0.0.10']
+    await initCommand([], { ...world(cwd), ask: async () => answers.shift()! })
+    expect(readFileSync(join(cwd, 'inventory.yaml'), 'utf8')).toMatch(/^ {4}api_vip: 10.0.0.10$/m)
+    const taken = ['--server', '10.0.0.1', '--api-vip', '10.0.0.1', 'x.yaml']
+    await expect(initCommand(taken, { ...world(cwd), ask: noTerminal })).rejects.toThrow(
+      'not a free IPv4 address',
+    )
+  })
+
   it('writes an inventory that the playbooks take', async () => {
     const cwd = temporaryFolder()
     const hosts = ['--server', '10.0.0.[11:13]', '--agent', 'agent-1,agent-2', '--user', 'debian']

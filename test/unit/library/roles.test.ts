@@ -92,11 +92,11 @@ it('uses the edited function of a copied role, which imports from other shipped 
 it('notices a change in lib/ of a copied role', async () => {
   const dir = temporaryFolder()
   cpSync(join(root, 'roles/k3s_cluster'), join(dir, 'roles/k3s_cluster'), { recursive: true })
-  const call = () => play(printing("k3sUrl('a', 1)"), { dir })
-  expect((await call()).messages).toEqual(['h1: https://a:1'])
-  const file = join(dir, 'roles/k3s_cluster/lib/address.ts')
-  writeFileSync(file, readFileSync(file, 'utf8').replace('https', 'edited'))
-  expect((await call()).messages).toEqual(['h1: edited://a:1'])
+  const call = () => play(printing("k3sArgs('a  b')"), { dir })
+  expect((await call()).messages).toEqual(['h1: a b'])
+  const file = join(dir, 'roles/k3s_cluster/lib/flags.ts')
+  writeFileSync(file, readFileSync(file, 'utf8').replace('.trim()', '.toUpperCase()'))
+  expect((await call()).messages).toEqual(['h1: A B'])
 })
 
 it('runs the examples of the page', async () => {

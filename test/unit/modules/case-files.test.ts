@@ -17,6 +17,12 @@ const elsewhere: Readonly<Record<string, readonly [why: string, test: string]>> 
       .filter((name) => /^(?:mysql|postgresql)_/.test(name))
       .map((name) => [name, ['a database', 'test/lab/modules/databases.test.ts'] as const]),
   ),
+  ...Object.fromEntries(
+    ['cluster_info', 'leave', 'quorum', 'step'].map((name) => [
+      `kubeadm_${name}`,
+      ['the paths of a node', 'test/lab/modules/kubeadm.test.ts'] as const,
+    ]),
+  ),
   npm: ['npm and packages', 'test/unit/modules/packages/tools.test.ts'],
   zypper_repository: ['zypper', 'test/unit/modules/packages/tools.test.ts'],
   k8s: ['a cluster', 'test/unit/roles/kubernetes/api-server.test.ts'],

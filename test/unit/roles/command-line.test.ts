@@ -34,7 +34,7 @@ it('every variable of the roles that is no text can be given as a word on the co
       files,
       cwd: root,
     })
-  expect(() => load(names('playbooks'))).not.toThrow()
+  expect(() => load(names('playbooks').filter((name) => name.endsWith('.yaml')))).not.toThrow()
   extraVars.set('drain', 'perhaps')
   expect(() => load(['reboot.yaml'])).toThrow("variable 'drain' must be of type bool, not string")
 })

@@ -11,7 +11,7 @@ const files = readdirSync(roles, { recursive: true, encoding: 'utf8' }).filter((
 const namesIn = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, name]) => name!)
 
 const shared = [
-  ...['preflight', 'node_prep', 'container_runtime', 'cgroup_driver', 'firewall'],
+  ...['preflight', 'node_prep', 'container_runtime', 'cgroup_driver', 'firewall', 'api_vip'],
   ...['kube_node', 'kube_remove', 'kube_scale', 'kube_status', 'kube_verify'],
 ]
 
@@ -45,10 +45,19 @@ it.each([...shared, 'kube_cluster'])('%s uses nothing that a role of k3s defines
   expect(used).toEqual([])
 })
 
-it('k3s defines exactly the record that the shared roles read', () => {
+it.each(['k3s', 'kubeadm'])('%s defines exactly the record that the shared roles read', (distribution) => {
   const contract = read('kube_cluster/vars/main/record.yaml') + read('kube_cluster/defaults/main.yaml')
-  const expected = namesIn(contract, /kube_distribution \+ '(\w+)'/g).map((name) => `k3s${name}`)
-  expect(Object.keys(parse(read('k3s_cluster/vars/main/record.yaml'))).sort()).toEqual(expected.sort())
+  const expected = namesIn(contract, /kube_distribution \+ '(\w+)'/g).map((name) => distribution + name)
+  expect(Object.keys(parse(read(`${distribution}_cluster/vars/main/record.yaml`))).sort()).toEqual(
+    expected.sort(),
+  )
+})
+
+it('each step of kubeadm is reached', () => {
+  const reached = readdirSync(`${roles}kube_distribution/tasks`).filter((step) =>
+    read(`kube_distribution/tasks/${step}`).includes('kubeadm_distribution'),
+  )
+  expect(readdirSync(`${roles}kubeadm_distribution/tasks`)).toEqual(reached)
 })
 
 it('k3s has a task file for each step, and the README lists them', () => {

@@ -9,7 +9,13 @@ const root = resolve(import.meta.dirname, '../../..')
 const playbooks = readdirSync(resolve(root, 'playbooks')).filter(
   (name) =>
     name.endsWith('.yaml') &&
-    !['all-servers.yaml', 'pools.yaml', 'rollout.yaml', 'secrets-encryption-step.yaml'].includes(name),
+    ![
+      'all-servers.yaml',
+      'api-vip.yaml',
+      'pools.yaml',
+      'rollout.yaml',
+      'secrets-encryption-step.yaml',
+    ].includes(name),
 )
 
 /** What `tsplay PLAYBOOK --list-hosts` shows for an inventory. */

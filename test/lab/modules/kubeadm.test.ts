@@ -1,0 +1,66 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { localController } from '../../support/cases.js'
+import { temporaryFolder } from '../../support/playbook.js'
+import { type Lab, openLab } from '../lab.js'
+import { ourLabDir } from '../ours.js'
+import { runOn } from './converge.js'
+import type { LabModuleHost } from './hosts.js'
+import { connectWithShell, shellNames } from './shells.js'
+
+// The scripts of these modules on a host without a cluster. test/real/kubeadm runs them with one.
+let lab: Lab
+let host: LabModuleHost
+
+const step = (script: string, args: object) =>
+  runOn(
+    host,
+    'kubeadm_step',
+    { src: 'step.sh', installation: { bin: '/usr/local/bin', timeout: 2 }, ...args },
+    true,
+    localController(temporaryFolder({ 'step.sh': script })),
+  )
+const state = async () => (await lab.exec('server-1', 'sudo cat /etc/kubernetes/tsplay/state')).stdout
+
+beforeAll(async () => {
+  lab = openLab(ourLabDir())
+  await lab.fresh('server-1')
+})
+afterAll(() => lab.fresh('server-1'))
+
+describe.each(shellNames)('under %s', (shell) => {
+  beforeAll(async () => {
+    host = await connectWithShell(lab, 'server-1', shell)
+  })
+  afterAll(() => host.close())
+
+  test('kubeadm_step records a result only after its script has succeeded', async () => {
+    const records = { before: { begun: 'join', fixed: null }, after: { begun: null, fixed: '{"a":"$b c"}' } }
+    await expect(step('echo "$1"; false; echo later', { ...records, argv: ["it's broken"] })).rejects.toThrow(
+      /it's broken$/,
+    )
+    expect(await state()).toBe('begun join\n')
+    await step('wait_for_components; is_stopped etcd', records)
+    expect(await state()).toBe('fixed {"a":"$b c"}\n')
+  })
+
+  test('kubeadm_step bounds its waits', () =>
+    expect(step('wait_until "it works" false', {})).rejects.toThrow(/waited 2 s until it works/))
+
+  test('kubeadm_quorum takes no answer as a refusal, except for a member that does not run', async () => {
+    const node = { name: 'server-1', addresses: [] }
+    await expect(runOn(host, 'kubeadm_quorum', node, true)).rejects.toThrow(/etcd does not answer/)
+    await runOn(host, 'kubeadm_quorum', { ...node, local: true }, true)
+  })
+
+  test('kubeadm_cluster_info and kubeadm_leave report that nothing answers', async () => {
+    expect((await runOn(host, 'kubeadm_cluster_info', { kubectl: 'false' }, true)).fields.answered).toBe(
+      false,
+    )
+    const nodes = [true, false].map((server) => ({ name: `server-${server}`, addresses: [], server }))
+    const { fields } = await runOn(host, 'kubeadm_leave', { nodes, kubectl: 'false', timeout: 1 }, true)
+    expect(fields.stdout_lines).toEqual([
+      expect.stringMatching(/^kept .*etcd does not answer/),
+      expect.stringMatching(/^kept /),
+    ])
+  })
+})

@@ -1,0 +1,70 @@
+import { expect, it } from 'vitest'
+import { parse } from 'yaml'
+import { kubeadmNetworkObjects } from '../../../../roles/kubeadm_addons/functions/network.js'
+import {
+  argumentList,
+  initDocuments,
+  joinDocument,
+  kubeletFiles,
+} from '../../../../roles/kubeadm_cluster/lib/documents.js'
+import { kubeadmRestorePod } from '../../../../roles/kubeadm_restore/functions/restore.js'
+import { settings } from './given.js'
+
+it('every server advertises its own address, not that of its default route', () => {
+  const node = settings('s2', { addresses: '10.9.0.2,fd00::2' })
+  const localAPIEndpoint = { advertiseAddress: '10.9.0.2', bindPort: 6443 }
+  expect(initDocuments(node)[0]).toMatchObject({ localAPIEndpoint })
+  expect(joinDocument(node)).toMatchObject({ controlPlane: { localAPIEndpoint } })
+  expect(joinDocument(settings('a1'))).not.toHaveProperty('controlPlane')
+})
+
+it('arguments are a list of texts, whether they are written as one or as a mapping', () => {
+  const expected = [
+    { name: 'v', value: '2' },
+    { name: 'key', value: 'a' },
+    { name: 'key', value: 'b' },
+  ]
+  expect(argumentList({ v: 2, key: ['a', 'b'] })).toEqual(expected)
+  expect(argumentList(expected)).toEqual(expected)
+})
+
+it('systemd expands nothing in the flags of the kubelet', () => {
+  const [unit] = kubeletFiles(
+    settings('a1', { kubeletArgs: { 'eviction-hard': 'nodefs.available<5% $HOME' } }),
+  )
+  expect(unit!.content).toContain('"--eviction-hard=nodefs.available<5%% $$HOME"')
+})
+
+it.each([
+  ['3.5.21-0', 'etcdctl'],
+  ['3.6.5-0', 'etcdutl'],
+])('a restore with etcd %s uses %s, and moves the revision forward', (tag, program) => {
+  const images = { stdout_lines: [`localhost:5000/etcd:${tag}`] }
+  const pod = parse(
+    kubeadmRestorePod({
+      kubeadm_settings: settings('s1'),
+      kubeadm_restore_members: 's1=x',
+      kubeadm_images: images,
+    }),
+  )
+  expect(pod.spec.containers[0].command).toEqual(
+    expect.arrayContaining([program, '--mark-compacted', '--bump-revision=1000000000']),
+  )
+})
+
+it('flannel gets the network of the pods and the address of the node', () => {
+  const text = `---
+kind: ConfigMap
+data: { net-conf.json: '{"Network":"10.244.0.0/16","Backend":{"Type":"vxlan"}}' }
+---
+kind: DaemonSet
+spec: { template: { spec: { containers: [{ name: kube-flannel, args: [--ip-masq] }] } } }
+`
+  const [map, daemonSet] = kubeadmNetworkObjects(text, '10.1.0.0/16')
+  expect(JSON.parse(map!.data!['net-conf.json']!)).toEqual({
+    Network: '10.1.0.0/16',
+    Backend: { Type: 'vxlan' },
+  })
+  expect(daemonSet!.spec!.template!.spec.containers[0]!.args).toEqual(['--ip-masq', '--iface=$(NODE_IP)'])
+  expect(() => kubeadmNetworkObjects('kind: ConfigMap', '10.1.0.0/16')).toThrow(/no container/)
+})

@@ -1,0 +1,113 @@
+import { combineAnswers } from '../../../../roles/kubeadm_cluster/lib/cluster-info.js'
+import { planProblems } from '../../../../roles/kubeadm_cluster/lib/guards.js'
+import type { Member } from '../../../../roles/kubeadm_cluster/lib/members.js'
+import {
+  type PlannedHost,
+  type PlanRequest,
+  planCluster,
+} from '../../../../roles/kubeadm_cluster/lib/plan.js'
+import { wantedState } from '../../../../roles/kubeadm_cluster/lib/state.js'
+import type { KubeadmFacts, NodeSettings } from '../../../../roles/kubeadm_cluster/lib/types.js'
+
+/** s1 has 192.0.2.11, a1 has 192.0.2.21. */
+export const addressOf = (name: string) => `192.0.2.${name.startsWith('s') ? 1 : 2}${name[1]}`
+
+export const settings = (name: string, changes: Partial<NodeSettings> = {}): NodeSettings => ({
+  ...{ server: name.startsWith('s'), name, addresses: addressOf(name), port: 6443, release: 'v1.33.4' },
+  ...{
+    socket: 'unix:///run/containerd/containerd.sock',
+    driver: 'systemd',
+    install: 'binaries',
+    bin: '/usr/local/bin',
+  },
+  ...{ network: 'bridge', encrypts: false, proxy: {}, kubelet: {}, kubeletArgs: {}, patches: [], files: {} },
+  ...{ ignoredChecks: [], timeout: 300, labels: [], taints: [] },
+  cluster: {
+    controlPlaneEndpoint: '192.0.2.10:8443',
+    imageRepository: 'registry.k8s.io',
+    networking: { podSubnet: '10.244.0.0/16', serviceSubnet: '10.96.0.0/12', dnsDomain: 'cluster.local' },
+    apiServer: {},
+  },
+  ...changes,
+})
+
+/** A host without Kubernetes. */
+export const fresh = (
+  name: string,
+  facts: Partial<KubeadmFacts> = {},
+  changes: Partial<NodeSettings> = {},
+): PlannedHost => ({
+  ...{ host: name, name, server: name.startsWith('s'), addresses: [addressOf(name)], zone: '' },
+  wanted: wantedState(settings(name, changes)),
+  facts: {
+    ...{
+      role: null,
+      installed: null,
+      unit: null,
+      service: null,
+      holds_ports: false,
+      state: {},
+      foreign: false,
+    },
+    ...{ has_data: false, busy: false, ca: null, kubelet_files: null, edited: [], staged: [], missing: [] },
+    ...facts,
+  },
+})
+
+/** A node with the default settings, for which the inventory now has these changes. */
+export function joined(
+  name: string,
+  changes: Partial<NodeSettings> = {},
+  facts: Partial<KubeadmFacts> = {},
+): PlannedHost {
+  const state = wantedState(settings(name))
+  const own = { has_data: name.startsWith('s'), ca: 'ca', kubelet_files: state.kubelet, ...facts }
+  return fresh(name, { ...own, state: { ...state, ...facts.state } }, changes)
+}
+
+export const member = (name: string, changes: Partial<Member> = {}): Member => ({
+  ...{
+    id: `1829374655647382910${name[1]}`,
+    name,
+    address: addressOf(name),
+    learner: false,
+    healthy: true,
+    version: '3.5.21',
+  },
+  ...changes,
+})
+
+export const nodeLine = (name: string, address = addressOf(name)) =>
+  [
+    name,
+    '',
+    'True',
+    `${address} ${name}`,
+    'v1.33.4',
+    name.startsWith('s') ? '{"node-role.kubernetes.io/control-plane":""}' : '{}',
+  ].join('\t')
+
+export const answer = (
+  host: string,
+  nodes: string[],
+  members = nodes.filter((name) => name.startsWith('s')).map((name) => member(name)),
+) => ({
+  ...combineAnswers(
+    nodes.map((name) => nodeLine(name)),
+    members,
+  ),
+  ...{ host, members, ca: 'ca' },
+})
+
+/** The plan and its problems. By default, the joined servers answer. */
+export function plan(hosts: PlannedHost[], changes: Partial<PlanRequest> = {}) {
+  const nodes = hosts.filter(({ facts }) => facts.state.joined).map(({ name }) => name)
+  const request: PlanRequest = {
+    ...{ mode: 'cluster', hosts, joinable: null, etcd: true, atOnce: '25%', force: false },
+    servers: hosts.filter(({ server }) => server).map(({ host }) => host),
+    answers: nodes.filter((name) => name.startsWith('s')).map((name) => answer(name, nodes)),
+    ...changes,
+  }
+  const steps = planCluster(request)
+  return { ...steps, problems: planProblems(request, steps).join('; ') }
+}

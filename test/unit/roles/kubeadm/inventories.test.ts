@@ -1,0 +1,115 @@
+import { resolve } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { apiVipProblem } from '../../../../roles/api_vip/functions/address.js'
+import { play, temporaryFolder } from '../../../support/playbook.js'
+
+const shipped = (name: string) =>
+  `- import_playbook: ${resolve(import.meta.dirname, '../../../../playbooks', name)}\n`
+
+/** Nothing listens at this port, so a host that is contacted is unreachable. */
+const login = { ansible_host: '127.0.0.1', ansible_port: 1 }
+
+async function run(book: string, inventory: object, files: Record<string, string> = {}) {
+  const all = { 'inventory.yaml': JSON.stringify(inventory), ...files }
+  const ran = await play(book, { dir: temporaryFolder(), files: all, args: ['--timeout', '1'] })
+  return { ...ran, text: (ran.stdout + ran.stderr).replace(/\s+/g, ' ') }
+}
+
+const show = (value: string) =>
+  `${shipped('kubeadm/kubespray.yaml')}- { hosts: all, gather_facts: false, roles: [kube_distribution], tasks: [{ debug: { msg: "<%= toJson(${value}) %>" } }] }`
+
+describe('before it connects', () => {
+  const inventory = (vars: object) => ({
+    server: { hosts: { s1: login }, vars: { distribution: 'kubeadm', kubeadm_version: 'v1.34.3', ...vars } },
+  })
+
+  it.each(['token', 'stop', 'start', 'snapshots', 'secrets-encryption', 'rootless'])(
+    '%s.yaml refuses kubeadm',
+    async (name) => {
+      const ran = await run(shipped(`${name}.yaml`), inventory({}))
+      expect(ran.text).toContain('only for k3s')
+      expect(ran.stats).toMatchObject({ s1: { unreachable: 0, failed: 1 } })
+    },
+  )
+
+  it.each([
+    [{ kubeadm_version: null }, 'kubeadm_version is not set'],
+    [{ kubeadm_version: 'v1.30.1' }, 'too old'],
+    [{ kubeadm_cluster_config: { networking: {} } }, 'cannot set networking'],
+    [{ kubeadm_kubelet_config: { cgroupDriver: 'cgroupfs' } }, 'use cgroup_driver'],
+    [{ kubeadm_patches: [{ target: 'apiserver', patch: {} }] }, 'each item of kubeadm_patches'],
+    [{ airgap_dir: 'missing' }, 'airgap_dir has no directory'],
+    [
+      { airgap_dir: 'missing', server_config_yaml: 'a: b' },
+      'for k3s, and have no effect: server_config_yaml',
+    ],
+  ])('cluster.yaml reports %j', async (vars, message) => {
+    const ran = await run(shipped('cluster.yaml'), inventory(vars))
+    expect(ran.text).toContain(message)
+    expect(ran.stats).toMatchObject({ s1: { unreachable: 0, failed: 1 } })
+  })
+})
+
+describe('stays k3s', () => {
+  it.each([
+    { server: { hosts: { s1: login }, vars: { distribution: 'debian' } } },
+    { kube_control_plane: { hosts: { s1: login } }, all: { vars: { server_group: 'kube_control_plane' } } },
+  ])('%j', async (inventory) => {
+    expect((await run(show('kube_distribution'), inventory)).messages).toEqual(['s1: "k3s"'])
+  })
+})
+
+describe('an inventory of kubespray', () => {
+  const inventory = {
+    kube_control_plane: { hosts: { n1: { ...login, ip: '10.0.0.1' } } },
+    kube_node: { hosts: { n1: null, n2: login } },
+    etcd: { hosts: { n1: null } },
+  }
+  const vars = (text: string) => ({
+    'group_vars/k8s_cluster/k8s-cluster.yml': `kube_version: 1.34.3\n${text}`,
+  })
+
+  it('is translated, with the variables of k8s_cluster', async () => {
+    const values =
+      '[kube_distribution, kube_release, kube_is_server, kubeadm_runs_pods, api_endpoint, kube_networks.pods[0], kube_networks.domain]'
+    const ran = await run(
+      show(values),
+      inventory,
+      vars('cluster_name: shop.local\ndns_domain: "{{ cluster_name }}"\nenable_nodelocaldns: true'),
+    )
+    expect(ran.messages).toContain(
+      'n1: ["kubeadm","v1.34.3",true,true,"10.0.0.1","10.233.64.0/18","shop.local"]',
+    )
+    expect(ran.text).toMatch(/do not configure the cluster: enable_nodelocaldns(?![\w,])/)
+  })
+
+  it.each([
+    [inventory, 'kube_network_plugin: cilium', 'kube_network_plugin cilium is not supported'],
+    [inventory, 'kube_vip_enabled: true', 'set api_vip instead'],
+    [{ ...inventory, etcd: { hosts: { n2: null } } }, '', 'the group etcd differs'],
+  ])('is refused rather than changed: %#', async (hosts, text, message) => {
+    const ran = await run(shipped('cluster.yaml'), hosts, vars(text))
+    expect([ran.exitCode, ran.text]).toEqual([2, expect.stringContaining(message)])
+  })
+})
+
+it.each([
+  [{}, /^null$/],
+  [{ api_vip: 'api.example.com' }, /not an IPv4 address/],
+  [{ api_vip: '10.0.0.1' }, /the address of s1/],
+  [{ api_vip: '10.0.1.9' }, /in no network/],
+  [{ api_port: 6443 }, /port of the API server/],
+])('api_vip with %j', (changes, expected) => {
+  const facts = {
+    init: 'systemd',
+    network: { interfaces: [{ name: 'eth0', networks: ['10.0.0.1/24', '10.0.1.9/32'] }] },
+  }
+  const given = {
+    api_vip: '10.0.0.9',
+    api_port: 8443,
+    facts,
+    kube_ports: { api: 6443 },
+    kube_addresses: { s1: '10.0.0.1' },
+  }
+  expect(String(apiVipProblem({ ...given, ...changes }))).toMatch(expected)
+})

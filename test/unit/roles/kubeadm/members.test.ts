@@ -1,0 +1,108 @@
+import { expect, it } from 'vitest'
+import { viewCluster } from '../../../../roles/kube_cluster/lib/cluster-view.js'
+import { planRemoval } from '../../../../roles/kube_remove/lib/removal.js'
+import { readMembers, spareProblem } from '../../../../roles/kubeadm_cluster/lib/members.js'
+import { kubeadmLeave } from '../../../../roles/kubeadm_cluster/library/kubeadm_leave.js'
+import { kubeadmResetProblem } from '../../../../roles/kubeadm_reset/functions/guard.js'
+import type { ApplyHost } from '../../../../runner/library/api.js'
+import { addressOf, answer, member } from './given.js'
+
+const three = ['s1', 's2', 's3']
+const identity = (name: string) => ({ name, addresses: [addressOf(name)], server: true })
+
+/** A server with the answers of etcd's gateway, for failures that a real etcd does not show on demand. */
+function server({ down = [] as string[], removes = true } = {}) {
+  let members = three.map((name) => member(name))
+  const requests: string[] = []
+  const url = (address: string, port: number) => `https://${address}:${port}`
+  const reply = ({ body, vars }: { body: string; vars: Record<string, string> }) => {
+    if (body.includes('member/list'))
+      return JSON.stringify({
+        members: members.map(({ id, name, address }) => ({
+          ID: id,
+          name,
+          peerURLs: [url(address, 2380)],
+          clientURLs: [url(address, 2379)],
+        })),
+      })
+    if (body.includes('/health"'))
+      return members
+        .map(({ name, address }) => `${url(address, 2379)} {"health":"${!down.includes(name)}"}`)
+        .join('\n')
+    requests.push(vars.body ?? `delete ${vars.node}`)
+    if (vars.body === undefined) return 'deleted'
+    if (removes) members = members.filter(({ id }) => !vars.body!.includes(id))
+    return '{"error":"etcdserver: request timed out"}'
+  }
+  const run = async (script: never) => ({
+    code: 0,
+    stdout: Buffer.from(reply(script)),
+    stderr: Buffer.alloc(0),
+  })
+  return { host: { run, query: run } as unknown as ApplyHost, requests }
+}
+
+const leave = (host: ApplyHost, node: object, timeout = 1) =>
+  kubeadmLeave.apply(host, kubeadmLeave.args.parse({ nodes: [node], timeout }), {
+    summary: [],
+    data: undefined,
+  })
+
+it('a member is removed by its exact ID, once, although the request timed out; its node follows', async () => {
+  const { host, requests } = server()
+  expect(await leave(host, identity('s3'), 20)).toMatchObject({ stdout_lines: ['gone s3'] })
+  expect(requests).toEqual(['{"ID":"18293746556473829103"}', 'delete s3'])
+})
+
+it('a node stays while etcd lists its member', async () => {
+  const { host, requests } = server({ removes: false })
+  expect(await leave(host, identity('s3'))).toMatchObject({
+    stdout_lines: [expect.stringMatching(/^kept s3/)],
+  })
+  expect(requests).not.toContain('delete s3')
+})
+
+it('no member is removed if the others would have no quorum', async () => {
+  const { host, requests } = server({ down: ['s2'] })
+  expect(await leave(host, identity('s3'))).toMatchObject({
+    stdout_lines: [expect.stringMatching(/no quorum/)],
+  })
+  expect(requests).toEqual([])
+})
+
+it('a former host with the same address loses its member', async () => {
+  const { host, requests } = server({ down: ['s3'] })
+  await leave(host, { ...identity('s3'), name: 'new' }, 20)
+  expect(requests[0]).toContain('18293746556473829103')
+})
+
+it('a server is spared only while all other members are healthy, and etcd answers', async () => {
+  const list = await readMembers(server({ down: ['s2'] }).host)
+  expect(spareProblem(list, identity('s1'))).toMatch(/on s2 does not work/)
+  expect(spareProblem(list, identity('s2'))).toBeUndefined()
+  expect(spareProblem({ members: [], error: 'no answer', stopped: false }, identity('s1'))).toBe('no answer')
+})
+
+it('a removal counts a member that is down, although its node is Ready', () => {
+  const hosts = three.map((name) => ({ ...identity(name), agent: true }))
+  const view = viewCluster(
+    new Map([['s1', answer('s1', three, [member('s1'), member('s2', { healthy: false }), member('s3')])]]),
+    hosts,
+  )
+  expect(planRemoval({ ...view, hosts, names: ['s3'], force: true })).toEqual({
+    problem: expect.stringMatching(/1 of 2 etcd members/),
+  })
+})
+
+it('a reset refuses a member without a node', () => {
+  const problem = kubeadmResetProblem({
+    kubeadm_remaining: {
+      results: [{ ...answer('s1', ['s1'], [member('s1'), member('s2')]), answered: true }],
+    },
+    kubeadm_servers: ['s1', 's2'],
+    ansible_play_hosts_all: ['s2'],
+    kube_addresses: { s2: addressOf('s2') },
+    hostvars: { s2: { kubeadm_hostname: 'renamed' } },
+  })
+  expect(problem).toMatch(/s2: still a node or an etcd member/)
+})

@@ -1,0 +1,188 @@
+import { describe, expect, it } from 'vitest'
+import { etcdProblem } from '../../../../roles/kubeadm_cluster/lib/guards.js'
+import { answer, fresh, joined, member, plan, settings } from './given.js'
+
+const three = ['s1', 's2', 's3']
+const audit = { files: { 'audit.yaml': 'rules' } }
+const next = { release: 'v1.34.3' }
+
+describe('a new cluster', () => {
+  it('is created by the first server', () => {
+    expect(plan([...three, 'a1'].map((name) => fresh(name)))).toMatchObject({
+      ...{ init: ['s1'], join_servers: ['s2', 's3'], join_agents: ['a1'], problems: '' },
+    })
+  })
+
+  it('is not created beside a server that the run does not see', () => {
+    expect(plan([fresh('s1')], { servers: three }).problems).toMatch(/s2, s3 may already have one/)
+  })
+
+  it('is not created beside a server with data that does not answer', () => {
+    const planned = plan([fresh('s1'), joined('s2'), joined('s3')], { answers: [] })
+    expect(planned).toMatchObject({
+      init: [],
+      problems: expect.stringMatching(/no server of the cluster answers/),
+    })
+  })
+
+  it('is not created for agents of another cluster', () => {
+    expect(plan([fresh('s1'), joined('a1')]).problems).toMatch(/a1 joined one/)
+  })
+
+  it('is finished by the server that began it, also after the inventory was reordered', () => {
+    const hosts = [fresh('s2'), fresh('s1', { has_data: true, state: { begun: 'init' } }), fresh('s3')]
+    expect(plan(hosts, { answers: [answer('s1', ['s1'])] })).toMatchObject({
+      init: ['s1'],
+      api_host: 's1',
+      problems: '',
+    })
+  })
+})
+
+describe('a server joins again', () => {
+  it('if it was reinstalled, through another server', () => {
+    const planned = plan([fresh('s1'), joined('s2'), joined('s3')], { answers: [answer('s2', three)] })
+    expect(planned).toMatchObject({ init: [], join_servers: ['s1'], api_host: 's2', problems: '' })
+  })
+
+  it('if its join is unfinished, and never through itself', () => {
+    const hosts = [fresh('s2', { has_data: true, ca: 'ca', state: { begun: 'join' } }), joined('s1')]
+    const answers = ['s2', 's1'].map((host) => answer(host, ['s1'], [member('s1'), member('s2')]))
+    expect(plan(hosts, { answers })).toMatchObject({ join_servers: ['s2'], api_host: 's1', problems: '' })
+  })
+
+  it('if etcd does not list it, whatever its files say', () => {
+    const answers = [answer('s1', three, [member('s1'), member('s2')])]
+    expect(
+      plan(
+        three.map((name) => joined(name)),
+        { answers },
+      ).join_servers,
+    ).toEqual(['s3'])
+  })
+
+  it('not if only its node is missing: its kubelet restarts', () => {
+    const planned = plan([joined('s1')], { answers: [answer('s1', [], [member('s1')])] })
+    expect(planned).toMatchObject({ join_servers: [], server_kubelets: ['s1'] })
+  })
+
+  it('not if it has the data of another cluster', () => {
+    const planned = plan([joined('s1'), joined('s2', {}, { ca: 'other' })], {
+      answers: [answer('s1', ['s1'])],
+    })
+    expect(planned.problems).toMatch(/s2 belongs to another cluster/)
+  })
+
+  it('not if a working member has its name', () => {
+    const answers = [answer('s1', ['s1'], [member('s1'), member('s2', { address: '192.0.2.99' })])]
+    expect(plan([joined('s1'), fresh('s2')], { answers }).problems).toMatch(
+      /working node s2 with another address/,
+    )
+  })
+})
+
+describe('changes', () => {
+  it('are none for a cluster that matches', () => {
+    const { api_host: _, answer: __, ...steps } = plan([...three, 'a1'].map((name) => joined(name)))
+    expect(Object.values(steps).flat().filter(Boolean)).toEqual([])
+  })
+
+  it('do not depend on the order of keys', () => {
+    expect(fresh('s1', {}, { proxy: { a: 1, b: 2 } }).wanted).toEqual(
+      fresh('s1', {}, { proxy: { b: 2, a: 1 } }).wanted,
+    )
+  })
+
+  it('reach a broken server first', () => {
+    const answers = ['s1', 's2'].map((host) => answer(host, three))
+    expect(
+      plan(
+        three.map((name) => joined(name, audit)),
+        { answers },
+      ).configure,
+    ).toEqual(['s3', 's1', 's2'])
+  })
+
+  it('repair the only server while its API is down', () => {
+    expect(plan([joined('s1', audit)], { answers: [] })).toMatchObject({ configure: ['s1'], problems: '' })
+  })
+
+  it('restart agents of one zone at a time', () => {
+    const agents = ['a1', 'a2', 'a3'].map((name, at) => ({
+      ...joined(name, { driver: 'cgroupfs' }),
+      zone: 'bab'[at]!,
+    }))
+    expect(plan([joined('s1'), ...agents], { atOnce: 5 })).toMatchObject({
+      agent_kubelets: ['a2', 'a1', 'a3'],
+      batches: [1, 2],
+    })
+  })
+
+  it('keep an edited manifest, unless they are forced', () => {
+    const hosts = [joined('s1', next, { edited: ['kube-apiserver.yaml'] })]
+    expect(plan(hosts).problems).toMatch(/kube-apiserver.yaml was edited/)
+    expect(plan(hosts, { force: true }).problems).toBe('')
+  })
+
+  it('of the API address are refused', () => {
+    const cluster = { ...settings('a1').cluster, controlPlaneEndpoint: 'api:6443' }
+    expect(plan([joined('s1'), joined('a1', { cluster })]).problems).toMatch(
+      /a1 joined with api_endpoint 192.0.2.10:8443/,
+    )
+  })
+
+  it('wait for an unfinished restore', () => {
+    expect(plan([joined('s1', {}, { state: { begun: 'restore' } })]).problems).toMatch(/repeat restore.yaml/)
+  })
+})
+
+describe('an upgrade', () => {
+  it('saves the data, applies once, and joins nobody', () => {
+    expect(
+      plan([...three.map((name) => joined(name, next)), fresh('a1', {}, next)], { mode: 'upgrade' }),
+    ).toMatchObject({
+      ...{
+        saves: true,
+        applies: 's1',
+        upgrade: three,
+        server_kubelets: three,
+        join_agents: [],
+        problems: '',
+      },
+    })
+  })
+
+  it('continues on its server, and keeps the first snapshot', () => {
+    const hosts = three.map((name) =>
+      joined(name, next, name === 's2' ? { state: { begun: 'upgrade' } } : {}),
+    )
+    expect(plan(hosts)).toMatchObject({ saves: false, applies: 's2', upgrade: ['s2', 's1', 's3'] })
+  })
+
+  it.each([
+    [[joined('s1', { release: 'v1.35.0' })], {}, /skip a minor/],
+    [[joined('s1', { release: 'v1.32.9' })], {}, /cannot go back/],
+    [[joined('s1', { ...next, ...audit })], {}, /would change together/],
+    [[joined('s1', next)], { servers: three }, /needs all servers/],
+    [
+      [joined('a1', next)],
+      { servers: ['s1'], answers: [answer('s1', ['s1', 'a1'])] },
+      /upgrade the servers first/,
+    ],
+    [[joined('s1', next), fresh('a1', {}, next)], { mode: 'scale' as const }, /s1 runs v1.33.4/],
+  ])('is refused: %#', (hosts, changes, reason) => {
+    expect(plan(hosts, changes).problems).toMatch(reason)
+  })
+
+  it.each([
+    ['3.5.21', '3.6.5-0', /needs 3.5.26 or later/],
+    ['3.5.26', '3.6.5-0', /^null$/],
+    ['3.5.21', '3.5.24-0', /^null$/],
+    ['3.6.5', '3.5.26-0', /cannot read/],
+    ['3.6.5', 'latest', /unknown/],
+  ])('from etcd %s to %s', (version, tag, expected) => {
+    expect(String(etcdProblem([member('s1', { version })], ['k8s/pause:3.10', `k8s/etcd:${tag}`]))).toMatch(
+      expected,
+    )
+  })
+})
