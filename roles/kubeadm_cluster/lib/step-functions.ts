@@ -38,7 +38,7 @@ is_healthy() {
     kube-apiserver) kube get --raw /readyz; return ;;
     kube-controller-manager) set -- --insecure https://127.0.0.1:10257/healthz ;;
     kube-scheduler) set -- --insecure https://127.0.0.1:10259/healthz ;;
-    etcd) set -- --cacert $pki/ca.crt --cert $pki/healthcheck-client.crt --key $pki/healthcheck-client.key https://127.0.0.1:2379/health ;;
+    etcd) set -- --cacert "$pki/ca.crt" --cert "$pki/healthcheck-client.crt" --key "$pki/healthcheck-client.key" https://127.0.0.1:2379/health ;;
   esac
   curl -fs --noproxy '*' --max-time 10 "$@"
 }

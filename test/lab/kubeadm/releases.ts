@@ -30,7 +30,7 @@ export async function kubeadmSource(): Promise<'download' | 'conda-forge' | unde
   return (await run('curl', ['-fsSL', '--max-time', '4', url])).code === 0 ? 'download' : undefined
 }
 
-export const noKubeadm =
+const noKubeadm =
   'a kubeadm lab needs micromamba, which installs Kubernetes from conda-forge, or access to dl.k8s.io and registry.k8s.io'
 
 /** Unpacks etcd from the Debian release of the hosts, and returns the directory of its programs. */

@@ -4,7 +4,7 @@ import { repository } from './images.js'
 import { etcdTag, kubeadmReleases } from './releases.js'
 
 /** No host of the lab has this address. */
-export const labVip = ({ subnet }: LabState): string => `${subnet}.5`
+const labVip = ({ subnet }: LabState): string => `${subnet}.5`
 
 /** All hosts share a few cores: with the usual leases, controllers lose them and restart. */
 const leases = { extraArgs: { 'leader-elect-lease-duration': '40s', 'leader-elect-renew-deadline': '30s' } }

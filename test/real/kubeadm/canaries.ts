@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { eventually } from '../canaries.js'
 import type { Cluster } from './cluster.js'
 
-export const nodePort = 30080
+const nodePort = 30080
 export const secret = 'must-survive'
 
 /** Creates a Secret, and a Deployment with a budget that serves it. */

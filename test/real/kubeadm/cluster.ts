@@ -121,7 +121,7 @@ export class Cluster {
   }
 
   private save(cluster: Group): void {
-    writeFileSync(this.inventory, stringify({ k3s_cluster: cluster }), { mode: 0o600 })
+    writeFileSync(this.inventory, stringify({ k3s_cluster: cluster }, { version: '1.1' }), { mode: 0o600 })
   }
 
   private argv(playbook: string, words: readonly string[]): string[] {

@@ -77,7 +77,7 @@ export const member = (name: string, changes: Partial<Member> = {}): Member => (
   ...changes,
 })
 
-export const nodeLine = (name: string, address = addressOf(name)) =>
+const nodeLine = (name: string, address = addressOf(name)) =>
   [
     name,
     '',
