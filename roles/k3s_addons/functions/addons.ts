@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import { combine, fromYaml, readFile, sha256, toYaml } from 'tsplay/kit'
-import type { AddonObject, Chart, ManifestSource } from 'tsplay/roles/k3s_cluster/lib/types.js'
-import type { LoopResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { AddonObject, ManifestSource } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import type { Chart, LoopResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** Every manifest as a mapping of `file`, `url` or `objects`. */
 export const k3sManifestSources = pure(

@@ -1,6 +1,13 @@
 import { pure } from 'tsplay'
-import type { Hosts, HostVars, NodeObject, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { AddonObject, Chart, ManifestSource } from '../lib/types.js'
+import type {
+  Chart,
+  Hosts,
+  HostVars,
+  NodeObject,
+  Settings,
+  Text,
+} from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { AddonObject, ManifestSource } from '../lib/types.js'
 
 const runtimeSettings: Readonly<Record<string, object>> = {
   docker: { docker: true },

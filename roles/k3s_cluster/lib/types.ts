@@ -32,17 +32,6 @@ export interface ManifestSource {
   readonly state?: string
 }
 
-/** An item of `k3s_charts`. */
-export interface Chart {
-  readonly name: string
-  readonly chart?: string
-  readonly namespace?: string
-  readonly repo?: string
-  readonly version?: string
-  readonly values?: unknown
-  readonly spec?: object
-}
-
 export interface ServerRelease {
   readonly name: string
   readonly from: Text

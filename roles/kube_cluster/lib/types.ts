@@ -120,3 +120,14 @@ export interface ClusterInfo {
 
 /** Settings by name, as in a configuration file. */
 export type Settings = Readonly<Record<string, unknown>>
+
+/** A Helm chart, as the inventory lists it. */
+export interface Chart {
+  readonly name: string
+  readonly chart?: string
+  readonly namespace?: string
+  readonly repo?: string
+  readonly version?: string
+  readonly values?: unknown
+  readonly spec?: object
+}

@@ -1,15 +1,6 @@
 import { pure } from 'tsplay'
 import { fromYaml } from 'tsplay/kit'
-
-interface Chart {
-  readonly name: string
-  readonly chart?: string
-  readonly namespace?: string
-  readonly repo?: string
-  readonly version?: string
-  readonly values?: unknown
-  readonly spec?: object
-}
+import type { Chart } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** An item of `k3s_charts`, as the arguments of the module helm. */
 export const kubeadmChart = pure(
