@@ -7,7 +7,7 @@ import { etcdFunction, type Identity, isMemberOf, readMembers, votes } from '../
 
 const args = z.strictObject({
   nodes: z
-    .array(z.looseObject({ name: text, addresses: z.array(text), server: bool }))
+    .array(z.strictObject({ name: text, addresses: z.array(text), server: bool }))
     .describe('The nodes to remove.'),
   kubectl,
   etcd: bool.default(true).describe('Whether the servers run etcd.'),

@@ -3,7 +3,8 @@ import { joinWords, outputText, path, seconds, shellScript, text } from 'tsplay/
 import { kubectl, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
 import { stepFunctions } from '../lib/step-functions.js'
 
-const state = z.record(z.string().regex(/^\w+$/), text.nullable()).default({})
+const line = text.refine((value) => !value.includes('\n'), 'must be one line')
+const state = z.record(z.string().regex(/^\w+$/), line.nullable()).default({})
 
 const args = z.strictObject({
   src: text.optional().describe('The script, in `files/` of the role. Without it, the task only records.'),
