@@ -1,4 +1,5 @@
 import { setMaxListeners } from 'node:events'
+import { resolve } from 'node:path'
 import type { Run } from '../engine/context.js'
 import { createCustomStats } from '../engine/custom-stats.js'
 import { createQueryHost, queryDirectly } from '../engine/host/batched-queries.js'
@@ -49,6 +50,8 @@ export function createRun(plan: Plan, options: AppOptions, context: ProcessConte
       prefetch: !options.noPrefetch,
       verbosity: options.verbosity,
       extraVars: options.extraVars,
+      inventories: options.inventories.map((each) => (each.includes(',') ? each : resolve(context.cwd, each))),
+      settings: options.ansible?.shown,
       connection: {
         user: options.user,
         connection: options.connection,

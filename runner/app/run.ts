@@ -76,6 +76,8 @@ async function loadAndRun(given: AppOptions, context: ProcessContext): Promise<E
     files,
     cwd: context.cwd,
     rolePaths: options.ansible?.rolePaths ?? [],
+    playDefaults: options.ansible?.playDefaults,
+    ignoredInventories: options.ansible?.ignoredInventories,
     collectionPaths: options.ansible?.collectionPaths ?? [],
     defers: !looksAtAll(options),
   })

@@ -69,7 +69,9 @@ function knownHosts(run: Run, index: number): readonly string[] | undefined {
     .slice(0, index)
     .some((play) => [...play.nodes, ...play.handlers].some(changesInventory))
   try {
-    return playHosts(run, plays[index]!)
+    let hasAbsent = false
+    const names = playHosts(run, plays[index]!, () => (hasAbsent = true))
+    return mayGrow && hasAbsent ? undefined : names
   } catch (error) {
     if (mayGrow && error instanceof InputError) return undefined
     throw error
@@ -131,7 +133,7 @@ async function runPlays(
 /** Whether the pattern has hosts, and --limit is the reason that none is left. */
 function isLimitedAway({ options, inventory }: Run, pattern: string): boolean {
   try {
-    return Boolean(options.limit) && resolvePattern(inventory.current, pattern, {}).length > 0
+    return Boolean(options.limit) && resolvePattern(inventory.current, pattern, { onUnknown: () => undefined }).length > 0
   } catch (error) {
     if (error instanceof InputError) return false
     throw error

@@ -123,3 +123,6 @@ export class EvaluationError extends Error {
     this.name = 'EvaluationError'
   }
 }
+
+/** A template in Jinja used a variable or a member that is undefined. */
+export class UndefinedValueError extends EvaluationError {}

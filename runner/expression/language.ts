@@ -10,6 +10,9 @@ export function markJinja(file: SourceFile): void {
 /** Whether the texts of a file are in Jinja, as its role or playbook is. */
 export const isJinja = (file: SourceFile): boolean => jinjaFiles.has(file)
 
+/** Whether Ansible could run a file: it is in Jinja, or shows no language, as a list of roles does. */
+export const suitsAnsible = (file: SourceFile): boolean => isJinja(file) || !file.text.includes('<%')
+
 /** What a text says of the language that it is in. */
 export function languageIn(text: string): 'javascript' | 'jinja' | undefined {
   if (text.includes('<%')) return 'javascript'
@@ -20,7 +23,7 @@ export function languageIn(text: string): 'javascript' | 'jinja' | undefined {
 const javascriptOnly = /===|!==|&&|\|\||=>|\?\.|\?\?|![\w(]|\.length\b|\.includes\(/
 /** Words and signs that only Jinja has, or that mean something else in JavaScript. */
 const jinjaOnly =
-  /\b(?:is|and|or|not)\b|\b(?:True|False|None)\b|(?<!\|)\|(?!\|)\s*[a-z_]|(?:^|\s)'[^']*'\s+in\s|\bansible_\w+|\bgroup_names\b/
+  /\b(?:is|and|or|not)\b|\b(?:True|False|None)\b|(?<!\|)\|(?!\|)\s*[a-z_]|\sin\s|\bansible_\w+|\bgroup_names\b|\.(?:(?:startswith|endswith|lower|upper|strip|splitlines)\(|find\('x')/
 
 /** The language of a condition without braces, where it is certain. */
 export function languageOfCondition(condition: string): 'javascript' | 'jinja' | undefined {

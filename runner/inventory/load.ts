@@ -18,6 +18,8 @@ import { readYamlInventory } from './yaml-source.js'
 export interface InventoryOptions {
   /** What `-i` was given, in order: files, folders, or lists of hosts with a comma (`host1,host2,`). */
   readonly sources: readonly string[]
+  /** The names that are skipped in a directory, in place of the usual endings. */
+  readonly ignored?: RegExp | undefined
   readonly files: Files
   readonly report: Report
   /** The playbook's folder, whose `group_vars` and `host_vars` hold too. */
@@ -107,17 +109,17 @@ function readPath(source: string, files: Files, draft: Draft, report: Report): s
   return source
 }
 
-/** Names that Ansible passes over in a folder of inventories. */
-const ignored =
-  /^\.|^(?:host_vars|group_vars|vars_plugins)$|(?:~|\.(?:pyc|pyo|swp|bak|rpm|md|txt|rst|orig|cfg|retry))$/
+/** Names that Ansible passes over in a folder of inventories: always, and unless ansible.cfg names other endings. */
+const neverRead = /^\.|^(?:host_vars|group_vars|vars_plugins)$/
+export const ignoredEndings = /(?:~|\.(?:pyc|pyo|swp|bak|rpm|md|txt|rst|orig|cfg|retry))$/
 
 /** The inventories of a folder and of those in it, by name. */
-function inventoryFiles(dir: string, files: Files): string[] {
-  const entries = (files.list(dir) ?? []).filter(({ name }) => !ignored.test(name))
+function inventoryFiles(dir: string, files: Files, ignored = ignoredEndings): string[] {
+  const entries = (files.list(dir) ?? []).filter(({ name }) => !neverRead.test(name) && !ignored.test(name))
   return entries
     .sort((a, b) => (a.name < b.name ? -1 : 1))
     .flatMap(({ name, isDirectory }) =>
-      isDirectory ? inventoryFiles(join(dir, name), files) : [join(dir, name)],
+      isDirectory ? inventoryFiles(join(dir, name), files, ignored) : [join(dir, name)],
     )
 }
 

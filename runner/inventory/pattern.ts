@@ -1,4 +1,4 @@
-import { type Diagnostic, didYouMean, InputError } from '../errors.js'
+import { type Diagnostic, didYouMean, InputError, type Report } from '../errors.js'
 import { exitCodes } from '../exit-codes.js'
 import { globRegExp } from '../glob.js'
 import { isIPv6Address } from './host-key.js'
@@ -7,6 +7,8 @@ import { type Inventory, localNames } from './inventory.js'
 export interface PatternOptions {
   /** `--limit`: a second pattern; only hosts that both name are left. */
   readonly limit?: string | undefined
+  /** Receives each name of the pattern that is no host and no group. Without it, such a name is an error. */
+  readonly onUnknown?: Report | undefined
 }
 
 /**
@@ -19,9 +21,9 @@ export interface PatternOptions {
 export function resolvePattern(
   inventory: Inventory,
   pattern: string | readonly string[],
-  { limit }: PatternOptions = {},
+  { limit, onUnknown }: PatternOptions = {},
 ): string[] {
-  const hosts = evaluate(inventory, [pattern].flat().flatMap(splitPattern))
+  const hosts = evaluate(inventory, [pattern].flat().flatMap(splitPattern), onUnknown)
   if (limit === undefined) return hosts
   const limited = new Set(evaluate(inventory, splitPattern(limit)))
   return hosts.filter((host) => limited.has(host))
@@ -44,11 +46,12 @@ export function splitPattern(pattern: string): string[] {
     .filter((term) => term !== '')
 }
 
-function evaluate(inventory: Inventory, terms: readonly string[]): string[] {
+function evaluate(inventory: Inventory, terms: readonly string[], onUnknown?: Report): string[] {
   if (terms.length === 0) return []
   const plain = terms.filter((term) => !/^[&!]/.test(term))
   const problems: Diagnostic[] = []
-  const match = (term: string) => matchTerm(inventory, term, problems)
+  const invalid: Report = (problem) => problems.push(problem)
+  const match = (term: string) => matchTerm(inventory, term, { invalid, unknown: onUnknown ?? invalid })
   let hosts = [...new Set((plain.length > 0 ? plain : ['all']).flatMap(match))]
   for (const term of terms.filter((each) => each.startsWith('&'))) {
     const kept = new Set(match(term.slice(1)))
@@ -62,7 +65,12 @@ function evaluate(inventory: Inventory, terms: readonly string[]): string[] {
   return hosts
 }
 
-function matchTerm(inventory: Inventory, term: string, problems: Diagnostic[]): readonly string[] {
+interface Problems {
+  readonly invalid: Report
+  readonly unknown: Report
+}
+
+function matchTerm(inventory: Inventory, term: string, problems: Problems): readonly string[] {
   if (inventory.hosts.has(term)) return [term]
   const subscript = term.startsWith('~') ? null : /^(.+)\[(?:(-?\d+)|(\d+)[:-](\d*))\]$/.exec(term)
   const name = subscript?.[1] ?? term
@@ -73,15 +81,15 @@ function matchTerm(inventory: Inventory, term: string, problems: Diagnostic[]): 
   return hosts.slice(Number(from), to === '' ? undefined : Number(to) + 1)
 }
 
-function matchName(inventory: Inventory, name: string, problems: Diagnostic[]): string[] {
-  const test = matcher(name, problems)
+function matchName(inventory: Inventory, name: string, problems: Problems): string[] {
+  const test = matcher(name, problems.invalid)
   const groups = [...inventory.groups.keys()].filter(test)
   let found = groups.flatMap((group) => inventory.hostsOf(group))
   if (groups.length === 0 || /^~|[.?*[]/.test(name))
     found = found.concat([...inventory.hosts.keys()].filter(test))
   if (found.length > 0 || groups.length > 0 || /^~|[?*[]/.test(name)) return found
   if (localNames.has(name)) return [name]
-  problems.push(unknownName(inventory, name))
+  problems.unknown(unknownName(inventory, name))
   return []
 }
 
@@ -93,12 +101,12 @@ function unknownName(inventory: Inventory, name: string): Diagnostic {
 }
 
 /** A test for names: `~` a regular expression from the start on, else shell wildcards. */
-function matcher(pattern: string, problems: Diagnostic[]): (name: string) => boolean {
+function matcher(pattern: string, report: Report): (name: string) => boolean {
   try {
     const regexp = pattern.startsWith('~') ? new RegExp(`^(?:${pattern.slice(1)})`, 's') : globRegExp(pattern)
     return (name) => regexp.test(name)
   } catch {
-    problems.push({ code: 'pattern', message: `${pattern} is not a regular expression` })
+    report({ code: 'pattern', message: `${pattern} is not a regular expression` })
     return () => false
   }
 }

@@ -13,10 +13,10 @@ import { extraLayer } from '../vars/extra.js'
 import type { Layer } from '../vars/layers.js'
 import { checkPlan } from './check/index.js'
 import { inventoryLayers } from './check/inventory.js'
-import type { Plan } from './plays.js'
+import type { Plan, PlayDefaults } from './plays.js'
 import type { Deferral, Reader } from './read/context.js'
 import { summarized } from './read/deferred/shipped-includes.js'
-import { readDirective } from './read/include.js'
+import { readDirective } from './read/include/include.js'
 import { readPlaybook } from './read/playbook.js'
 import { playbookFiles } from './read/role/find.js'
 
@@ -31,6 +31,9 @@ export interface PlanOptions {
   /** Folders of roles and of collections, from Ansible's settings. */
   readonly rolePaths?: readonly string[]
   readonly collectionPaths?: readonly string[]
+  readonly playDefaults?: PlayDefaults | undefined
+  /** The names that are skipped in a directory of inventories, in place of the usual endings. */
+  readonly ignoredInventories?: RegExp | undefined
   /** Includes of playbooks that ship may be read when a host comes to them. */
   readonly defers?: boolean
 }
@@ -138,6 +141,7 @@ function loadWhole(options: PlanOptions, library: Library, root?: string): Loade
     collectionPaths: [...(options.collectionPaths ?? []), resolve(options.cwd, 'collections')],
     library,
     roles: new Map(),
+    playDefaults: options.playDefaults,
     readDirective,
     nextId: () => ++id,
   }
@@ -147,6 +151,7 @@ function loadWhole(options: PlanOptions, library: Library, root?: string): Loade
   const ofInventory = new Set<Diagnostic>()
   const inventory = loadInventory({
     sources: options.inventories,
+    ignored: options.ignoredInventories,
     files: options.files,
     report: (diagnostic) => {
       ofInventory.add(diagnostic)

@@ -197,6 +197,8 @@ export interface Meta {
   readonly keywords: Pick<Keywords, 'any_errors_fatal'>
   readonly when: readonly Compiled[]
   readonly tags: readonly string[]
+  /** Its topics, as a handler. */
+  readonly listen?: readonly string[]
   /** Put there by the planner: no tag leaves it out but the play's own. */
   readonly implicit?: boolean
   readonly layers: readonly Layer[]
@@ -243,6 +245,14 @@ export interface HostVarsFile {
   read(names: readonly string[], files?: Files): Layer
 }
 
+/** What ansible.cfg sets for the plays that Ansible could run. Plays in tsplay's own language are the same everywhere. */
+export interface PlayDefaults {
+  /** Keywords as plain data; those of a play win. */
+  readonly keywords: Readonly<Record<string, unknown>>
+  /** `hash_behaviour = merge`. */
+  readonly mergesMappings: boolean
+}
+
 export interface Play {
   /** The playbook of the command line that it stands in, or that imports it. */
   readonly playbook: string
@@ -260,6 +270,8 @@ export interface Play {
   readonly keywords: Keywords
   /** Play variables, and the defaults and variables of the roles that it names. */
   readonly layers: readonly Layer[]
+  /** A variable that is a mapping is merged into the weaker ones of its name. */
+  readonly mergesMappings?: boolean | undefined
   /** Of `roles`: those that stand there, and those that they depend on. */
   readonly roleNames: { readonly named: readonly string[]; readonly dependencies: readonly string[] }
   /** Files of variables whose names each host gives; their places are among the layers. */

@@ -3,8 +3,8 @@ import { formatPosition, holdsVariables } from '../source.js'
 import type { MappingEntry, Node } from './node.js'
 
 /**
- * The entries of a mapping; a key that stands twice is reported at its second place, with the first. In an inventory or a file of
- * variables that is a warning, and the last value counts, as in Ansible.
+ * The entries of a mapping; a key that stands twice is reported at its second place, with the first. In an inventory, a file of
+ * variables or one with Jinja that is a warning, and the last value counts, as in Ansible.
  */
 export function onceEach(entries: readonly MappingEntry[], report: Report): readonly MappingEntry[] {
   const seen = new Map<string, MappingEntry>()
@@ -13,7 +13,7 @@ export function onceEach(entries: readonly MappingEntry[], report: Report): read
     const first = seen.get(key)
     seen.set(key, entry)
     if (first) {
-      const isWarning = holdsVariables(keySpan.file)
+      const isWarning = holdsVariables(keySpan.file) || isOfAnsible(keySpan.file.text)
       const message = `the key ${JSON.stringify(key)} occurs twice in this mapping`
       const place = `the first is at ${formatPosition(first.keySpan)}`
       report({
@@ -57,3 +57,6 @@ function mergeSources(node: Node, report: Report): (readonly MappingEntry[])[] {
   })
   return []
 }
+
+/** A file is parsed before the language of its role is decided. */
+const isOfAnsible = (text: string): boolean => !text.includes('<%') && /\{\{|\bansible\.builtin\./.test(text)

@@ -8,6 +8,7 @@ import {
 } from '../expression/compiled.js'
 import type { RoleFunctions } from '../expression/functions.js'
 import { hostVarsName, ownFactsName } from '../expression/javascript/names.js'
+import { isMapping } from '../expression/jinja/values/values.js'
 import { looked, type Memory, markVolatile, remembered } from '../expression/variable-cache.js'
 import { type Layer, rankOf, type Variable } from './layers.js'
 import { factsName } from './magic.js'
@@ -63,12 +64,20 @@ export interface ScopeSource extends Calls {
   readonly onVariable?: OnVariable | undefined
   /** Receives the value of each variable that is a template. */
   readonly onComputed?: ((name: string, value: unknown) => void) | undefined
+  /** A variable that is a mapping is merged into the weaker ones of its name. */
+  readonly mergesMappings?: boolean | undefined
   /** What tasks have set: a layer of its own, since it is another after most tasks. */
   readonly set?: Layer['vars'] | undefined
 }
 
 export function createSharingScope(source: ScopeSource): HostScope {
   return new VariableScope(source, undefined, undefined)
+}
+
+function mergeDeeply(weak: unknown, strong: unknown): unknown {
+  if (!isMapping(weak) || !isMapping(strong)) return strong
+  const both = Object.entries(strong).map(([key, value]) => [key, Object.hasOwn(weak, key) ? mergeDeeply(weak[key], value) : value])
+  return { ...weak, ...Object.fromEntries(both) }
 }
 
 const setRank = rankOf('set-fact')
@@ -159,10 +168,23 @@ class VariableScope implements HostScope {
     const variable = this.definitionOf(name === ownFactsName ? factsName : name)?.variable
     if (!variable) return undefined
     const { constant } = variable.value
-    const known = constant ?? this.guarded(name, variable)
+    const own = constant ?? this.guarded(name, variable)
+    const known = this.source.mergesMappings ? this.merged(name, own) : own
     if (!constant) this.source.onComputed?.(name, known.value)
     const type = typeof known.value === 'string' ? this.typeOf(name) : undefined
     return type ? { value: typedValue(known.value, type) } : known
+  }
+
+  /** The weaker definitions count down to the first that is no mapping. */
+  private merged(name: string, own: Known): Known {
+    let value = own.exact ?? own.value
+    if (!isMapping(value)) return own
+    for (const variable of this.explain(name)?.hidden ?? []) {
+      const weaker = variable.value.constant ?? this.guarded(name, variable)
+      if (!isMapping(weaker.value)) break
+      value = mergeDeeply(weaker.exact ?? weaker.value, value)
+    }
+    return knownAs(value)
   }
 
   /** Evaluates a variable; if it needs itself, tells by which way. */

@@ -57,30 +57,39 @@ function modeOf(path: string): number {
   return statSync(path, { throwIfNoEntry: false })?.mode ?? 0
 }
 
-/** The settings of the file, as Python's configparser reads them; of one that stands twice, the later. */
+/**
+ * The settings of the file, as Python's configparser reads them: a line that is indented more than its key continues the value, and
+ * `[DEFAULT]` counts for every section of the file. Of a setting that stands twice, the later.
+ */
 export function readConfig(file: SourceFile): Setting[] {
   const found = new Map<string, Setting>()
+  const sections = new Set<string>()
   let section = ''
-  let last: string | undefined
+  let last: { readonly name: string; readonly indent: number } | undefined
   let start = 0
   for (const line of file.text.split('\n')) {
-    const span = { file, start: start + line.search(/\S|$/), end: start + line.trimEnd().length }
+    const indent = line.search(/\S|$/)
+    const span = { file, start: start + indent, end: start + line.trimEnd().length }
     start += line.length + 1
-    const text = line.replace(/(^|\s);.*$/s, '').trimEnd()
-    if (text.trim() === '' || /^\s*#/.test(text)) continue
-    const before = last === undefined ? undefined : found.get(last)
+    const text = line.replace(/(^|\s);.*$/s, '').trim()
+    if (text === '' || text.startsWith('#')) continue
     const sign = text.search(/[=:]/)
-    const key = /^\s/.test(text) ? '' : text.slice(0, Math.max(0, sign)).trimEnd()
-    if (text.startsWith('[')) {
+    if (last && indent > last.indent) {
+      const before = found.get(last.name)!
+      found.set(last.name, { ...before, value: `${before.value}\n${text}` })
+    } else if (text.startsWith('[')) {
       section = /^\[([^\]]+)\]/.exec(text)?.[1] ?? ''
+      sections.add(section)
       last = undefined
-    } else if (/^\s/.test(text) && before)
-      found.set(last!, { ...before, value: `${before.value}\n${text.trim()}` })
-    else if (key !== '') {
-      last = `${section}.${key.toLowerCase()}`
-      const value = text.slice(sign + 1).trimStart()
-      found.set(last, { section, key: key.toLowerCase(), value, span })
+    } else if (sign > 0) {
+      const key = text.slice(0, sign).trimEnd().toLowerCase()
+      last = { name: `${section}.${key}`, indent }
+      found.set(last.name, { section, key, value: text.slice(sign + 1).trimStart(), span })
     }
   }
-  return [...found.values()]
+  return [...found.values()].flatMap((setting) =>
+    setting.section === 'DEFAULT'
+      ? [...sections].filter((each) => !found.has(`${each}.${setting.key}`)).map((each) => ({ ...setting, section: each }))
+      : [setting],
+  )
 }

@@ -2,6 +2,9 @@ import { homedir } from 'node:os'
 import { dirname, resolve } from 'node:path'
 import { type Diagnostic, InputError } from '../../errors.js'
 import { booleanOf } from '../../expression/booleans.js'
+import type { RunOptions } from '../../engine/context.js'
+import type { PlayDefaults } from '../../plan/plays.js'
+import { ignoredInventories, playDefaultsOf } from './ansible-defaults.js'
 import { formatPosition } from '../../source.js'
 import { findConfig, readConfig, type Setting } from './ansible-config.js'
 
@@ -17,6 +20,11 @@ export interface AnsibleSettings {
   readonly rolePaths: readonly string[]
   readonly collectionPaths: readonly string[]
   readonly warnings: readonly Diagnostic[]
+  readonly playDefaults?: PlayDefaults
+  /** The names that are skipped in a directory of inventories. */
+  readonly ignoredInventories?: RegExp | undefined
+  /** The settings that templates can read. */
+  readonly shown?: RunOptions['settings']
   /** Where each of the options was set: a variable of the environment, or a line of ansible.cfg. */
   readonly origins?: Readonly<Record<string, string>>
 }
@@ -53,6 +61,14 @@ const used: Readonly<Record<string, { kind: Kind; option?: string; env?: string 
   'defaults.vault_password_file': { kind: 'sources', option: 'vault-password-file' },
   'defaults.vault_identity_list': { kind: 'list', option: 'vault-id' },
   'defaults.vault_encrypt_identity': { kind: 'text', option: 'encrypt-vault-id' },
+  'defaults.gathering': { kind: 'text' },
+  'defaults.any_errors_fatal': { kind: 'flag' },
+  'defaults.strategy': { kind: 'text' },
+  'defaults.executable': { kind: 'text' },
+  'defaults.hash_behaviour': { kind: 'text' },
+  'defaults.ansible_managed': { kind: 'text', env: 'MANAGED' },
+  'defaults.inventory_ignore_extensions': { kind: 'list', env: 'INVENTORY_IGNORE' },
+  'defaults.inventory_ignore_patterns': { kind: 'list', env: 'INVENTORY_IGNORE_REGEX' },
   'privilege_escalation.become': { kind: 'flag', option: 'become' },
   'privilege_escalation.become_user': { kind: 'text', option: 'become-user' },
   'privilege_escalation.become_method': { kind: 'text', option: 'become-method' },
@@ -67,27 +83,29 @@ const used: Readonly<Record<string, { kind: Kind; option?: string; env?: string 
   'tags.skip': { kind: 'list', option: 'skip-tags', env: 'SKIP_TAGS' },
 }
 
-/** Older names of some, which people's files still have. */
+/** Older and other names of some. */
 const oldNames: Readonly<Record<string, string>> = {
+  'inventory.ignore_extensions': 'defaults.inventory_ignore_extensions',
+  'inventory.ignore_patterns': 'defaults.inventory_ignore_patterns',
   'defaults.hostfile': 'defaults.inventory',
   'defaults.collections_paths': 'defaults.collections_path',
 }
 
 /** Sections about speed, Python and the terminal, and such settings of others: a run is the same without them. */
 const sectionsWithoutEffect = new Set(
-  'colors galaxy persistent_connection paramiko_connection selinux inventory connection'.split(' '),
+  'colors galaxy persistent_connection paramiko_connection accelerate selinux inventory connection'.split(' '),
 )
 const withoutEffect = new Set(
-  `action_warnings agnostic_become_prompt allow_world_readable_tmpfiles ansible_managed any_unparsed_is_failed
+  `action_warnings agnostic_become_prompt allow_world_readable_tmpfiles any_unparsed_is_failed
   bin_ansible_callbacks cache_plugins callback_enabled callback_plugins callback_result_format callback_whitelist
   callbacks_enabled command_warnings context control_path control_path_dir cow_selection cowpath debug deprecation_warnings
-  devel_warning display_args_to_stdout display_failed_stderr display_ok_hosts display_skipped_hosts editor executable
-  fact_caching fact_caching_connection fact_caching_prefix fact_caching_timeout force_color force_valid_group_names gathering
+  devel_warning display_args_to_stdout display_failed_stderr display_ok_hosts display_skipped_hosts editor error_on_undefined_vars
+  fact_caching fact_caching_connection fact_caching_prefix fact_caching_timeout force_color force_valid_group_names gather_subset gather_timeout
   home host_pattern_mismatch inject_facts_as_vars internal_poll_interval interpreter_python inventory_unparsed_warning
   jinja2_native keep_remote_files library_path local_tmp localhost_warning log_path max_diff_size module_compression
   no_target_syslog nocolor nocows pager pipelining poll_interval precedence profile_tasks reconnection_retries remote_tmp
   result_format retries retry_files_enabled retry_files_save_path scp_if_ssh sftp_batch_mode show_custom_stats
-  show_task_path_on_failure stdout_callback strategy_plugins syslog_facility system_warnings transfer_method
+  show_task_path_on_failure stderr_callback stdout_callback strategy_plugins syslog_facility system_warnings transfer_method
   use_persistent_connections usetty verbosity`.split(/\s+/),
 )
 
@@ -115,23 +133,27 @@ export function readAnsibleSettings(env: NodeJS.ProcessEnv, cwd: string): Ansibl
     const said = env[variableName]
     const setting = found.get(name)
     if (said === undefined && !setting) continue
-    const value = settingValue(kind, said ?? setting!.value, said === undefined ? setting!.from : cwd, name)
+    const value = settingValue(kind, said ?? unquoted(setting!.value), { from: said === undefined ? setting!.from : cwd, env }, name)
     if (value === undefined) continue
     values.set(name, value)
     if (option) options[option] = value
     origins[option ?? name] = said === undefined ? formatPosition(setting!.span) : variableName
   }
   const listed = (name: string) => values.get(name) as string[] | undefined
+  const text = (name: string) => values.get(name) as string | undefined
   const checks = ['defaults.host_key_checking', 'ssh_connection.host_key_checking']
   return {
     options,
     checksHostKeys: !checks.some((name) => values.get(name) === false),
-    sshArgs: values.get('ssh_connection.ssh_args') as string | undefined,
-    port: values.get('defaults.remote_port') as string | undefined,
+    sshArgs: text('ssh_connection.ssh_args'),
+    port: text('defaults.remote_port'),
     rolePaths: listed('defaults.roles_path') ?? usualFolders('roles'),
     collectionPaths: listed('defaults.collections_path') ?? usualFolders('collections'),
     warnings,
     origins,
+    playDefaults: playDefaultsOf(values),
+    ignoredInventories: ignoredInventories(values),
+    shown: { path: file?.path, executable: text('defaults.executable'), managed: text('defaults.ansible_managed') },
   }
 }
 
@@ -150,13 +172,21 @@ const isWithoutEffect = ({ section, key }: Setting): boolean =>
   withoutEffect.has(key) ||
   Object.keys(used).some((name) => name.endsWith(`.${key}`))
 
+const unquoted = (text: string): string => text.replace(/^(["'])(.*)\1$/s, '$2')
+
+/** `~`, and the variables of the environment that are set. */
+const expanded = (path: string, env: NodeJS.ProcessEnv): string =>
+  path
+    .replace(/\$(?:(\w+)|\{(\w+)\})/g, (whole, bare?: string, braced?: string) => env[bare ?? braced!] ?? whole)
+    .replace(/^~(?=\/|$)/, homedir())
+
 function settingValue(
   kind: Kind,
   text: string,
-  from: string,
+  { from, env }: { readonly from: string; readonly env: NodeJS.ProcessEnv },
   name: string,
 ): string | boolean | string[] | undefined {
-  const path = (word: string) => resolve(from, word.replace(/^~(?=\/|$)/, homedir()).replace('{{CWD}}', from))
+  const path = (word: string) => resolve(from, expanded(word, env).replace('{{CWD}}', from))
   const words = (mark: RegExp) =>
     text
       .split(mark)

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { accessSync, constants, readFileSync } from 'node:fs'
 import { homedir } from 'node:os'
-import { basename } from 'node:path'
+import { basename, resolve } from 'node:path'
 import { InputError, Interrupted, usage } from '../../errors.js'
 import { Secret } from '../../secrets/secret.js'
 import { Keyring, type VaultKey } from '../../secrets/vault/keyring.js'
@@ -109,7 +109,8 @@ function fromFile(written: string, id: string | undefined): Secret {
   }
 }
 
-const expanded = (path: string): string => path.replace(/^~(?=\/)/, homedir())
+/** Absolute, so that a program is not searched in PATH. */
+const expanded = (path: string): string => resolve(path.replace(/^~(?=\/)/, homedir()))
 
 function isProgram(path: string): boolean {
   try {

@@ -1,3 +1,5 @@
+import type { Report } from '../../errors.js'
+import { hasOptionalGroups } from '../../plan/check/hosts.js'
 import { type Compiled, constant, EvaluationError, type Scope } from '../../expression/compiled.js'
 import { resolvePattern } from '../../inventory/index.js'
 import { factGroups, groupsOf } from '../../modules/facts/groups.js'
@@ -14,8 +16,11 @@ import { type RunBatch, runBatches } from './rolling.js'
 import { runStrategy, type StrategyResult } from './strategy.js'
 
 /** The hosts that a play runs on, in the order it asks for. The controller may be one that no inventory names. */
-export function playHosts(run: Run, play: Play): readonly string[] {
-  const names = resolvePattern(run.inventory.current, patternOf(run, play), { limit: run.options.limit })
+export function playHosts(run: Run, play: Play, onAbsent: Report = () => undefined): readonly string[] {
+  const names = resolvePattern(run.inventory.current, patternOf(run, play), {
+    limit: run.options.limit,
+    onUnknown: hasOptionalGroups(play) ? onAbsent : undefined,
+  })
   for (const name of names) if (!run.hosts.has(name)) run.hosts.set(name, createHostRun(name))
   return inOrder(names, play.order)
 }

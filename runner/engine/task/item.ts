@@ -1,3 +1,4 @@
+import { InputError } from '../../errors.js'
 import { type Compiled, EvaluationError, type Scope } from '../../expression/compiled.js'
 import { isJinja } from '../../expression/language.js'
 import { withHomes } from '../../modules/kit/homes.js'
@@ -208,6 +209,11 @@ export function failedItem(label: string | undefined, error: unknown): ItemOutco
     }
   if (error instanceof HostError)
     return { ...base, status: 'failed', message: error.message, result: { msg: error.message } }
+  // A file of the controller that is only read now. Exit code 1 would say that no host was changed.
+  if (error instanceof InputError) {
+    const { message, hint } = error.diagnostics[0]!
+    return { ...base, status: 'failed', message, hint, result: { msg: message } }
+  }
   if (error instanceof EvaluationError) {
     const message = error.span ? `${formatPosition(error.span)}: ${error.message}` : error.message
     return { ...base, status: 'failed', message, hint: error.hint, result: { msg: message } }

@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { types } from 'node:util'
 import type { HostTaskResult, ItemResult, TaskStatus } from '../../events.js'
+import { booleanOf } from '../../expression/booleans.js'
 import { type Compiled, constant, type Scope } from '../../expression/compiled.js'
 import { givesFacts } from '../../modules/facts/groups.js'
 import type { Layer } from '../../vars/layers.js'
@@ -43,7 +44,7 @@ export async function runTask(context: TaskRun, includes: readonly Layer[]): Pro
   if (effective?.noLog) for (const outcome of outcomes) hideOutcome(run.redactor, outcome)
   remember(context, outcomes, status)
   const failing =
-    (status === 'failed' && effective?.ignoreErrors) ||
+    (status === 'failed' && (effective?.ignoreErrors ?? ignoresErrors(context, includes))) ||
     (status === 'unreachable' && (effective?.ignoreUnreachable ?? false))
   const result: HostTaskResult = {
     host: host.name,
@@ -69,6 +70,16 @@ export async function runTask(context: TaskRun, includes: readonly Layer[]): Pro
   }
 }
 
+/** `ignore_errors` of a task that failed before its keywords were evaluated: in its condition, or in the list of its loop. */
+function ignoresErrors(context: TaskRun, includes: readonly Layer[]): boolean {
+  try {
+    const value = context.task.keywords.ignore_errors
+    return booleanOf(value?.evaluate(scopeOfTask(context, includes))) ?? false
+  } catch {
+    return false
+  }
+}
+
 /** What a task's keywords and arguments can name. */
 export function scopeOfTask({ run, batch, host, task }: TaskRun, includes: readonly Layer[]): HostScope {
   return taskScope(run, batch, host, {
@@ -77,6 +88,7 @@ export function scopeOfTask({ run, batch, host, task }: TaskRun, includes: reado
     ofIncludes: includes,
     file: task.span.file.path,
     environment: task.keywords.environment,
+    remoteUser: task.keywords.remote_user,
   })
 }
 

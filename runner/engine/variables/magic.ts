@@ -1,5 +1,8 @@
 import { dirname } from 'node:path'
 import { type Compiled, EvaluationError, omit } from '../../expression/index.js'
+import { defaultPrefix } from '../../expression/javascript/names.js'
+import type { DefaultedName } from '../../expression/jinja/defaults.js'
+import { ansibleDefaults } from './defaults.js'
 import { lookedElsewhere, lookedForElsewhere, markVolatile } from '../../expression/variable-cache.js'
 import type { LoadedInventory } from '../../inventory/index.js'
 import type { RoleInfo } from '../../plan/plays.js'
@@ -7,7 +10,7 @@ import type { Layer } from '../../vars/layers.js'
 import { collectionOf, type MagicName } from '../../vars/magic.js'
 import type { HostScope, Magic } from '../../vars/scope.js'
 import type { Batch, Run } from '../context.js'
-import type { HostRun } from '../host/host.js'
+import { createHostRun, type HostRun } from '../host/host.js'
 
 export interface ScopeParts {
   readonly role?: RoleInfo | undefined
@@ -17,6 +20,8 @@ export interface ScopeParts {
   readonly ofIncludes?: readonly Layer[]
   /** What the task's keyword says, outer to inner. */
   readonly environment?: readonly Compiled[] | undefined
+  /** The keyword of the task. */
+  readonly remoteUser?: Compiled | undefined
   /** The file of the task. */
   readonly file?: string | undefined
 }
@@ -88,7 +93,7 @@ export class MagicOfPlace implements Magic, Place {
     readonly batch: Batch,
     readonly host: HostRun,
     readonly parts: ScopeParts,
-    private readonly createScope: (run: Run, batch: Batch, host: HostRun) => HostScope,
+    private readonly createScope: (run: Run, batch: Batch, host: HostRun, parts?: ScopeParts) => HostScope,
   ) {}
 
   scopeOf(other: HostRun): HostScope {
@@ -98,6 +103,7 @@ export class MagicOfPlace implements Magic, Place {
   get(name: string): (() => unknown) | undefined {
     const compute = own(always, name)
     if (compute) return () => compute(this)
+    if (name.startsWith(defaultPrefix)) return () => this.defaultOf(name.slice(defaultPrefix.length) as DefaultedName)
     const { role } = this.parts
     const ofRole = role && own(inRole, name)
     if (ofRole) return () => ofRole(role)
@@ -109,9 +115,18 @@ export class MagicOfPlace implements Magic, Place {
   has(name: string): boolean {
     return (
       Object.hasOwn(always, name) ||
+      name.startsWith(defaultPrefix) ||
       (this.parts.role !== undefined && Object.hasOwn(inRole, name)) ||
       (this.host.failure !== undefined && Object.hasOwn(afterFailure, name))
     )
+  }
+
+  private defaultOf(name: DefaultedName): unknown {
+    const { run, batch, host } = this
+    // `remote_user` may itself use `ansible_user`.
+    const { remoteUser, ...parts } = this.parts
+    const scope = this.createScope(run, batch, host, parts)
+    return ansibleDefaults[name]({ run, batch, host: host.name, scope, remoteUser: () => remoteUser?.evaluate(scope) })
   }
 
   keys(): string[] {
@@ -172,13 +187,15 @@ function hostVariables(place: Place): object {
     names: () => [...run.hosts.keys()],
     has(name) {
       markVolatile()
-      return run.hosts.has(name)
+      return run.hosts.has(name) || name === 'localhost'
     },
     get: (name) => {
       const other = run.hosts.get(name)
       if (!other) {
         markVolatile()
-        return undefined
+        // The controller has variables before any play runs on it.
+        const implicit = name === 'localhost' ? createHostRun(name) : undefined
+        return implicit && viewOf(run, implicit, place.scopeOf(implicit))
       }
       const view = views.get(name) ?? viewOf(run, other, place.scopeOf(other))
       views.set(name, view)

@@ -19,6 +19,7 @@ export function taskScope(run: Run, batch: Batch, host: HostRun, parts: ScopePar
     effects: run.effects,
     functions: run.plan.library.functions,
     onComputed: (name, value) => run.secretNames.has(name) && run.redactor.add(value),
+    mergesMappings: batch.play.mergesMappings,
     set: host.variables,
   })
 }

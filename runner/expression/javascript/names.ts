@@ -49,6 +49,9 @@ export const hostVarsName = 'hostvars'
 /** `facts` are the facts of the host. A scope gives a variable of that name, which files in Jinja may set, under this one. */
 export const ownFactsName = 'facts (variable)'
 
+/** A scope gives the default of a variable of Ansible under this prefix. Only Jinja uses it, where nothing sets the variable. */
+export const defaultPrefix = 'default of '
+
 /** Why a free name of that spelling is refused in expressions. */
 export function refusedName(name: string): string | undefined {
   if (!refusedGlobals.has(name)) return undefined

@@ -1,12 +1,13 @@
 import { type Diagnostic, didYouMean, type Report } from '../../errors.js'
 import type { SourceFile, Span } from '../../source.js'
-import { type Compiled, EvaluationError, type Scope } from '../compiled.js'
+import { type Compiled, EvaluationError, type Scope, UndefinedValueError } from '../compiled.js'
 import { seal } from '../data.js'
 import { varsName } from '../javascript/names.js'
 import { isJinja } from '../language.js'
 import { type Locate, locator } from '../locate.js'
 import { type CertainUses, certainUses } from './certain.js'
 import { contextOf } from './context.js'
+import { hasDefault } from './defaults.js'
 import { ansibleConstant, factNameOf, isPlainFact } from './facts.js'
 import { findJinja } from './find.js'
 import { JinjaSyntaxError } from './parse/delimiters.js'
@@ -107,6 +108,7 @@ function missingFunctions(functions: CertainUses['functions'], locate: Locate): 
 /** What Ansible defines in each template, or everywhere, the same for all hosts. */
 const isProvided = (name: string): boolean =>
   name === varsName ||
+  hasDefault(name) ||
   /^template_(?:host|path|fullpath|destpath|uid|mtime|run_date)$/.test(name) ||
   ansibleConstant(name) !== undefined
 
@@ -141,10 +143,10 @@ function explained(
   if (error instanceof UndefinedError) {
     const { name, isVariable } = error.undefinedValue
     const cause = /^ansible_/.test(name) ? missingFacts(scope) : undefined
-    if (cause) return new EvaluationError(`${error.message}: ${cause.message}`, span, cause.hint)
+    if (cause) return new UndefinedValueError(`${error.message}: ${cause.message}`, span, cause.hint)
     const meant = isVariable ? didYouMean(name, scope.names()) : undefined
     const hint = meant ? `did you mean ${meant}?` : `if it may be absent, write ${name} | default(…)`
-    return new EvaluationError(error.message, (isVariable && place(name)) || span, hint)
+    return new UndefinedValueError(error.message, (isVariable && place(name)) || span, hint)
   }
   if (error instanceof ValueError) return new EvaluationError(error.message, span, error.hint)
   // A macro that calls itself.

@@ -4,11 +4,12 @@ import { localNames } from '../../transport/transport.js'
 import { EvaluationError, type Scope } from '../compiled.js'
 import { isLazy, reveal, seal } from '../data.js'
 import { fromYaml } from '../helpers/data.js'
-import { hostVarsName, ownFactsName, varsName } from '../javascript/names.js'
+import { defaultPrefix, hostVarsName, ownFactsName, varsName } from '../javascript/names.js'
 import { resolveName } from '../javascript/run.js'
 import { beforeCall, beforeImpure } from '../purity.js'
 import { keyringFor } from '../vault.js'
 import { controller } from './controller.js'
+import { hasDefault } from './defaults.js'
 import { ansibleConstant, ansibleFact, ansibleFacts, factNameOf, isPlainFact } from './facts.js'
 import type { LookupContext } from './lookups/define.js'
 import { findFile, readClearText } from './lookups/read.js'
@@ -90,6 +91,8 @@ function variable(scope: Scope, name: string): { readonly value: unknown } | und
     const value = isLazy(found.value) ? found.value : reveal(seal(found.exact ?? found.value))
     return { value: name === hostVarsName ? withFacts(value as HostVariables) : value }
   }
+  const usual = hasDefault(name) ? scope.lookup(defaultPrefix + name) : undefined
+  if (usual?.value !== undefined) return usual
   const constant = ansibleConstant(name)
   if (constant !== undefined) return { value: constant }
   if (name === 'ansible_connection') return { value: usualConnection(scope) }

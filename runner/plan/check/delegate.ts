@@ -1,4 +1,5 @@
 import { didYouMean, type Report } from '../../errors.js'
+import { isJinja } from '../../expression/language.js'
 import { type Inventory, localNames } from '../../inventory/inventory.js'
 import type { Task } from '../plays.js'
 
@@ -22,5 +23,7 @@ export function checkDelegate(task: Task, inventory: Inventory, report: Report):
       : `no host is called '${name}'`,
     span: delegate_to?.span,
     hint: isGroup ? `for its first host: <%= groups.${name}[0] %>` : `did you mean '${guess}'?`,
+    // Ansible connects to any name.
+    ...(isJinja(task.span.file) && { severity: 'warning' }),
   })
 }

@@ -1,21 +1,39 @@
-import { InputError, type Report } from '../../errors.js'
+import { type Diagnostic, InputError, type Report } from '../../errors.js'
 import { EvaluationError, type Scope } from '../../expression/compiled.js'
+import { suitsAnsible } from '../../expression/language.js'
 import { resolvePattern } from '../../inventory/index.js'
 import type { Inventory } from '../../inventory/inventory.js'
 import type { Play } from '../plays.js'
 
-/**
- * The hosts of a play, where its pattern is known before the run; nothing where it is not. A name that is no host and no
- * group is reported where the pattern stands.
- */
-export function hostsOf(play: Play, inventory: Inventory, scope: Scope, report: Report): string[] {
+/** The hosts of a play before the run. */
+export interface KnownHosts {
+  /** Undefined where only the run knows the pattern. */
+  readonly names: readonly string[] | undefined
+  /** The optional groups of the pattern that the inventory lacks. */
+  readonly absent: readonly Diagnostic[]
+}
+
+/** In Ansible's playbooks, groups are optional. In tsplay's own, a name that is no host and no group is an error. */
+export const hasOptionalGroups = (play: Play): boolean => suitsAnsible(play.span.file)
+
+export function hostsOf(play: Play, inventory: Inventory, scope: Scope, report: Report): KnownHosts {
+  const absent: Diagnostic[] = []
+  const { span } = play.hosts
+  const onUnknown: Report = (problem) => absent.push({ ...problem, span })
   try {
     const value = play.hosts.constant ? play.hosts.constant.value : play.hosts.evaluate(scope)
-    return resolvePattern(inventory, Array.isArray(value) ? value.map(String) : String(value))
+    const pattern = Array.isArray(value) ? value.map(String) : String(value)
+    return { names: resolvePattern(inventory, pattern, hasOptionalGroups(play) ? { onUnknown } : {}), absent }
   } catch (error) {
-    if (error instanceof EvaluationError) return []
-    if (!(error instanceof InputError)) throw error
-    for (const diagnostic of error.diagnostics) report({ ...diagnostic, span: play.hosts.span })
-    return []
+    if (error instanceof InputError) for (const problem of error.diagnostics) report({ ...problem, span })
+    else if (!(error instanceof EvaluationError)) throw error
+    return { names: undefined, absent }
   }
+}
+
+/** Absent groups are warnings, unless they leave all plays without hosts. */
+export function checkAbsentGroups(plays: readonly KnownHosts[], report: Report): void {
+  const isEmpty = plays.every(({ names }) => names?.length === 0)
+  for (const problem of plays.flatMap(({ absent }) => absent))
+    report(isEmpty ? problem : { ...problem, severity: 'warning' })
 }

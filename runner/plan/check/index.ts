@@ -9,7 +9,7 @@ import { nearestWins } from '../read/inherit.js'
 import { staticScope } from '../read/static-scope.js'
 import { checkCycles } from './cycles.js'
 import { checkDelegate } from './delegate.js'
-import { hostsOf } from './hosts.js'
+import { checkAbsentGroups, hostsOf, type KnownHosts } from './hosts.js'
 import { checkInventory, inventoryLayers } from './inventory.js'
 import { checkLoops } from './loops.js'
 import { checkMisspelt } from './misspelt.js'
@@ -44,6 +44,7 @@ export function checkPlan(plan: Plan, options: CheckOptions): void {
   const everywhere = new Set([...names, ...produced])
   const isLate = [...tasks.values()].flat().some((task) => hostMakers.has(task.action.module.name))
   const used = new Set<string>()
+  const hosts: KnownHosts[] = []
   for (const play of plan.plays) {
     const known = new Set(everywhere)
     for (const layer of play.layers) addNames(layer, known)
@@ -58,9 +59,10 @@ export function checkPlan(plan: Plan, options: CheckOptions): void {
     if (options.hasInventory) checkInventory(inventory, anywhere, options.report)
     for (const name of inPlay.used) used.add(name)
     if (!options.hasInventory) continue
-    checkHosts(play, all, plan, produced, isLate ? onlyRoleValues(options) : options)
+    hosts.push(checkHosts(play, all, plan, produced, isLate ? onlyRoleValues(options) : options))
   }
   const { extraVars, report } = options
+  if (!isLate) checkAbsentGroups(hosts, report)
   checkMisspelt({ inventory, extraVars, tasks: [...tasks.values()].flat(), used }, report)
 }
 
@@ -93,12 +95,13 @@ function checkHosts(
   { inventory, library: { functions } }: Plan,
   produced: ReadonlySet<string>,
   { extraVars, report }: CheckOptions,
-): void {
+): KnownHosts {
   for (const task of tasks) checkDelegate(task, inventory, report)
   const layers = [...play.layers, extraLayer(extraVars)]
   const scopeOf = (host: string) =>
     staticScope(inventory, host, layers, { functions, effects: new ForbiddenEffects('volatile') })
-  const hosts = hostsOf(play, inventory, scopeOf('localhost'), report)
+  const known = hostsOf(play, inventory, scopeOf('localhost'), report)
+  const hosts = known.names ?? []
   const late = new Set([...produced, ...play.prompts.map((prompt) => prompt.name)])
   for (const layer of play.varsFilesOfHosts.flatMap((file) => file.possible)) addNames(layer, late)
   for (const name of extraVars.keys()) late.delete(name)
@@ -106,6 +109,7 @@ function checkHosts(
   if (play.prompts.length === 0) checkVarsFiles(play.varsFilesOfHosts, hosts, scopeOf, report)
   checkSpecs(play.nodes, { inventory, hosts, layers, late, report })
   checkCycles(tasks, hosts, layers, inventory, report)
+  return known
 }
 
 /** @param known the names of the play alone, and those of all its tasks with them */

@@ -3,7 +3,7 @@ import type { Span } from '../../source.js'
 import type { MappingEntry, MappingNode, Node, ScalarNode } from '../../syntax/node.js'
 import { actionNames } from './action-names.js'
 import type { Reader } from './context.js'
-import { nodeOf } from './structure.js'
+import { isTemplate, nodeOf } from './structure.js'
 
 /** Ansible's older spellings of a task's module: `action: copy src=a dest=/b`, `local_action: { module: copy, … }`. */
 export function isAction(key: string): boolean {
@@ -37,6 +37,27 @@ export function spelledOut(
   return { action, mapping: { ...mapping, entries: [...mapping.entries, localhost] } }
 }
 
+/** A template with blanks in it is one word. */
+const firstWord = /^\s*((?:\{\{.*?\}\}|<%.*?%>|\S)+)\s*(.*)$/s
+
+/** The name of the module where it is a template, `action: "{{ manager }} name=git"`, and the same entry with a given name. */
+export function computedModule(
+  entry: MappingEntry,
+): { readonly name: Node; named(name: string): MappingEntry } | undefined {
+  if (!isAction(entry.key)) return undefined
+  const { value } = entry
+  const written = value.kind === 'mapping' ? nodeOf(value, 'module') : value
+  const [, word = '', rest] = (written?.kind === 'scalar' && firstWord.exec(String(written.value))) || []
+  if (!written || !isTemplate(textNode(word, written.span))) return undefined
+  const named = (name: string): MappingEntry => {
+    const node = textNode(`${name} ${rest}`.trimEnd(), written.span)
+    if (value.kind !== 'mapping') return { ...entry, value: node }
+    const entries = value.entries.map((each) => (each.value === written ? { ...each, value: node } : each))
+    return { ...entry, value: { ...value, entries } }
+  }
+  return { name: textNode(word, written.span), named }
+}
+
 function moduleEntry(entry: MappingEntry, reader: Reader): MappingEntry | undefined {
   const { value } = entry
   if (value.kind === 'mapping') {
@@ -45,7 +66,7 @@ function moduleEntry(entry: MappingEntry, reader: Reader): MappingEntry | undefi
     if (module?.kind === 'scalar' && typeof module.value === 'string')
       return { key: module.value, keySpan: module.span, value: { ...value, entries } }
   }
-  const words = value.kind === 'scalar' ? /^\s*(\S+)\s*([\s\S]*)$/.exec(String(value.value ?? '')) : undefined
+  const words = value.kind === 'scalar' ? firstWord.exec(String(value.value ?? '')) : undefined
   if (words) {
     const rest: Node = { ...textNode(words[2]!, value.span), ...(words[2] === '' && { value: null }) }
     return { key: words[1]!, keySpan: value.span, value: rest }

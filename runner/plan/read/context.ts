@@ -6,7 +6,7 @@ import type { Files } from '../../syntax/files.js'
 import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
 import { isNull } from '../../syntax/read.js'
 import type { Layer } from '../../vars/layers.js'
-import type { Handler, Keywords, PlanNode, RoleInfo } from '../plays.js'
+import type { Handler, Keywords, PlanNode, PlayDefaults, RoleInfo } from '../plays.js'
 import type { SharedParts } from './role/types.js'
 
 /** Lets includes that ship wait until a host comes to them. */
@@ -30,9 +30,10 @@ export interface Reader {
   readonly collectionPaths: readonly string[]
   /** Roles that were read without a mistake, by their folder and their files of variables. */
   readonly roles: Map<string, SharedParts>
+  readonly playDefaults?: PlayDefaults | undefined
   /** Absent where everything is read at once. */
   readonly deferral?: Deferral | undefined
-  /** Reads `import_…` and `include_…`: tasks and what they bring in hold each other. */
+  /** Reads `import_…`, `include_…` and a computed `action`: tasks and what they bring in hold each other. */
   readonly readDirective: (
     name: string,
     entry: MappingEntry,
@@ -147,3 +148,9 @@ export function readNames(node: Node, reader: Reader): Compiled[] {
 export function readValue(node: Node, reader: Reader): Compiled {
   return compileNode(node, reader.report)
 }
+
+/** Reports errors as warnings. */
+export const onlyWarning = (reader: Reader): Reader => ({
+  ...reader,
+  report: (problem) => reader.report({ ...problem, severity: 'warning' }),
+})

@@ -1,14 +1,14 @@
 import { dirname } from 'node:path'
 import { constant } from '../../expression/compiled.js'
-import { isJinja } from '../../expression/language.js'
 import { validateArgumentSpecModule } from '../../modules/control/validate-argument-spec.js'
 import type { Span } from '../../source.js'
 import type { MappingNode, Node } from '../../syntax/node.js'
 import { toPlain } from '../../syntax/read.js'
 import type { Layer } from '../../vars/layers.js'
 import { variablesFromNode } from '../../vars/variables.js'
-import type { Block, Handler, Included, PlanNode, RoleAsk, Task } from '../plays.js'
+import type { Block, Included, PlanNode, RoleAsk, Task } from '../plays.js'
 import { type ParseContext, type PlayParts, type Reader, staticContext } from './context.js'
+import { onlyHandlers } from './include/handlers.js'
 import { extendContext, inheritKeywords } from './inherit.js'
 import { supported } from './keywords.js'
 import { readRole } from './role/role.js'
@@ -63,7 +63,9 @@ export function readRoleEntry(
   const mapping = node.kind === 'mapping' ? node : undefined
   const nameNode = mapping ? (nodeOf(mapping, 'role') ?? nodeOf(mapping, 'name')) : node
   const name = nameNode && staticText(nameNode, 'the name of a role', staticContext(context), reader)
-  const role = name ? readRole(name, nameNode.span, context, reader) : undefined
+  const dependent = dependents.at(-1)
+  const near = dependent === undefined ? context : { ...context, role: { path: dependent } }
+  const role = name ? readRole(name, nameNode.span, near, reader) : undefined
   if (!role) return { nodes: [], roles: [] }
   const params = mapping ? roleParameters(mapping, reader) : undefined
   if (mapping) checkKeys(mapping, 'role', reader, { has: (key) => params?.has(key) ?? false, names: [] })
@@ -196,22 +198,4 @@ export function addRoleHandlers(
   const handlers = onlyHandlers(readTaskFile(role.handlers, span, inner, reader), reader)
   play.handlers.splice(play.roleHandlers, 0, ...handlers)
   play.roleHandlers += handlers.length
-}
-
-/**
- * Tasks and includes; a block or a meta action cannot be notified. Ansible takes the tasks of a block for handlers of their own, and
- * leaves out its `rescue` and `always`.
- */
-export function onlyHandlers(nodes: readonly PlanNode[], reader: Reader): Handler[] {
-  return nodes.flatMap((node) => {
-    if (node.kind === 'task' || node.kind === 'include') return [node]
-    if (node.kind === 'block' && node.span && isJinja(node.span.file)) return onlyHandlers(node.block, reader)
-    reader.report({
-      code: 'structure',
-      message: `a ${node.kind} cannot be a handler`,
-      span: node.span,
-      hint: 'put the tasks into a file, and include_tasks it',
-    })
-    return []
-  })
 }

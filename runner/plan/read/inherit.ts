@@ -48,7 +48,7 @@ export function inheritKeywords(
     else if (key === 'notify') own.notify = readNames(value, reader)
     else if (key === 'tags') own.tags = [...new Set([...outer.tags, ...readTags(value, reader, where)])]
     else if (key === 'module_defaults')
-      own.module_defaults = readModuleDefaults(value, outer.module_defaults, reader)
+      own.module_defaults = readModuleDefaults(value, own.module_defaults ?? outer.module_defaults, reader)
   }
   // Most tasks have none of their own: they share what is around them.
   return Object.keys(own).length > 0 ? { ...outer, ...own } : outer

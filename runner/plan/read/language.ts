@@ -31,7 +31,7 @@ export function decideRole(path: string, files: Files, outer: boolean): void {
   const templates = filesIn(resolve(path, 'templates'), files)
   const language =
     strongest(languages) ??
-    (templates.some((name) => name.endsWith('.j2')) ? 'jinja' : strongest(found.map(conditionsIn)))
+    (templates.some((name) => name.endsWith('.j2')) ? 'jinja' : strongest(found.map(signsIn)))
   if (language === 'javascript' || (language === undefined && !outer)) return
   for (const file of found) markJinja(file)
   for (const file of templates.flatMap((source) => read(source, files)))
@@ -40,7 +40,7 @@ export function decideRole(path: string, files: Files, outer: boolean): void {
 
 /** The same for a playbook, or for a file of tasks outside of roles. */
 export function decideFile(file: SourceFile, outer: boolean): void {
-  const language = languageIn(file.text) ?? conditionsIn(file)
+  const language = languageIn(file.text) ?? signsIn(file)
   if (language === 'jinja' || (language === undefined && outer)) markJinja(file)
 }
 
@@ -48,6 +48,10 @@ export function decideFile(file: SourceFile, outer: boolean): void {
 function strongest(languages: readonly Language[]): Language {
   return languages.includes('javascript') ? 'javascript' : languages.includes('jinja') ? 'jinja' : undefined
 }
+
+/** The language of a file without templates: by its conditions, or by Ansible's full names of modules. */
+const signsIn = (file: SourceFile): Language =>
+  conditionsIn(file) ?? (/\bansible\.builtin\.\w+:/.test(file.text) ? 'jinja' : undefined)
 
 function conditionsIn(file: SourceFile): Language {
   // Most files without templates have no conditions either.

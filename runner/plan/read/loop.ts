@@ -1,4 +1,4 @@
-import type { Compiled } from '../../expression/compiled.js'
+import { type Compiled, UndefinedValueError } from '../../expression/compiled.js'
 import { isJinja, loopLookup } from '../../expression/index.js'
 import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
 import { asMapping } from '../../syntax/read.js'
@@ -29,9 +29,33 @@ export function readLoop(task: MappingNode, context: ParseContext, reader: Reade
     folders,
     subfolders: name === 'first_found' ? subfoldersFor(task) : ['files', 'templates'],
   }
+  const terms = name === 'first_found' ? candidatesOf(first.value, reader) : value
   return {
     ...partsOf(value),
-    evaluate: (scope) => [...loopLookup(name, value.evaluate(scope), scope, first.value.span, search)],
+    evaluate: (scope) => [...loopLookup(name, terms.evaluate(scope), scope, first.value.span, search)],
+  }
+}
+
+/** The terms of `with_first_found`. A candidate that needs an undefined variable is left out. */
+function candidatesOf(node: Node, reader: Reader): Pick<Compiled, 'evaluate'> {
+  if (node.kind === 'mapping') {
+    const entries = node.entries.map(({ key, value }) => [key, candidatesOf(value, reader)] as const)
+    return { evaluate: (scope) => Object.fromEntries(entries.map(([key, each]) => [key, each.evaluate(scope)])) }
+  }
+  if (node.kind === 'sequence') {
+    const items = node.items.map((item) => candidatesOf(item, reader))
+    return { evaluate: (scope) => items.map((item) => item.evaluate(scope)) }
+  }
+  const value = readValue(node, reader)
+  return {
+    evaluate(scope) {
+      try {
+        return value.evaluate(scope)
+      } catch (error) {
+        if (error instanceof UndefinedValueError) return []
+        throw error
+      }
+    },
   }
 }
 

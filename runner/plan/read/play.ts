@@ -2,6 +2,8 @@ import { didYouMean } from '../../errors.js'
 import type { Compiled } from '../../expression/compiled.js'
 import type { MappingNode, Node } from '../../syntax/node.js'
 import { asBoolean, asMapping } from '../../syntax/read.js'
+import { parseYamlData } from '../../syntax/yaml.js'
+import { suitsAnsible } from '../../expression/language.js'
 import type { Layer } from '../../vars/layers.js'
 import { variablesFromNode } from '../../vars/variables.js'
 import {
@@ -11,12 +13,14 @@ import {
   type Meta,
   type PlanNode,
   type Play,
+  type PlayDefaults,
   strategies,
 } from '../plays.js'
 import { readAction } from './action.js'
 import { lookUpModule } from './action-names.js'
 import { type ParseContext, type PlayParts, type Reader, readValue } from './context.js'
-import { addRoleHandlers, onlyHandlers, readRoleEntry } from './imports.js'
+import { onlyHandlers } from './include/handlers.js'
+import { addRoleHandlers, readRoleEntry } from './imports.js'
 import { extendContext, inheritKeywords } from './inherit.js'
 import { readPrompts } from './prompts.js'
 import type { Role } from './role/types.js'
@@ -35,12 +39,14 @@ export type ReadPlay = Omit<Play, 'playbook'>
 
 /** One play of a playbook in `dir`, everything that it imports included. Pauses between its roles. */
 export function readPlay(
-  mapping: MappingNode,
+  written: MappingNode,
   dir: string,
   outer: Imported,
   reader: Reader,
 ): ReadPlay | undefined {
-  checkKeys(mapping, 'play', reader)
+  checkKeys(written, 'play', reader)
+  const defaults = suitsAnsible(written.span.file) ? reader.playDefaults : undefined
+  const mapping = withDefaults(written, defaults?.keywords ?? {}, reader)
   const hosts = nodeOf(mapping, 'hosts')
   if (!hosts) {
     reader.report({ code: 'structure', message: "a play needs 'hosts'", span: mapping.span })
@@ -89,6 +95,7 @@ export function readPlay(
     forceHandlers: value('force_handlers'),
     keywords: context.keywords,
     layers: [...roles.flatMap((role) => [role.defaults, role.vars]), ...parts.layers, ...known],
+    mergesMappings: defaults?.mergesMappings,
     roleNames,
     varsFilesOfHosts: files.ofHosts,
     prompts: readPrompts(nodeOf(mapping, 'vars_prompt'), reader),
@@ -98,6 +105,14 @@ export function readPlay(
     playbookDir: dir,
     span: mapping.span,
   }
+}
+
+/** The defaults come first: of `module_defaults`, both count. */
+function withDefaults(play: MappingNode, keywords: PlayDefaults['keywords'], reader: Reader): MappingNode {
+  if (Object.keys(keywords).length === 0) return play
+  const defaults = parseYamlData({ path: 'ansible.cfg', text: JSON.stringify(keywords) }, reader.report) as MappingNode
+  const entries = defaults.entries.filter(({ key }) => key === 'module_defaults' || !nodeOf(play, key))
+  return { ...play, entries: [...entries, ...play.entries] }
 }
 
 /** pre_tasks, flush, roles, tasks, flush, post_tasks, flush: Ansible's order. */

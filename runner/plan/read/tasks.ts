@@ -1,7 +1,7 @@
 import { dirname } from 'node:path'
 import type { Report } from '../../errors.js'
 import type { Compiled } from '../../expression/compiled.js'
-import { isJinja } from '../../expression/language.js'
+import { isJinja, suitsAnsible } from '../../expression/language.js'
 import { addHostModule } from '../../modules/control/add-host.js'
 import type { Span } from '../../source.js'
 import { reportingMemo } from '../../syntax/memo.js'
@@ -13,7 +13,8 @@ import { variablesFromNode } from '../../vars/variables.js'
 import { type Action, type Meta, metaActions, type PlanNode, type Task } from '../plays.js'
 import { readAction } from './action.js'
 import { actionNames, directives, lookUpModule, plainName } from './action-names.js'
-import { isAction, spelledOut } from './action-words.js'
+import { computedModule, isAction, spelledOut } from './action-words.js'
+import { checkAsync } from './async.js'
 import {
   type ParseContext,
   type Reader,
@@ -75,6 +76,7 @@ function readTaskOrBlock(written: MappingNode, context: ParseContext, outer: Rea
   const place = context.handler ? 'handler' : 'task'
   checkKeys(mapping, place, reader, actionNames(reader.library))
   const found = actionEntry(mapping, reader)
+  if (found && computedModule(found)) return outer.readDirective('action', found, mapping, context, outer)
   const { action, mapping: task } = found
     ? spelledOut(found, mapping, reader)
     : { action: undefined, mapping }
@@ -170,37 +172,6 @@ function readTask(
   return task
 }
 
-/** Only what a host does by one script can go on by itself. Of Ansible's tasks, others are waited for, where `poll` allows it. */
-function checkAsync(task: Task, mapping: MappingNode, reader: Reader): void {
-  const { action } = task
-  const entry = (name: string) => mapping.entries.find(({ key }) => key === name)
-  const [async, poll] = [entry('async'), entry('poll')]
-  if (poll && !async)
-    reader.report({
-      code: 'structure',
-      message: "'poll' without 'async'",
-      span: poll.keySpan,
-      hint: 'async sets how many seconds the task may take',
-    })
-  const canDetach = action.kind === 'module' && action.module.canDetach
-  const canWait =
-    action.kind === 'module' && isJinja(mapping.span.file) && String(task.poll?.constant?.value) !== '0'
-  if (async && !canDetach && !canWait)
-    reader.report({
-      code: 'unsupported-key',
-      message: `'${action.module.name}' cannot be 'async'`,
-      span: async.keySpan,
-      hint: 'command, shell, script and the modules of packages can',
-    })
-  for (const value of [task.async, task.poll])
-    if (value?.constant && !/^\d+(\.\d+)?$/.test(String(value.constant.value)))
-      reader.report({
-        code: 'structure',
-        message: `'${value === task.async ? 'async' : 'poll'}' must be a number of seconds`,
-        span: value.span,
-      })
-}
-
 /** Everything of a task but what it does. */
 export function taskFrame(
   mapping: MappingNode,
@@ -251,6 +222,9 @@ function readTopics(node: Node | undefined, reader: Reader): string[] {
   )
 }
 
+/** Ansible takes these on `meta`, without an effect. */
+const ignoredByMeta = ['become', 'become_user', 'changed_when', 'check_mode', 'delegate_to', 'no_log', 'run_once']
+
 function readMeta(
   entry: MappingEntry,
   mapping: MappingNode,
@@ -267,7 +241,8 @@ function readMeta(
       hint: `supported: ${metaActions.join(', ')}`,
     })
   if (!action) return undefined
-  checkFields(mapping, [entry.key, 'name', 'tags', 'vars', 'when'], "'meta'", reader)
+  const others = [...(suitsAnsible(mapping.span.file) ? ignoredByMeta : []), ...(context.handler ? ['listen'] : [])]
+  checkFields(mapping, [entry.key, 'name', 'tags', 'vars', 'when', ...others], "'meta'", reader)
   const { when, tags, any_errors_fatal } = inheritKeywords(
     mapping,
     context.keywords,
@@ -283,6 +258,7 @@ function readMeta(
     keywords: { any_errors_fatal },
     when,
     tags,
+    listen: readTopics(nodeOf(mapping, 'listen'), reader),
     layers: withOwnLayers(context.layers, mapping, 'task-vars', reader),
     role: context.role,
     span: mapping.span,

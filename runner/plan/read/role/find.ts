@@ -4,7 +4,9 @@ import type { Span } from '../../../source.js'
 import type { ParseContext, Reader } from '../context.js'
 
 /** Where a role is named: the playbook's folder, and the role that names it. */
-export type Near = Pick<ParseContext, 'playbookDir' | 'role' | 'collections'>
+export type Near = Pick<ParseContext, 'playbookDir' | 'collections'> & {
+  readonly role?: { readonly path: string } | undefined
+}
 
 /**
  * Where roles are looked for, in Ansible's order: beside the playbook, in the given folders, among those that ship, beside

@@ -7,7 +7,7 @@ import { unsupportedArguments } from '../../../../runner/modules/kit/unsupported
 import { metaActions } from '../../../../runner/plan/plays.js'
 import { directives } from '../../../../runner/plan/read/action-names.js'
 import { directiveDocs } from '../../../../runner/plan/read/directives.js'
-import { roleFlags, roleNames } from '../../../../runner/plan/read/include.js'
+import { roleFlags, roleNames } from '../../../../runner/plan/read/include/include.js'
 import { findModule, modules } from '../../../support/library.js'
 
 const told = async (...names: string[]) => {

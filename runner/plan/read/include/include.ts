@@ -1,28 +1,23 @@
-import { resolve } from 'node:path'
-import { z } from 'zod'
-import { type Diagnostic, InputError } from '../../errors.js'
-import { type Compiled, constant } from '../../expression/compiled.js'
-import { isJinja } from '../../expression/language.js'
-import { defineControl } from '../../modules/control/control.js'
-import type { Span } from '../../source.js'
-import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
-import { asBoolean, asMapping, toPlain } from '../../syntax/read.js'
-import type { Include, Included, PlanNode, Task } from '../plays.js'
-import { type ParseContext, type Reader, readValue, staticContext } from './context.js'
-import { findSummary } from './deferred/summary.js'
-import { importRole } from './imports.js'
-import { spelledAsMapping, withArgs } from './include-arguments.js'
-import { isHandedDown, takesKeyword } from './include-keywords.js'
-import { extendContext, inheritKeywords } from './inherit.js'
-import { isLoop } from './keywords.js'
-import { roleFolder } from './role/find.js'
-import { readRole } from './role/role.js'
-import { staticText } from './static-text.js'
-import { checkFields, checkKeys, nodeOf } from './structure.js'
-import { ownLayers, readTaskFile, taskFrame } from './tasks.js'
-
-/** What an include names: a file, or a role and the files of it. Texts once they are known. */
-type Names = Readonly<Record<string, string>>
+import { dirname, resolve } from 'node:path'
+import { isJinja } from '../../../expression/language.js'
+import type { Span } from '../../../source.js'
+import type { MappingEntry, MappingNode, Node } from '../../../syntax/node.js'
+import { asBoolean, asMapping, toPlain } from '../../../syntax/read.js'
+import type { Include, Included, PlanNode, Task } from '../../plays.js'
+import { onlyWarning, type ParseContext, type Reader, readValue, recordErrors, staticContext } from '../context.js'
+import { findSummary } from '../deferred/summary.js'
+import { importRole } from '../imports.js'
+import { spelledAsMapping, withArgs } from './arguments.js'
+import { isHandedDown, takesKeyword } from '../include-keywords.js'
+import { extendContext, inheritKeywords } from '../inherit.js'
+import { isLoop } from '../keywords.js'
+import { readComputedAction } from './computed-action.js'
+import { markerOf, type Names, readLate, remembered } from './late.js'
+import { roleFolder } from '../role/find.js'
+import { readRole } from '../role/role.js'
+import { staticText } from '../static-text.js'
+import { checkFields, checkKeys, nodeOf } from '../structure.js'
+import { ownLayers, readTaskFile, taskFrame } from '../tasks.js'
 
 /** The arguments of an include, read. */
 interface Request {
@@ -51,6 +46,7 @@ export function readDirective(
   context: ParseContext,
   reader: Reader,
 ): PlanNode[] {
+  if (name === 'action') return [readComputedAction(entry, mapping, context, reader)]
   const isImport = name.startsWith('import_')
   checkDirective(name, entry, mapping, isImport, reader)
   const request = readRequest(name, entry, mapping, reader)
@@ -208,8 +204,13 @@ function readInclude(
     )
     return { ...base, children: [], exposes: [], secrets: [], load: { names: [], read, summary } }
   }
-  if (names && !isWithin(request, names, inner, reader))
-    return { ...base, ...readNow(request, names, inner, false, reader) }
+  if (names && !isWithin(request, names, inner, reader)) {
+    // Ansible reads an include when a host reaches it: until then, its mistakes fail nothing.
+    const isOptional = isConditional && isJinja(request.span.file)
+    const { reader: now, errors } = recordErrors(isOptional ? onlyWarning(reader) : reader)
+    const included = readNow(request, names, inner, false, now)
+    if (!isOptional || errors.length === 0) return { ...base, ...included }
+  }
   const read = remembered((values) =>
     readLate(reader, (late) => readNow(request, values, extendContext(inner, { chain: [] }), false, late)),
   )
@@ -243,9 +244,10 @@ function readNow(
   return { children: readTaskFile(path, request.span, inner, reader), exposes: [], secrets: [] }
 }
 
-/** A file of tasks: beside the one that names it, or among the role's. */
+/** A file of tasks: beside the one that names it, among the role's, beside the files that led here, or beside the playbook. */
 function taskFile(file: string, inner: ParseContext, reader: Reader): string {
-  const folders = inner.role ? [inner.dir, resolve(inner.role.path, 'tasks'), inner.role.path] : [inner.dir]
+  const ofRole = inner.role ? [resolve(inner.role.path, 'tasks'), inner.role.path] : []
+  const folders = [inner.dir, ...ofRole, ...inner.chain.map(dirname).reverse(), inner.playbookDir]
   const path = folders.map((dir) => resolve(dir, file)).find((candidate) => reader.files.isFile(candidate))
   return path ?? resolve(inner.dir, file)
 }
@@ -257,35 +259,4 @@ function isWithin(request: Request, names: Names, inner: ParseContext, reader: R
   if (roleFolder(names.name!, inner, reader) === undefined)
     return inner.isConditional === true && isJinja(request.span.file)
   return inner.chain.includes(readRole(names.name!, request.span, inner, reader, names)?.tasks ?? '')
-}
-
-/** Reads in the run: mistakes are those of the task that includes. @throws InputError */
-function readLate(reader: Reader, read: (reader: Reader) => Included): Included {
-  const found: Diagnostic[] = []
-  const included = read({ ...reader, roles: new Map(), report: (diagnostic) => found.push(diagnostic) })
-  const errors = found.filter((diagnostic) => diagnostic.severity !== 'warning')
-  if (errors.length > 0) throw new InputError(errors)
-  return included
-}
-
-/** Each file is read once, whichever host comes to it first. */
-function remembered(read: (names: Names) => Included): (names: Names) => Included {
-  const known = new Map<string, Included>()
-  return (names) => {
-    const key = JSON.stringify(names)
-    const included = known.get(key) ?? read(names)
-    known.set(key, included)
-    return included
-  }
-}
-
-/** What an `include_…` shows as its module; the strategy does the including. */
-function markerOf(name: string, parts: readonly Compiled[]): Task['action'] {
-  const module = defineControl({
-    name,
-    doc: { summary: 'Run tasks of another file or role', examples: [] },
-    args: z.strictObject({}),
-    run: () => ({}),
-  })
-  return { kind: 'control', module, args: constant({}), argumentNames: [], parts, conditions: {} }
 }

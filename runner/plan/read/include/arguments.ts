@@ -1,7 +1,7 @@
-import type { Node } from '../../syntax/node.js'
-import { asMapping, isNull } from '../../syntax/read.js'
-import type { Reader } from './context.js'
-import { argumentWords } from './free-form.js'
+import type { Node } from '../../../syntax/node.js'
+import { asMapping, isNull } from '../../../syntax/read.js'
+import type { Reader } from '../context.js'
+import { argumentWords } from '../free-form.js'
 
 /** `include_role: name=web tasks_from=x` and `include_tasks: file=x.yaml` mean the mapping. */
 export function spelledAsMapping(value: Node): Node {

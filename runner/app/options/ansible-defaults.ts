@@ -1,0 +1,42 @@
+import { usage } from '../../errors.js'
+import { toRegex } from '../../expression/jinja/values/regex.js'
+import { ignoredEndings } from '../../inventory/load.js'
+import type { PlayDefaults } from '../../plan/plays.js'
+
+/** The settings of Ansible that are set, by section and key. */
+type Values = ReadonlyMap<string, string | boolean | readonly string[]>
+
+/** The settings that are defaults of a play's keywords. @throws InputError for a value that Ansible refuses */
+export function playDefaultsOf(values: Values): PlayDefaults {
+  const executable = values.get('defaults.executable')
+  const strategy = values.get('defaults.strategy')
+  return {
+    keywords: {
+      ...(choice(values, 'gathering', ['implicit', 'smart', 'explicit']) === 'explicit' && { gather_facts: false }),
+      ...(values.get('defaults.any_errors_fatal') === true && { any_errors_fatal: true }),
+      // Mitogen only changes the transport.
+      ...(strategy && { strategy: String(strategy).replace(/^(?:ansible\.builtin\.|.*mitogen_)/, '') }),
+      ...(executable && { module_defaults: { shell: { executable } } }),
+    },
+    mergesMappings: choice(values, 'hash_behaviour', ['replace', 'merge']) === 'merge',
+  }
+}
+
+function choice(values: Values, key: string, choices: readonly string[]): string | undefined {
+  const value = values.get(`defaults.${key}`)?.toString().replace(/\s#.*/, '').trim()
+  if (value === undefined || choices.includes(value)) return value
+  throw usage(`the Ansible setting ${key} cannot be '${value}'`, `use one of: ${choices.join(', ')}`)
+}
+
+/** Endings replace the usual ones; patterns add to them. @throws InputError for a pattern that is no regular expression */
+export function ignoredInventories(values: Values): RegExp | undefined {
+  const endings = values.get('defaults.inventory_ignore_extensions') as readonly string[] | undefined
+  const patterns = values.get('defaults.inventory_ignore_patterns') as readonly string[] | undefined
+  if (!endings && !patterns) return undefined
+  const ends = endings?.map((ending) => `${ending.replace(/\W/g, '\\$&')}$`) ?? [ignoredEndings.source]
+  try {
+    return toRegex([...ends, ...(patterns ?? [])].join('|'))
+  } catch {
+    throw usage(`the Ansible setting ignore_patterns is not a list of regular expressions: ${patterns}`, '')
+  }
+}

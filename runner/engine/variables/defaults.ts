@@ -1,0 +1,44 @@
+import type { Scope } from '../../expression/compiled.js'
+import type { DefaultedName } from '../../expression/jinja/defaults.js'
+import type { Batch, Run } from '../context.js'
+
+/** What the defaults are computed from. */
+export interface Sources {
+  readonly run: Run
+  readonly batch: Batch
+  readonly host: string
+  /** The variables of the task, without its `remote_user`. */
+  readonly scope: Scope
+  /** The keyword `remote_user` of the task. */
+  remoteUser(): unknown
+}
+
+/** The first of these variables that is set. Each connection variable has two names. */
+const either = ({ scope }: Sources, name: string): unknown =>
+  (scope.lookup(`ansible_${name}`) ?? scope.lookup(`ansible_ssh_${name}`))?.value
+
+const host = (sources: Sources): unknown => either(sources, 'host') ?? sources.host
+
+const user = (sources: Sources): unknown =>
+  either(sources, 'user') ?? sources.remoteUser() ?? sources.run.options.connection.user
+
+function port(sources: Sources): unknown {
+  const { port: configured } = sources.run.options.connection
+  return either(sources, 'port') ?? (configured === undefined ? undefined : Number(configured))
+}
+
+/** The values that Ansible gives its variables where nothing sets them. */
+export const ansibleDefaults: Readonly<Record<DefaultedName, (sources: Sources) => unknown>> = {
+  ansible_host: host,
+  ansible_ssh_host: host,
+  ansible_user: user,
+  ansible_ssh_user: user,
+  ansible_port: port,
+  ansible_ssh_port: port,
+  ansible_timeout: ({ run }) => (run.options.connection.connectTimeoutMs ?? 10_000) / 1000,
+  ansible_shell_executable: ({ run }) => run.options.settings?.executable ?? '/bin/sh',
+  ansible_managed: ({ run }) => run.options.settings?.managed,
+  ansible_config_file: ({ run }) => run.options.settings?.path ?? null,
+  ansible_inventory_sources: ({ run }) => run.options.inventories ?? [],
+  role_names: ({ batch }) => batch.play.roleNames.named,
+}

@@ -1,0 +1,21 @@
+/** The variables that Ansible has where nothing sets them. The engine gives their values; some stay undefined without a setting. */
+export const defaultedNames = [
+  'ansible_host',
+  'ansible_ssh_host',
+  'ansible_user',
+  'ansible_ssh_user',
+  'ansible_port',
+  'ansible_ssh_port',
+  'ansible_timeout',
+  'ansible_shell_executable',
+  'ansible_managed',
+  'ansible_config_file',
+  'ansible_inventory_sources',
+  'role_names',
+] as const
+
+export type DefaultedName = (typeof defaultedNames)[number]
+
+const names: ReadonlySet<string> = new Set(defaultedNames)
+
+export const hasDefault = (name: string): name is DefaultedName => names.has(name)

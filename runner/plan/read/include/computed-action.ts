@@ -1,0 +1,33 @@
+import type { MappingEntry, MappingNode } from '../../../syntax/node.js'
+import type { Include, Included } from '../../plays.js'
+import { directives, plainName } from '../action-names.js'
+import { computedModule } from '../action-words.js'
+import { type ParseContext, type Reader, readValue } from '../context.js'
+import { readTasks, taskFrame } from '../tasks.js'
+import { markerOf, readLate, remembered } from './late.js'
+
+/** A task whose module is a template is an include of that one task. The name cannot use the item of its loop. */
+export function readComputedAction(
+  entry: MappingEntry,
+  mapping: MappingNode,
+  context: ParseContext,
+  reader: Reader,
+): Include {
+  const module = computedModule(entry)!
+  const name = readValue(module.name, reader)
+  const frame = taskFrame(mapping, context, reader)
+  // The conditions of a loop are those of its items.
+  const keywords = frame.loop ? { ...frame.keywords, when: context.keywords.when } : frame.keywords
+  const task = { ...frame, keywords, loop: undefined, action: markerOf(entry.key, [name]) }
+  const readAs = (word: string, late: Reader): Included => {
+    // The name may come from a host: it must not become a template, arguments or an include.
+    const isModule = /^[\w.]+$/.test(word) && !directives.has(plainName(word))
+    if (!isModule) late.report({ code: 'unknown-module', message: `'${word}' is not a module`, span: name.span })
+    const entries = mapping.entries.map((each) => (each === entry ? module.named(word) : each))
+    const items = isModule ? [{ ...mapping, entries }] : []
+    return { children: readTasks({ kind: 'sequence', items, span: mapping.span }, context, late), exposes: [], secrets: [] }
+  }
+  const read = remembered((names) => readLate(reader, (late) => readAs(names.module!, late)))
+  const load = { names: [['module', name] as const], read }
+  return { kind: 'include', task, order: task.order, children: [], exposes: [], secrets: [], load }
+}
