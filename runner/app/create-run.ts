@@ -50,7 +50,9 @@ export function createRun(plan: Plan, options: AppOptions, context: ProcessConte
       prefetch: !options.noPrefetch,
       verbosity: options.verbosity,
       extraVars: options.extraVars,
-      inventories: options.inventories.map((each) => (each.includes(',') ? each : resolve(context.cwd, each))),
+      inventories: options.inventories.map((each) =>
+        each.includes(',') ? each : resolve(context.cwd, each),
+      ),
       settings: options.ansible?.shown,
       connection: {
         user: options.user,

@@ -7,7 +7,10 @@ import type { Emit } from '../events.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { forgetPasswordHashes } from '../expression/jinja/library/password-hash.js'
 import { vaultedFiles } from '../expression/vault.js'
+import { localNames } from '../inventory/inventory.js'
+import { splitPattern } from '../inventory/pattern.js'
 import { shippedFolder } from '../library/shipped-folder.js'
+import { hasOptionalGroups } from '../plan/check/hosts.js'
 import { loadPlan } from '../plan/load.js'
 import type { Plan, Play } from '../plan/plays.js'
 import { listPlan } from '../plan/select/list.js'
@@ -62,8 +65,6 @@ function tellPrograms(
 
 async function loadAndRun(given: AppOptions, context: ProcessContext): Promise<ExitCode> {
   if (given.playbooks.length === 0) throw usage('no playbook given', 'tsplay -i inventory.yaml cluster.yaml')
-  if (given.inventories.length === 0 && !given.syntaxCheck)
-    throw usage('no inventory given', `tsplay -i inventory.yaml ${given.playbooks.join(' ')}`)
   // Every script that runs listens to them; there is no leak to warn of.
   setMaxListeners(0, context.stop, context.abort)
   const keyring = await readKeyring(given.vault ?? {}, context.ask ?? askTerminal)
@@ -81,6 +82,8 @@ async function loadAndRun(given: AppOptions, context: ProcessContext): Promise<E
     collectionPaths: options.ansible?.collectionPaths ?? [],
     defers: !looksAtAll(options),
   })
+  if (options.inventories.length === 0 && !options.syntaxCheck && !needsNoInventory(whole))
+    throw usage('no inventory given', `tsplay -i inventory.yaml ${options.playbooks.join(' ')}`)
   const warn = context.warn ?? ((warning) => context.stderr.write(`${formatDiagnostic(warning)}\n`))
   const allWarnings = [...options.warnings, ...warnings]
   for (const warning of allWarnings) warn(warning)
@@ -92,6 +95,13 @@ async function loadAndRun(given: AppOptions, context: ProcessContext): Promise<E
     return exitCodes.ok
   }
   return execute(plan, { files, watch, keyring }, options, context)
+}
+
+/** All plays are for the controller; or Ansible's playbook begins there, and may add hosts. */
+function needsNoInventory({ plays }: Plan): boolean {
+  const isLocal = ({ hosts }: Play): boolean =>
+    splitPattern(String(hosts.constant?.value)).some((name) => localNames.has(name))
+  return plays.every(isLocal) || (isLocal(plays[0]!) && hasOptionalGroups(plays[0]!))
 }
 
 /** Lists, checks and choices need every task. */

@@ -38,7 +38,9 @@ export interface RunOptions {
   /** The inventories, with absolute paths. */
   readonly inventories?: readonly string[]
   /** What templates can ask of ansible.cfg: its path, `executable` and `ansible_managed`. */
-  readonly settings?: { readonly [Name in 'path' | 'executable' | 'managed']?: string | undefined } | undefined
+  readonly settings?:
+    | { readonly [Name in 'path' | 'executable' | 'managed']?: string | undefined }
+    | undefined
 }
 
 /** What holds where neither the inventory nor a playbook says otherwise. */

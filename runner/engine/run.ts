@@ -133,7 +133,10 @@ async function runPlays(
 /** Whether the pattern has hosts, and --limit is the reason that none is left. */
 function isLimitedAway({ options, inventory }: Run, pattern: string): boolean {
   try {
-    return Boolean(options.limit) && resolvePattern(inventory.current, pattern, { onUnknown: () => undefined }).length > 0
+    return (
+      Boolean(options.limit) &&
+      resolvePattern(inventory.current, pattern, { onUnknown: () => undefined }).length > 0
+    )
   } catch (error) {
     if (error instanceof InputError) return false
     throw error

@@ -36,7 +36,7 @@ export function loadInventory(options: InventoryOptions): LoadedInventory {
   const dirs: string[] = []
   for (const source of sources) {
     if (source.includes(',') && !files.isFile(source)) readHostList(source, draft, report)
-    else dirs.push(readPath(source, files, draft, report))
+    else dirs.push(readPath(source, draft, options))
   }
   return assemble(draft, dirs, options)
 }
@@ -97,12 +97,13 @@ function readHostList(source: string, draft: Draft, report: Report): void {
 }
 
 /** Read a file, or the files of a folder; gives the folder that its `group_vars` stand in. */
-function readPath(source: string, files: Files, draft: Draft, report: Report): string {
+function readPath(source: string, draft: Draft, options: InventoryOptions): string {
+  const { files, report } = options
   if (!files.isDirectory(source)) {
     readFile(source, files, draft, report)
     return dirname(source)
   }
-  const found = inventoryFiles(source, files)
+  const found = inventoryFiles(source, files, options.ignored)
   if (found.length === 0)
     report({ code: 'inventory', message: `the directory ${source} contains no inventory` })
   for (const path of found) readFile(path, files, draft, report)

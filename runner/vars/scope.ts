@@ -76,7 +76,10 @@ export function createSharingScope(source: ScopeSource): HostScope {
 
 function mergeDeeply(weak: unknown, strong: unknown): unknown {
   if (!isMapping(weak) || !isMapping(strong)) return strong
-  const both = Object.entries(strong).map(([key, value]) => [key, Object.hasOwn(weak, key) ? mergeDeeply(weak[key], value) : value])
+  const both = Object.entries(strong).map(([key, value]) => [
+    key,
+    Object.hasOwn(weak, key) ? mergeDeeply(weak[key], value) : value,
+  ])
   return { ...weak, ...Object.fromEntries(both) }
 }
 

@@ -89,7 +89,9 @@ export function readConfig(file: SourceFile): Setting[] {
   }
   return [...found.values()].flatMap((setting) =>
     setting.section === 'DEFAULT'
-      ? [...sections].filter((each) => !found.has(`${each}.${setting.key}`)).map((each) => ({ ...setting, section: each }))
+      ? [...sections]
+          .filter((each) => !found.has(`${each}.${setting.key}`))
+          .map((each) => ({ ...setting, section: each }))
       : [setting],
   )
 }

@@ -12,7 +12,9 @@ export function playDefaultsOf(values: Values): PlayDefaults {
   const strategy = values.get('defaults.strategy')
   return {
     keywords: {
-      ...(choice(values, 'gathering', ['implicit', 'smart', 'explicit']) === 'explicit' && { gather_facts: false }),
+      ...(choice(values, 'gathering', ['implicit', 'smart', 'explicit']) === 'explicit' && {
+        gather_facts: false,
+      }),
       ...(values.get('defaults.any_errors_fatal') === true && { any_errors_fatal: true }),
       // Mitogen only changes the transport.
       ...(strategy && { strategy: String(strategy).replace(/^(?:ansible\.builtin\.|.*mitogen_)/, '') }),

@@ -1,12 +1,12 @@
 import { homedir } from 'node:os'
 import { dirname, resolve } from 'node:path'
+import type { RunOptions } from '../../engine/context.js'
 import { type Diagnostic, InputError } from '../../errors.js'
 import { booleanOf } from '../../expression/booleans.js'
-import type { RunOptions } from '../../engine/context.js'
 import type { PlayDefaults } from '../../plan/plays.js'
-import { ignoredInventories, playDefaultsOf } from './ansible-defaults.js'
 import { formatPosition } from '../../source.js'
 import { findConfig, readConfig, type Setting } from './ansible-config.js'
+import { ignoredInventories, playDefaultsOf } from './ansible-defaults.js'
 
 /** What Ansible's own settings say, for the options that the command line leaves out. */
 export interface AnsibleSettings {
@@ -93,7 +93,9 @@ const oldNames: Readonly<Record<string, string>> = {
 
 /** Sections about speed, Python and the terminal, and such settings of others: a run is the same without them. */
 const sectionsWithoutEffect = new Set(
-  'colors galaxy persistent_connection paramiko_connection accelerate selinux inventory connection'.split(' '),
+  'colors galaxy persistent_connection paramiko_connection accelerate selinux inventory connection'.split(
+    ' ',
+  ),
 )
 const withoutEffect = new Set(
   `action_warnings agnostic_become_prompt allow_world_readable_tmpfiles any_unparsed_is_failed
@@ -133,7 +135,12 @@ export function readAnsibleSettings(env: NodeJS.ProcessEnv, cwd: string): Ansibl
     const said = env[variableName]
     const setting = found.get(name)
     if (said === undefined && !setting) continue
-    const value = settingValue(kind, said ?? unquoted(setting!.value), { from: said === undefined ? setting!.from : cwd, env }, name)
+    const value = settingValue(
+      kind,
+      said ?? unquoted(setting!.value),
+      { from: said === undefined ? setting!.from : cwd, env },
+      name,
+    )
     if (value === undefined) continue
     values.set(name, value)
     if (option) options[option] = value
@@ -153,7 +160,11 @@ export function readAnsibleSettings(env: NodeJS.ProcessEnv, cwd: string): Ansibl
     origins,
     playDefaults: playDefaultsOf(values),
     ignoredInventories: ignoredInventories(values),
-    shown: { path: file?.path, executable: text('defaults.executable'), managed: text('defaults.ansible_managed') },
+    shown: {
+      path: file?.path,
+      executable: text('defaults.executable'),
+      managed: text('defaults.ansible_managed'),
+    },
   }
 }
 
@@ -177,7 +188,10 @@ const unquoted = (text: string): string => text.replace(/^(["'])(.*)\1$/s, '$2')
 /** `~`, and the variables of the environment that are set. */
 const expanded = (path: string, env: NodeJS.ProcessEnv): string =>
   path
-    .replace(/\$(?:(\w+)|\{(\w+)\})/g, (whole, bare?: string, braced?: string) => env[bare ?? braced!] ?? whole)
+    .replace(
+      /\$(?:(\w+)|\{(\w+)\})/g,
+      (whole, bare?: string, braced?: string) => env[bare ?? braced!] ?? whole,
+    )
     .replace(/^~(?=\/|$)/, homedir())
 
 function settingValue(

@@ -21,12 +21,14 @@ export function readInventories(
   { stderr, cwd }: Pick<CommandWorld, 'stderr' | 'cwd'>,
   files: Files = namesOnly(filesWith({}, cwd)),
 ): Inventory {
-  const usual = sources.length > 0 ? undefined : readAnsibleSettings(process.env, cwd).options.inventory
+  const settings = readAnsibleSettings(process.env, cwd)
+  const usual = sources.length > 0 ? undefined : settings.options.inventory
   const chosen = usual === undefined ? sources : [usual].flat().map(String)
   if (chosen.length === 0) throw usage('no inventory given', '-i inventory.yaml')
   const found: Diagnostic[] = []
   const inventory = loadInventory({
     sources: chosen,
+    ignored: settings.ignoredInventories,
     files,
     report: (one) => found.push(one),
   })

@@ -2,7 +2,6 @@ import { dirname } from 'node:path'
 import { type Compiled, EvaluationError, omit } from '../../expression/index.js'
 import { defaultPrefix } from '../../expression/javascript/names.js'
 import type { DefaultedName } from '../../expression/jinja/defaults.js'
-import { ansibleDefaults } from './defaults.js'
 import { lookedElsewhere, lookedForElsewhere, markVolatile } from '../../expression/variable-cache.js'
 import type { LoadedInventory } from '../../inventory/index.js'
 import type { RoleInfo } from '../../plan/plays.js'
@@ -11,6 +10,7 @@ import { collectionOf, type MagicName } from '../../vars/magic.js'
 import type { HostScope, Magic } from '../../vars/scope.js'
 import type { Batch, Run } from '../context.js'
 import { createHostRun, type HostRun } from '../host/host.js'
+import { ansibleDefaults } from './defaults.js'
 
 export interface ScopeParts {
   readonly role?: RoleInfo | undefined
@@ -103,7 +103,8 @@ export class MagicOfPlace implements Magic, Place {
   get(name: string): (() => unknown) | undefined {
     const compute = own(always, name)
     if (compute) return () => compute(this)
-    if (name.startsWith(defaultPrefix)) return () => this.defaultOf(name.slice(defaultPrefix.length) as DefaultedName)
+    if (name.startsWith(defaultPrefix))
+      return () => this.defaultOf(name.slice(defaultPrefix.length) as DefaultedName)
     const { role } = this.parts
     const ofRole = role && own(inRole, name)
     if (ofRole) return () => ofRole(role)
@@ -126,7 +127,13 @@ export class MagicOfPlace implements Magic, Place {
     // `remote_user` may itself use `ansible_user`.
     const { remoteUser, ...parts } = this.parts
     const scope = this.createScope(run, batch, host, parts)
-    return ansibleDefaults[name]({ run, batch, host: host.name, scope, remoteUser: () => remoteUser?.evaluate(scope) })
+    return ansibleDefaults[name]({
+      run,
+      batch,
+      host: host.name,
+      scope,
+      remoteUser: () => remoteUser?.evaluate(scope),
+    })
   }
 
   keys(): string[] {

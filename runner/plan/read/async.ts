@@ -33,4 +33,3 @@ export function checkAsync(task: Task, mapping: MappingNode, reader: Reader): vo
         span: value.span,
       })
 }
-

@@ -1,9 +1,11 @@
 import type { Diagnostic } from '../../errors.js'
 import { isJinja } from '../../expression/index.js'
+import { moduleNames } from '../../modules/library.js'
 import type { MappingNode, Node } from '../../syntax/node.js'
 import { asMapping } from '../../syntax/read.js'
 import type { Keywords, ModuleDefaults } from '../plays.js'
-import { lookUpModule } from './action-names.js'
+import { argumentNames } from './action-arguments.js'
+import { type FoundModule, lookUpModule } from './action-names.js'
 import {
   type ParseContext,
   type Reader,
@@ -57,24 +59,42 @@ export function inheritKeywords(
 /** `module_defaults: { copy: { mode: '0600' } }`, over those of what is around. */
 function readModuleDefaults(node: Node, outer: ModuleDefaults, reader: Reader): ModuleDefaults {
   const defaults = new Map(outer)
-  for (const { key, keySpan, value } of asMapping(node, "'module_defaults'", reader.report)?.entries ?? []) {
-    const name = lookUpModule(key, reader.library)?.module.name
-    const args = asMapping(value, `the defaults of '${key}'`, reader.report)
-    if (!name)
+  const entries = asMapping(node, "'module_defaults'", reader.report)?.entries ?? []
+  const isGroup = (key: string): boolean => key.startsWith('group/')
+  // The defaults of a module win over those of its group.
+  for (const { key, keySpan, value } of entries.toSorted(
+    (a, b) => Number(isGroup(b.key)) - Number(isGroup(a.key)),
+  )) {
+    const modules = (isGroup(key) ? groupMembers(key, reader) : [key]).flatMap(
+      (name) => lookUpModule(name, reader.library) ?? [],
+    )
+    const args = asMapping(value, `the defaults of '${key}'`, reader.report)?.entries ?? []
+    if (modules.length === 0)
       reader.report({
         code: 'unknown-module',
-        message: `'${key}' is not a module`,
+        message: `'${key}' is not a module${isGroup(key) ? ' group of tsplay' : ''}`,
         span: keySpan,
-        hint: 'groups of modules are not supported',
+        hint: isGroup(key) ? 'set the defaults for each module' : undefined,
       })
-    else if (args) {
-      const others = (defaults.get(name) ?? []).filter(
-        (old) => !args.entries.some((entry) => entry.key === old.key),
+    const takes = (found: FoundModule, name: string): boolean => argumentNames(found)?.has(name) ?? true
+    for (const found of modules) {
+      // What no member takes is kept, so that its tasks refuse it.
+      const own = args.filter(
+        (arg) => takes(found, arg.key) || !modules.some((other) => takes(other, arg.key)),
       )
-      defaults.set(name, [...args.entries, ...others])
+      const others = (defaults.get(found.module.name) ?? []).filter(
+        (old) => !own.some((arg) => arg.key === old.key),
+      )
+      defaults.set(found.module.name, [...own, ...others])
     }
   }
   return defaults
+}
+
+/** `group/community.postgresql.postgresql` has the modules whose names begin with its last word. */
+function groupMembers(key: string, { library }: Reader): string[] {
+  const prefix = key.replace(/^.*[./]/, '')
+  return moduleNames(library).filter((name) => name === prefix || name.startsWith(`${prefix}_`))
 }
 
 /** `tags: a, b` or a list. */

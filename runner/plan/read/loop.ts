@@ -40,7 +40,9 @@ export function readLoop(task: MappingNode, context: ParseContext, reader: Reade
 function candidatesOf(node: Node, reader: Reader): Pick<Compiled, 'evaluate'> {
   if (node.kind === 'mapping') {
     const entries = node.entries.map(({ key, value }) => [key, candidatesOf(value, reader)] as const)
-    return { evaluate: (scope) => Object.fromEntries(entries.map(([key, each]) => [key, each.evaluate(scope)])) }
+    return {
+      evaluate: (scope) => Object.fromEntries(entries.map(([key, each]) => [key, each.evaluate(scope)])),
+    }
   }
   if (node.kind === 'sequence') {
     const items = node.items.map((item) => candidatesOf(item, reader))

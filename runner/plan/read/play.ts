@@ -1,9 +1,9 @@
 import { didYouMean } from '../../errors.js'
 import type { Compiled } from '../../expression/compiled.js'
+import { suitsAnsible } from '../../expression/language.js'
 import type { MappingNode, Node } from '../../syntax/node.js'
 import { asBoolean, asMapping } from '../../syntax/read.js'
 import { parseYamlData } from '../../syntax/yaml.js'
-import { suitsAnsible } from '../../expression/language.js'
 import type { Layer } from '../../vars/layers.js'
 import { variablesFromNode } from '../../vars/variables.js'
 import {
@@ -19,8 +19,8 @@ import {
 import { readAction } from './action.js'
 import { lookUpModule } from './action-names.js'
 import { type ParseContext, type PlayParts, type Reader, readValue } from './context.js'
-import { onlyHandlers } from './include/handlers.js'
 import { addRoleHandlers, readRoleEntry } from './imports.js'
+import { onlyHandlers } from './include/handlers.js'
 import { extendContext, inheritKeywords } from './inherit.js'
 import { readPrompts } from './prompts.js'
 import type { Role } from './role/types.js'
@@ -110,7 +110,10 @@ export function readPlay(
 /** The defaults come first: of `module_defaults`, both count. */
 function withDefaults(play: MappingNode, keywords: PlayDefaults['keywords'], reader: Reader): MappingNode {
   if (Object.keys(keywords).length === 0) return play
-  const defaults = parseYamlData({ path: 'ansible.cfg', text: JSON.stringify(keywords) }, reader.report) as MappingNode
+  const defaults = parseYamlData(
+    { path: 'ansible.cfg', text: JSON.stringify(keywords) },
+    reader.report,
+  ) as MappingNode
   const entries = defaults.entries.filter(({ key }) => key === 'module_defaults' || !nodeOf(play, key))
   return { ...play, entries: [...entries, ...play.entries] }
 }

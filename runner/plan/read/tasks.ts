@@ -223,7 +223,15 @@ function readTopics(node: Node | undefined, reader: Reader): string[] {
 }
 
 /** Ansible takes these on `meta`, without an effect. */
-const ignoredByMeta = ['become', 'become_user', 'changed_when', 'check_mode', 'delegate_to', 'no_log', 'run_once']
+const ignoredByMeta = [
+  'become',
+  'become_user',
+  'changed_when',
+  'check_mode',
+  'delegate_to',
+  'no_log',
+  'run_once',
+]
 
 function readMeta(
   entry: MappingEntry,
@@ -241,7 +249,10 @@ function readMeta(
       hint: `supported: ${metaActions.join(', ')}`,
     })
   if (!action) return undefined
-  const others = [...(suitsAnsible(mapping.span.file) ? ignoredByMeta : []), ...(context.handler ? ['listen'] : [])]
+  const others = [
+    ...(suitsAnsible(mapping.span.file) ? ignoredByMeta : []),
+    ...(context.handler ? ['listen'] : []),
+  ]
   checkFields(mapping, [entry.key, 'name', 'tags', 'vars', 'when', ...others], "'meta'", reader)
   const { when, tags, any_errors_fatal } = inheritKeywords(
     mapping,

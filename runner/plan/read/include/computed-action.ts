@@ -22,10 +22,15 @@ export function readComputedAction(
   const readAs = (word: string, late: Reader): Included => {
     // The name may come from a host: it must not become a template, arguments or an include.
     const isModule = /^[\w.]+$/.test(word) && !directives.has(plainName(word))
-    if (!isModule) late.report({ code: 'unknown-module', message: `'${word}' is not a module`, span: name.span })
+    if (!isModule)
+      late.report({ code: 'unknown-module', message: `'${word}' is not a module`, span: name.span })
     const entries = mapping.entries.map((each) => (each === entry ? module.named(word) : each))
     const items = isModule ? [{ ...mapping, entries }] : []
-    return { children: readTasks({ kind: 'sequence', items, span: mapping.span }, context, late), exposes: [], secrets: [] }
+    return {
+      children: readTasks({ kind: 'sequence', items, span: mapping.span }, context, late),
+      exposes: [],
+      secrets: [],
+    }
   }
   const read = remembered((names) => readLate(reader, (late) => readAs(names.module!, late)))
   const load = { names: [['module', name] as const], read }

@@ -4,20 +4,27 @@ import type { Span } from '../../../source.js'
 import type { MappingEntry, MappingNode, Node } from '../../../syntax/node.js'
 import { asBoolean, asMapping, toPlain } from '../../../syntax/read.js'
 import type { Include, Included, PlanNode, Task } from '../../plays.js'
-import { onlyWarning, type ParseContext, type Reader, readValue, recordErrors, staticContext } from '../context.js'
+import {
+  onlyWarning,
+  type ParseContext,
+  type Reader,
+  readValue,
+  recordErrors,
+  staticContext,
+} from '../context.js'
 import { findSummary } from '../deferred/summary.js'
 import { importRole } from '../imports.js'
-import { spelledAsMapping, withArgs } from './arguments.js'
 import { isHandedDown, takesKeyword } from '../include-keywords.js'
 import { extendContext, inheritKeywords } from '../inherit.js'
 import { isLoop } from '../keywords.js'
-import { readComputedAction } from './computed-action.js'
-import { markerOf, type Names, readLate, remembered } from './late.js'
 import { roleFolder } from '../role/find.js'
 import { readRole } from '../role/role.js'
 import { staticText } from '../static-text.js'
 import { checkFields, checkKeys, nodeOf } from '../structure.js'
 import { ownLayers, readTaskFile, taskFrame } from '../tasks.js'
+import { spelledAsMapping, withArgs } from './arguments.js'
+import { readComputedAction } from './computed-action.js'
+import { markerOf, type Names, readLate, remembered } from './late.js'
 
 /** The arguments of an include, read. */
 interface Request {
