@@ -25,7 +25,7 @@ const pure: Readonly<Record<CallKind, ReadonlySet<string>>> = {
     != < <= == > >= abs all any boolean callable change changed contains defined divisibleby eq equalto escaped even failed
     failure false falsy filter finished float ge greaterthan gt in integer is_abs isnan issubset issuperset iterable le
     lessthan lower lt mapping match nan ne none number odd reachable regex sameas search sequence skip skipped started
-    string subset succeeded success successful superset test timedout true truthy undefined unreachable upper uri url
+    string subset succeeded success successful superset test timedout true truthy undefined unreachable upper uri url urn
     vault_encrypted version version_compare`),
   global: names('dict namespace range undef'),
   helper: names(`
@@ -38,7 +38,9 @@ const pure: Readonly<Record<CallKind, ReadonlySet<string>>> = {
 const volatile: Readonly<Record<CallKind, ReadonlySet<string>>> = {
   lookup: names('file fileglob first_found ini random_choice random_string template unvault'),
   filter: names('fileglob password_hash random realpath shuffle strftime'),
-  test: names('directory exists file is_dir is_file link'),
+  test: names(
+    'directory exists file is_dir is_file is_link is_mount is_same_file link link_exists mount same_file',
+  ),
   global: names('now'),
   helper: names('readFile'),
 }

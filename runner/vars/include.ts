@@ -1,4 +1,4 @@
-import { isAbsolute, join, resolve } from 'node:path'
+import { extname, isAbsolute, join, resolve } from 'node:path'
 import { didYouMean, type Report } from '../errors.js'
 import { toRegex } from '../expression/jinja/values/regex.js'
 import type { Files } from '../syntax/files.js'
@@ -93,7 +93,12 @@ function filesOf(
 }
 
 function hasExtension(path: string, request: VarsRequest, report: Report): boolean {
-  if (request.extensions.some((extension) => path.endsWith(`.${extension}`))) return true
+  if (
+    request.extensions.some((extension) =>
+      extension === '' ? extname(path) === '' : path.endsWith(`.${extension}`),
+    )
+  )
+    return true
   if (!request.ignore_unknown_extensions)
     report({
       code: 'structure',

@@ -74,7 +74,8 @@ export function createSharingScope(source: ScopeSource): HostScope {
   return new VariableScope(source, undefined, undefined)
 }
 
-function mergeDeeply(weak: unknown, strong: unknown): unknown {
+/** Mappings are merged at every depth; of other values, the stronger one counts. */
+export function mergeDeeply(weak: unknown, strong: unknown): unknown {
   if (!isMapping(weak) || !isMapping(strong)) return strong
   const both = Object.entries(strong).map(([key, value]) => [
     key,

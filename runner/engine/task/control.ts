@@ -29,7 +29,7 @@ export async function runControl(
       return condition && conditionText(condition)
     },
     files: context.controllerFor(scope),
-    includeVariables: (request) => includeVars(context, request),
+    includeVariables: (request) => includeVars(context, request, scope),
     addToInventory(name, groups, { parents = [], vars = new Map() }) {
       run.trial?.refuse()
       run.inventory.add({ host: name, groups, parents, vars })

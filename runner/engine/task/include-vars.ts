@@ -1,5 +1,7 @@
+import type { Known, Scope } from '../../expression/compiled.js'
 import type { Control } from '../../modules/control/control.js'
 import type { Variable } from '../../vars/layers.js'
+import { mergeDeeply } from '../../vars/scope.js'
 import { includeVariables } from '../host/host.js'
 import type { TaskRun } from './task-run.js'
 
@@ -7,10 +9,25 @@ import type { TaskRun } from './task-run.js'
 export function includeVars(
   context: TaskRun,
   args: Parameters<Control['includeVariables']>[0],
+  scope: Scope,
 ): readonly string[] {
   const { paths, vars } = context.variablesOf(args)
-  includeVariables(context.host, args.name === undefined ? vars : [[args.name, together(vars)]])
+  const included: [string, Variable][] = args.name === undefined ? [...vars] : [[args.name, together(vars)]]
+  const merges = args.hash_behaviour ? args.hash_behaviour === 'merge' : context.batch.play.mergesMappings
+  includeVariables(
+    context.host,
+    merges ? included.map(([name, each]) => [name, mergedInto(scope.lookup(name), each)]) : included,
+  )
   return paths
+}
+
+/** A variable over the value that its name has now. */
+function mergedInto(before: Known | undefined, variable: Variable): Variable {
+  if (!before) return variable
+  const { names, span } = variable.value
+  const evaluate = (scope: Scope): unknown =>
+    mergeDeeply(before.exact ?? before.value, variable.value.evaluate(scope))
+  return { ...variable, value: { names, span, evaluate } }
 }
 
 /** All of them as one mapping; each is evaluated when it is asked for. */

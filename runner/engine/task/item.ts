@@ -147,7 +147,13 @@ async function guarded(
   try {
     return await work()
   } catch (error) {
-    return { ...failedItem(label, error), effective }
+    const failed = failedItem(label, error)
+    const isLate =
+      error instanceof HostError && error.kind === 'timedOut' && effective?.timeoutMs !== undefined
+    const result = isLate
+      ? { ...failed.result, timedout: { period: effective.timeoutMs! / 1000 } }
+      : failed.result
+    return { ...failed, result, effective }
   }
 }
 

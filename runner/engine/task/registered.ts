@@ -27,7 +27,9 @@ export function registered(context: TaskRun, outcome: ItemOutcome): unknown {
     ...rareFlags(task, { skipped: outcome.status === 'skipped', unreachable: isLost(outcome.status) }),
   }
   if (outcome.status === 'unknown') return partlyKnown({}, String(outcome.result.unknown_because))
-  if (outcome.predicted) return partlyKnown(flags, title)
+  // Ansible's playbooks use `check_mode: true` in a real run to read what a module predicts.
+  const isAsked = !context.run.options.check && isJinja(task.span.file)
+  if (outcome.predicted && !isAsked) return partlyKnown(flags, title)
   return { ...outcome.result, ...flags }
 }
 

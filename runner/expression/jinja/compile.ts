@@ -1,5 +1,6 @@
 import { type Diagnostic, didYouMean, type Report } from '../../errors.js'
 import type { SourceFile, Span } from '../../source.js'
+import { booleanOf } from '../booleans.js'
 import { type Compiled, EvaluationError, type Scope, UndefinedValueError } from '../compiled.js'
 import { seal } from '../data.js'
 import { varsName } from '../javascript/names.js'
@@ -33,11 +34,27 @@ export function compileJinjaExpression(
   { isCondition }: { readonly isCondition: boolean },
 ): Compiled | undefined {
   // Braces around a condition are out of date in Ansible, and people have them.
-  const read = () => (/^\s*\{[{%]/.test(text) ? readTemplate(text) : readCondition(text))
+  const hasBraces = /^\s*\{[{%]/.test(text)
+  const read = () => (hasBraces ? readTemplate(text) : readCondition(text))
   const compiled = compile(text, span, report, read)
   if (!compiled || !isCondition) return compiled
   const { evaluate } = compiled
-  return Object.assign(compiled, { evaluate: (scope: Scope) => truth(evaluate(scope)) })
+  const holds = hasBraces ? (value: unknown) => truthOfTemplate(value, span) : truth
+  return Object.assign(compiled, { evaluate: (scope: Scope) => holds(evaluate(scope)) })
+}
+
+/** Ansible evaluates the text that a template gives as the condition. Here text is data: it may come from a host. */
+function truthOfTemplate(value: unknown, span: Span): boolean {
+  if (Array.isArray(value) && value.some((item) => typeof item === 'string' || item === false))
+    return value.every((item) => truthOfTemplate(item, span))
+  if (typeof value !== 'string' || value.trim() === '') return typeof value !== 'string' && truth(value)
+  const flag = booleanOf(value.trim())
+  if (flag !== undefined) return flag
+  throw new EvaluationError(
+    'this condition gives text, which is never evaluated as a condition',
+    span,
+    "write the condition without {{ }}: name == 'x'",
+  )
 }
 
 /** A template file. */
@@ -141,6 +158,7 @@ function explained(
   place: (name: string) => Span | undefined,
 ): unknown {
   if (error instanceof UndefinedError) {
+    if (error.undefinedValue.cause) return error.undefinedValue.cause
     const { name, isVariable } = error.undefinedValue
     const cause = /^ansible_/.test(name) ? missingFacts(scope) : undefined
     if (cause) return new UndefinedValueError(`${error.message}: ${cause.message}`, span, cause.hint)

@@ -100,7 +100,7 @@ function variable(scope: Scope, name: string): { readonly value: unknown } | und
   const fact = factNameOf(name)
   if (name !== 'ansible_facts' && fact === undefined) return undefined
   const facts = factsIn(() => scope.lookup('facts')?.value)
-  const value = fact === undefined ? ansibleFacts(facts ?? {}) : facts && ansibleFact(facts, fact)
+  const value = fact === undefined ? (facts ? ansibleFacts(facts) : {}) : facts && ansibleFact(facts, fact)
   return value === undefined ? undefined : { value }
 }
 
@@ -143,6 +143,8 @@ function hostView(variables: Readonly<Record<string, unknown>>): Readonly<Record
       if (typeof name !== 'string') return undefined
       const own = variables[name]
       if (own !== undefined) return own
+      if (name === 'ansible_connection' && variables.inventory_hostname === 'localhost')
+        return variables.ansible_host === undefined ? 'local' : undefined
       const fact = factNameOf(name)
       if (name !== 'ansible_facts' && fact === undefined) return undefined
       const facts = factsIn(() => variables.facts)

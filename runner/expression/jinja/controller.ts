@@ -24,6 +24,10 @@ export const controller: Controller = {
     markVolatile()
     return lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() ?? false
   },
+  inodeOf(path) {
+    markVolatile()
+    return existsSync(path) ? statSync(path) : undefined
+  },
   realPath(path) {
     markVolatile()
     return existsSync(path) ? realpathSync(path) : resolve(path)

@@ -32,7 +32,8 @@ const sets: Readonly<Record<string, string>> = {
  */
 export function storedPassword(file: string, options: Mapping, keyring: Keyring, folder = '.'): string {
   markVolatile()
-  const { length = 20, chars = ['ascii_letters', 'digits', '.,:-_'], seed = null, encrypt = null } = options
+  const { length = 20, chars = ['ascii_letters', 'digits', '.,:-_'], seed = null } = options
+  const encrypt = options.encrypt || null
   if (!(Number(length) >= 1)) fail('lookup: length must be a number above zero')
   const path = resolve(folder, file.replace(/^~(?=\/)/, controller.home))
   const isKept = path !== '/dev/null'

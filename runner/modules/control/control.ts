@@ -17,7 +17,9 @@ export interface Control {
   /** Wait; a text is shown meanwhile, and who reads it at the terminal may go on with Enter. */
   sleep(ms: number, text?: string): Promise<void>
   /** Give the host the variables of files; gives their paths. @throws ModuleFailure */
-  includeVariables(request: VarsRequest & { readonly name?: string | undefined }): readonly string[]
+  includeVariables(
+    request: VarsRequest & Readonly<Partial<Record<'name' | 'hash_behaviour', string | undefined>>>,
+  ): readonly string[]
   /** Put a host into groups of the inventory, to the end of the run; either may be new. */
   addToInventory(host: string, groups: readonly string[], more: InventoryMore): void
   /** Files of the controller. */

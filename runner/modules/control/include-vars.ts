@@ -19,6 +19,7 @@ const args = z
   .strictObject({
     file: z
       .string()
+      .trim()
       .min(1)
       .optional()
       .describe('File to read, in `vars/` of the role or playbook, or next to them.'),
@@ -45,9 +46,11 @@ const args = z
       .default(false)
       .describe('Skip files with other extensions instead of failing.'),
     hash_behaviour: z
-      .enum(['replace'], { error: "must be 'replace': mappings are not merged" })
+      .enum(['replace', 'merge'])
       .optional()
-      .describe('Only `replace` is supported: later files replace whole values.'),
+      .describe(
+        'With `merge`, mappings are merged into the values that their variables have. The default is `replace`.',
+      ),
   })
   .refine((value) => (value.file === undefined) !== (value.dir === undefined), 'set either file or dir')
   .refine(

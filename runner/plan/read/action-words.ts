@@ -62,9 +62,14 @@ function moduleEntry(entry: MappingEntry, reader: Reader): MappingEntry | undefi
   const { value } = entry
   if (value.kind === 'mapping') {
     const module = nodeOf(value, 'module')
-    const entries = value.entries.filter(({ key }) => key !== 'module')
-    if (module?.kind === 'scalar' && typeof module.value === 'string')
+    const entries = value.entries
+      .filter(({ key }) => key !== 'module')
+      .flatMap((each) => (each.key === 'args' && each.value.kind === 'mapping' ? each.value.entries : [each]))
+    if (module?.kind === 'scalar' && typeof module.value === 'string') {
+      // `module: command uptime`
+      if (entries.length === 0) return moduleEntry({ ...entry, value: module }, reader)
       return { key: module.value, keySpan: module.span, value: { ...value, entries } }
+    }
   }
   const words = value.kind === 'scalar' ? firstWord.exec(String(value.value ?? '')) : undefined
   if (words) {

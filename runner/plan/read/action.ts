@@ -121,8 +121,9 @@ function ownArguments(
   if (value.kind === 'mapping') return value.entries
   if (value.kind === 'scalar' && value.value === null) return []
   const { freeForm } = found.module
-  const words = !freeForm && value.kind === 'scalar' ? argumentWords(value) : undefined
-  if (words) return words
+  const words = freeForm !== 'cmd' && value.kind === 'scalar' ? argumentWords(value) : undefined
+  // `include_vars: file=a.yml name=a`
+  if (words && (!freeForm || words.every(({ key }) => argumentNames(found)?.has(key)))) return words
   if (freeForm === 'cmd' && value.kind === 'scalar')
     return freeFormArguments(freeForm, value, found.module.name !== 'command')
   if (freeForm) return [{ key: freeForm, keySpan, value }]

@@ -13,6 +13,7 @@ export function memberOf(value: unknown, name: unknown): unknown {
   const key = String(name)
   let found: unknown
   if (Array.isArray(value) && /^-?\d+$/.test(key)) found = value.at(Number(key))
+  else if (Array.isArray(value)) found = groupMember(value, key)
   else if (isMapping(value) && (types.isProxy(value) || Object.hasOwn(value, key))) found = value[key]
   return found === undefined ? new Undefined(`the member ${key}`) : found
 }
@@ -20,4 +21,10 @@ export function memberOf(value: unknown, name: unknown): unknown {
 /** What items are compared by: the member that is named, or they themselves. */
 export function attributeReader(path: unknown): (item: unknown) => unknown {
   return path === undefined || path === null ? (item) => item : (item) => attributeOf(item, path)
+}
+
+/** The items of `groupby` are pairs whose parts also have names. */
+export function groupMember(pair: readonly unknown[], name: unknown): unknown {
+  const isGroup = pair.length === 2 && Array.isArray(pair[1])
+  return isGroup ? pair[['grouper', 'list'].indexOf(String(name))] : undefined
 }

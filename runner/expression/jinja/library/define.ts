@@ -10,6 +10,7 @@ export interface Controller {
   /** `null`: nothing is there. Links are followed. */
   kindOf(path: string): 'file' | 'directory' | 'other' | null
   isLink(path: string): boolean
+  inodeOf(path: string): { readonly dev: number; readonly ino: number } | undefined
   realPath(path: string): string
   /** Paths that match a pattern with `*`, `?` and `[…]`, sorted. */
   glob(pattern: string): readonly string[]

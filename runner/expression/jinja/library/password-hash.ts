@@ -34,6 +34,8 @@ export function passwordHash(
   if (!kind) return fail(`password_hash: '${name}' is not supported: use sha512 or sha256`)
   if (salt !== undefined && !/^[./0-9A-Za-z]{0,16}$/.test(salt))
     return fail('password_hash: a salt can have up to 16 letters, digits, dots and slashes')
+  if (rounds !== undefined && !(rounds >= 1000 && rounds < 1e9))
+    fail('password_hash: rounds must be from 1000 to 999999999')
   const own = salt ?? randomSalt(saltSize)
   const key = JSON.stringify([kind, password, own, rounds])
   const hash = known.get(key) ?? shaCrypt(kind, password, own, rounds ?? usualRounds[kind])

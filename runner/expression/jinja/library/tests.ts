@@ -58,8 +58,9 @@ const skipped = ofResult('skipped', (result) => {
   return results(result).every((each) => flag(each.skipped))
 })
 function versionType(given: Given): string {
-  if (!given.flag('strict')) return given.choice('version_type', Object.keys(versionOrders))
-  return given.flag('version_type') ? fail('version: give either strict or version_type') : 'strict'
+  if (given.get('strict', null) !== null && given.flag('version_type'))
+    fail('version: give either strict or version_type')
+  return given.flag('strict') ? 'strict' : given.choice('version_type', Object.keys(versionOrders))
 }
 
 function hasScheme(value: unknown, given: Given): boolean {
@@ -73,6 +74,22 @@ const version = define('version operator strict version_type', (value, given) =>
 const isKind = (kind: string): Definition =>
   define('', (value, { host }) => host.controller.kindOf(toText(value)) === kind)
 const [directory, file] = [isKind('directory'), isKind('file')]
+const link = define('', (value, { host }) => host.controller.isLink(toText(value)))
+const sameFile = define('other', (value, given) => {
+  const [one, other] = [toText(value), given.text('other')].map(
+    (path) => given.host.controller.inodeOf(path) ?? fail(`same_file: there is no file ${path}`),
+  )
+  return one!.dev === other!.dev && one!.ino === other!.ino
+})
+const mount = define('', (value, { host: { controller } }) => {
+  const [own, parent] = ['', '/..'].map((end) => controller.inodeOf(toText(value) + end))
+  return (
+    !!own &&
+    !!parent &&
+    !controller.isLink(toText(value)) &&
+    (own.dev !== parent.dev || own.ino === parent.ino)
+  )
+})
 const absolute = define('', (value) => toText(value).startsWith('/'))
 const nan = define('', (value) => Number.isNaN(numberOf(value)))
 const sequence = define('', (value) => Array.isArray(value) || typeof value === 'string' || isMapping(value))
@@ -86,6 +103,7 @@ const table: Readonly<Record<string, Definition>> = {
   ...{ succeeded, success: succeeded, successful: succeeded },
   ...{ version, version_compare: version, search, subset, issubset: subset, superset, issuperset: superset },
   ...{ abs: absolute, is_abs: absolute, directory, is_dir: directory, file, is_file: file, nan, isnan: nan },
+  ...{ link, is_link: link, mount, is_mount: mount, same_file: sameFile, is_same_file: sameFile },
   ...{ iterable: sequence, sequence, integer },
   all: define('', (value) => toList(value).every(truth)),
   any: define('', (value) => toList(value).some(truth)),
@@ -106,7 +124,11 @@ const table: Readonly<Record<string, Definition>> = {
     (value) => value instanceof Float || (typeof value === 'number' && !Number.isInteger(value)),
   ),
   in: define('other', (value, given) => contains(given.get('other'), value)),
-  link: define('', (value, { host }) => host.controller.isLink(toText(value))),
+  link_exists: define(
+    '',
+    (value, { host: { controller } }) =>
+      controller.isLink(toText(value)) || controller.kindOf(toText(value)) !== null,
+  ),
   lower: define('', (value) => toText(value) === toText(value).toLowerCase()),
   mapping: define('', isMapping),
   match: define('pattern ignorecase multiline', matching(true)),
@@ -136,8 +158,9 @@ const table: Readonly<Record<string, Definition>> = {
   ),
   url: define(
     'schemes',
-    (value, given) => hasScheme(value, given) && /^[a-z][a-z0-9+.-]*:\/\/[^/\s]+/i.test(toText(value)),
+    (value, given) => hasScheme(value, given) && /^[a-z][a-z0-9+.-]*:\/\/[^/]+/i.test(toText(value)),
   ),
+  urn: define('', (value) => /^urn:\S+$/i.test(toText(value))),
   vault_encrypted: define('', (value) => toText(value).startsWith('$ANSIBLE_VAULT;')),
 }
 

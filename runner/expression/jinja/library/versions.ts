@@ -32,6 +32,7 @@ export function isVersion(a: unknown, b: unknown, operator: string, kind: string
   const compare = operators[words[operator] ?? operator]
   if (!compare) return fail(`version: unknown operator ${operator}`)
   const [x, y] = [toText(a), toText(b)]
+  if (x === '') fail('version: the version value cannot be empty')
   if (y === '') fail('version: the version to compare with is missing')
   return compare(versionOrders[kind]!(x, y))
 }

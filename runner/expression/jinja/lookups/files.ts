@@ -4,10 +4,10 @@ import { controller } from '../controller.js'
 import { checkOptions } from '../library/define.js'
 import { ansibleDelimiters, JinjaSyntaxError } from '../parse/delimiters.js'
 import { readTemplate } from '../run/template.js'
-import { toRegex } from '../values/regex.js'
 import { toText } from '../values/text.js'
 import { fail, isMapping, type Mapping, toMapping, Undefined, ValueError } from '../values/values.js'
 import { flag, type LookupContext, type Lookups, lookup, lookupWithWords } from './define.js'
+import { iniOptions, iniValues } from './ini.js'
 import { candidates, findFile, readClearText, readSopsText } from './read.js'
 
 const locate = (at: LookupContext, subfolder: string, name: unknown): string =>
@@ -32,7 +32,9 @@ export const fileLookups: Lookups = {
     terms.flat(1).flatMap((pattern) => matchingFiles(toText(pattern), at)),
   ),
   first_found: lookup('files paths skip', firstFound),
-  ini: lookupWithWords('section file default type re case_sensitive', iniValues),
+  ini: lookupWithWords(iniOptions, (key, options, at) =>
+    iniValues(read(at, 'files', options.file ?? 'ansible.ini'), key, options),
+  ),
   'community.sops.sops': lookup('rstrip output_type', (terms, options, at) => {
     const type = options.output_type === undefined ? undefined : toText(options.output_type)
     return terms.map((name) => stripped(readSopsText(locate(at, 'files', name), at.keyring, type), options))
@@ -98,21 +100,3 @@ const namesIn = (value: unknown, separator: RegExp): string[] =>
     .flat(Number.POSITIVE_INFINITY)
     .flatMap((each) => (each instanceof Undefined ? [] : toText(each).split(separator)))
     .filter(Boolean)
-
-/** `lookup('ini', 'key', section='s', file='f.ini')`; of a file without sections with `type='properties'`. */
-function iniValues(key: string, options: Mapping, at: LookupContext): unknown[] {
-  const { section = 'global', file = 'ansible.ini', default: fallback = '', type = 'ini' } = options
-  if (type !== 'ini' && type !== 'properties') fail('lookup: type must be ini or properties')
-  const wanted = type === 'properties' ? '' : toText(section)
-  const folded = (name: string): string => (flag(options.case_sensitive) ? name : name.toLowerCase())
-  const values = new Map<string, string>()
-  let current = ''
-  for (const line of read(at, 'files', file).split('\n')) {
-    current = /^\s*\[([^\]]+)\]/.exec(line)?.[1] ?? current
-    const [, name, value = ''] = /^\s*([^#;[\s][^=:]*?)\s*[=:]\s*(.*?)\s*$/.exec(line) ?? []
-    if (name && (current === wanted || (current === 'DEFAULT' && !values.has(folded(name)))))
-      values.set(folded(name), value)
-  }
-  if (!flag(options.re)) return [values.get(folded(key)) ?? fallback]
-  return [...values].filter(([name]) => toRegex(key, 'y').test(name)).map(([, value]) => value)
-}

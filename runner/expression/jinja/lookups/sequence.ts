@@ -22,11 +22,12 @@ export function sequenceItems(asked: unknown, options: Mapping): string[] {
   const start = number('start', 1)
   const end =
     words.count === undefined ? number('end', Number.NaN) : start + (number('count', 0) - 1) * stride
-  if (![start, end, stride].every(Number.isInteger) || stride === 0)
+  if (![start, end, stride].every(Number.isInteger))
     throw new ValueError(
       'a sequence needs start=, end= or count=, stride= and format=',
       'for example: start=1 end=5 format=node%02d',
     )
+  if (stride === 0) return []
   if (words.count === undefined && (end - start) / stride < 0)
     throw new ValueError(`a sequence cannot count from ${start} to ${end} in steps of ${stride}`)
   const length = Math.max(0, Math.floor((end - start) / stride) + 1)

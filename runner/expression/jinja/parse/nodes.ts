@@ -1,6 +1,12 @@
 /** An expression; `at` is its offset in the template. */
 export type Expression = { readonly at: number } & (
-  | { readonly kind: 'constant'; readonly value: unknown; readonly isFloat?: boolean }
+  | {
+      readonly kind: 'constant'
+      readonly value: unknown
+      readonly isFloat?: boolean
+      /** In a condition, a string may itself be a template: `'{{ name }}' in text`. */
+      readonly isInCondition?: boolean
+    }
   | { readonly kind: 'name'; readonly name: string }
   /** What a filter or call block is applied to. */
   | { readonly kind: 'piped' }

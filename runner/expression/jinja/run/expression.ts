@@ -1,3 +1,4 @@
+import { UndefinedValueError } from '../../compiled.js'
 import type { Arguments, Expression } from '../parse/nodes.js'
 import { keyOf } from '../values/compare.js'
 import {
@@ -31,7 +32,8 @@ type Of<Kind extends Expression['kind']> = Extract<Expression, { readonly kind: 
 export const pipedName = '|'
 
 const makers: { readonly [Kind in Expression['kind']]: (node: Of<Kind>) => Evaluate } = {
-  constant({ value, isFloat }) {
+  constant({ value, isFloat, isInCondition }) {
+    if (isInCondition) return makeTerm({ kind: 'constant', value, at: 0 })
     const constant = isFloat ? float(value as number) : value
     return () => constant
   },
@@ -154,8 +156,13 @@ export function makeExpression(node: Expression): Evaluate {
 }
 
 function nameValue(frame: Frame, name: string): unknown {
-  const own = frame.find(name) ?? frame.context.variable(name)
-  return own ? own.value : (globalOf(frame, name) ?? new Undefined(name, true))
+  try {
+    const own = frame.find(name) ?? frame.context.variable(name)
+    return own ? own.value : (globalOf(frame, name) ?? new Undefined(name, true))
+  } catch (error) {
+    if (error instanceof UndefinedValueError) return new Undefined(name, true, error)
+    throw error
+  }
 }
 
 const nothing = { positional: [], named: {} } as const
@@ -168,6 +175,7 @@ function makeTolerant(node: Expression): Evaluate {
       return evaluate(frame)
     } catch (error) {
       if (error instanceof UndefinedError) return error.undefinedValue
+      if (error instanceof UndefinedValueError) return new Undefined(shown(node), false, error)
       throw error
     }
   }

@@ -1,3 +1,4 @@
+import { UndefinedValueError } from '../../compiled.js'
 import { checkOptions } from '../library/define.js'
 import { formatTime } from '../library/time.js'
 import { toText } from '../values/text.js'
@@ -11,6 +12,7 @@ import {
   toNumber,
   truth,
   Undefined,
+  UndefinedError,
   ValueError,
 } from '../values/values.js'
 import { shortName } from './call.js'
@@ -85,7 +87,8 @@ function attempt<T>(run: () => T, ignoresErrors: boolean): T | undefined {
   try {
     return run()
   } catch (error) {
-    if (ignoresErrors && error instanceof ValueError) return undefined
+    const isOfLookup = [ValueError, UndefinedError, UndefinedValueError].some((kind) => error instanceof kind)
+    if (ignoresErrors && isOfLookup) return undefined
     throw error
   }
 }

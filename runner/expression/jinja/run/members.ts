@@ -1,4 +1,5 @@
 import { types } from 'node:util'
+import { groupMember } from '../library/attribute.js'
 import { methodOf } from '../library/methods.js'
 import { keyOf } from '../values/compare.js'
 import { defined, isMapping, Members, numberOf, toList, Undefined } from '../values/values.js'
@@ -20,7 +21,8 @@ export function member(object: unknown, key: unknown, isAttribute: boolean, show
 function itemOf(object: unknown, key: unknown): unknown {
   if (typeof object === 'string' || Array.isArray(object)) {
     const index = numberOf(key)
-    return index === undefined ? undefined : (typeof object === 'string' ? [...object] : object).at(index)
+    if (index === undefined) return typeof object === 'string' ? undefined : groupMember(object, key)
+    return (typeof object === 'string' ? [...object] : object).at(index)
   }
   if (!isMapping(object)) return undefined
   const name = keyOf(key)

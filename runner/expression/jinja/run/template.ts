@@ -38,8 +38,17 @@ export function readTemplate(
 /** A condition: Jinja without braces around it. @throws JinjaSyntaxError */
 export function readCondition(source: string): Template<Expression> {
   const tree = parseExpression(source, ansibleDelimiters)
+  if (source.includes('{{')) markStrings(tree)
   const value = makeExpression(tree)
   return { tree, render: (context) => toData(value(new Frame(context))) }
+}
+
+/** Marks the strings of a condition, at any depth of its tree. */
+function markStrings(node: unknown): void {
+  if (node === null || typeof node !== 'object') return
+  if ('kind' in node && node.kind === 'constant' && 'value' in node && typeof node.value === 'string')
+    Object.assign(node, { isInCondition: true })
+  else for (const part of Object.values(node)) markStrings(part)
 }
 
 /** The interpreter's value as plain data. @throws UndefinedError, ValueError */

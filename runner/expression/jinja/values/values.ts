@@ -14,6 +14,8 @@ export class Undefined {
     readonly name: string,
     /** Whether `name` is a variable, not a member of one. */
     readonly isVariable = false,
+    /** For a variable that exists: the error of its template, which uses something undefined. */
+    readonly cause?: Error,
   ) {}
 }
 

@@ -1,4 +1,4 @@
-import type { Node } from '../../../syntax/node.js'
+import type { MappingNode, Node } from '../../../syntax/node.js'
 import { asMapping, isNull } from '../../../syntax/read.js'
 import type { Reader } from '../context.js'
 import { argumentWords } from '../free-form.js'
@@ -17,3 +17,9 @@ export function withArgs(value: Node, args: Node | undefined, { report }: Reader
   const own = value.kind === 'mapping' ? value.entries : file
   return { ...extra, entries: [...own, ...extra.entries] }
 }
+
+/** `role` is an alias of `name`. */
+export const withRoleAsName = (mapping: MappingNode): MappingNode => ({
+  ...mapping,
+  entries: mapping.entries.map((entry) => (entry.key === 'role' ? { ...entry, key: 'name' } : entry)),
+})

@@ -22,7 +22,7 @@ import { readRole } from '../role/role.js'
 import { staticText } from '../static-text.js'
 import { checkFields, checkKeys, nodeOf } from '../structure.js'
 import { ownLayers, readTaskFile, taskFrame } from '../tasks.js'
-import { spelledAsMapping, withArgs } from './arguments.js'
+import { spelledAsMapping, withArgs, withRoleAsName } from './arguments.js'
 import { readComputedAction } from './computed-action.js'
 import { markerOf, type Names, readLate, remembered } from './late.js'
 
@@ -125,8 +125,9 @@ function readRequest(
       vars: undefined,
       span: value.span,
     }
-  const mapping = asMapping(value, `'${name}'`, reader.report)
-  if (!mapping) return undefined
+  const written = asMapping(value, `'${name}'`, reader.report)
+  if (!written) return undefined
+  const mapping = isRole ? withRoleAsName(written) : written
   const others = isRole ? roleFlags : []
   checkFields(
     mapping,

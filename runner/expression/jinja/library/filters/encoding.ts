@@ -54,6 +54,8 @@ const uuidNamespace = '361E6D51-FAEC-444A-9079-341386DA8E2E'
 
 /** A UUID of version 5. */
 function uuid(text: string, namespace: string): string {
+  if (!/^[\da-f]{32}$/i.test(namespace.replaceAll('-', '')))
+    fail(`to_uuid: the namespace '${namespace}' is not a UUID`)
   const seed = Buffer.from(namespace.replaceAll('-', ''), 'hex')
   const bytes = createHash('sha1').update(seed).update(text).digest().subarray(0, 16)
   bytes[6] = (bytes[6]! & 0x0f) | 0x50
@@ -87,10 +89,12 @@ export const encodingFilters: Readonly<Record<string, Definition>> = {
   from_yaml_all: define('', (value, { host }) =>
     value === null
       ? []
-      : toText(value)
-          .split(/^---(?:[ \t]+.*)?$/m)
-          .filter((part) => part.trim() !== '')
-          .map(host.parseYaml),
+      : typeof value !== 'string'
+        ? value
+        : value
+            .split(/^---(?:[ \t]+.*)?$/m)
+            .filter((part) => part.trim() !== '')
+            .map(host.parseYaml),
   ),
   hash: define('hashtype', (value, given) => digest(value, given.text('hashtype', 'sha1'))),
   md5: define('', (value) => digest(value, 'md5')),

@@ -250,6 +250,7 @@ export const listFilters: Readonly<Record<string, Definition>> = {
   }),
   subelements: define('subelements skip_missing', (value, given) => {
     const path = given.get('subelements')
+    if (typeof path !== 'string' && !Array.isArray(path)) fail('subelements needs a key, or a list of keys')
     const options = given.get('skip_missing', false)
     const skips = truth(isMapping(options) ? (options.skip_missing ?? false) : options)
     return (isMapping(value) ? Object.values(value) : toList(value)).flatMap((item) => {

@@ -11,6 +11,7 @@ export const timeFilters: Readonly<Record<string, Definition>> = {
       second === null
         ? new Date()
         : new Date(toNumber(typeof second === 'string' ? Number(second) : second) * 1000)
+    if (Number.isNaN(date.getTime())) fail('strftime: the time must be a number of seconds')
     return formatTime(date, toText(value), given.flag('utc'))
   }),
   to_datetime: define('format', (value, given) => {

@@ -30,6 +30,12 @@ function parsed(value: unknown): number | undefined {
   return /^[-+]?(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?$/i.test(text) ? Number(text) : undefined
 }
 
+const notFinite: ReadonlyMap<string, number> = new Map([
+  ['nan', Number.NaN],
+  ['inf', Number.POSITIVE_INFINITY],
+  ['-inf', Number.NEGATIVE_INFINITY],
+])
+
 function toInteger(value: unknown, base: number): number | undefined {
   if (base === 10 || typeof value !== 'string') {
     const number = parsed(value)
@@ -70,7 +76,7 @@ export const valueFilters: Readonly<Record<string, Definition>> = {
     return `${(bytes / step ** power).toFixed(1)} ${isBinary ? `${units[power]}i` : units[power]!.toLowerCase().replace(/[^k]/, (unit) => unit.toUpperCase())}B`
   }),
   float: define('default', (value, given) => {
-    const number = parsed(value)
+    const number = parsed(value) ?? notFinite.get(String(value).trim().toLowerCase())
     return number === undefined ? given.get('default', new Float(0)) : float(number)
   }),
   human_readable: define('isbits unit', (value, given) => {
