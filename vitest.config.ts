@@ -4,8 +4,13 @@ import { configDefaults, defineConfig } from 'vitest/config'
 import { processTests } from './test/processes.js'
 import { LongestFirst } from './test/sequence.js'
 
-/** What tests run leaves no journal and no connection behind, and prints the same wherever it runs. */
-const env = { TSPLAY_JOURNAL: 'none', TSPLAY_KEEP_CONNECTIONS: '', GITHUB_ACTIONS: '' }
+/** What tests run leaves no journal and no connection behind, and does the same wherever it runs, with or without Ansible. */
+const env = {
+  TSPLAY_JOURNAL: 'none',
+  TSPLAY_KEEP_CONNECTIONS: '',
+  GITHUB_ACTIONS: '',
+  TSPLAY_ANSIBLE_PLAYBOOK: 'none',
+}
 
 /** What `expect.poll` may wait for: its own bound of a second is too short for a busy machine. */
 const patient = { poll: { timeout: 20_000 } }

@@ -13,6 +13,7 @@ import type { Plan, Play } from '../plan/plays.js'
 import { listPlan } from '../plan/select/list.js'
 import { startAt } from '../plan/select/start-at.js'
 import { selectTags } from '../plan/select/tags.js'
+import { createPython, type Python } from '../python/index.js'
 import { createJournal } from '../report/journal.js'
 import { createJsonlReporter, diagnosticEvent } from '../report/jsonl.js'
 import { createRedactingEmit } from '../report/redact-events.js'
@@ -30,6 +31,7 @@ import { createReporter, journalOf, openRecord, openReports } from './outputs.js
 import { readPasswords } from './passwords.js'
 import type { ProcessContext } from './process-context.js'
 import { askTerminal, askWithin } from './prompt.js'
+import { pythonNotice } from './python-notice.js'
 import { whatResumes } from './resume/find.js'
 import { prepareResume } from './resume/record.js'
 import { type WatchedFiles, watchFiles } from './resume/watch-files.js'
@@ -68,7 +70,22 @@ async function loadAndRun(given: AppOptions, context: ProcessContext): Promise<E
   setMaxListeners(0, context.stop, context.abort)
   const keyring = await readKeyring(given.vault ?? {}, context.ask ?? askTerminal)
   const { files, watch } = watchFiles(vaultedFiles(context.files ?? diskFiles(), keyring))
-  const options = withExtraVars(given, files)
+  const python = createPython({ ...given.ansible, cwd: context.cwd, files })
+  try {
+    return await planAndRun(withExtraVars(given, files), { files, watch, keyring, python }, context)
+  } finally {
+    python.ansible.close()
+  }
+}
+
+/** What a run reads with. */
+interface Sources extends WatchedFiles {
+  readonly keyring: Keyring
+  readonly python: Python
+}
+
+async function planAndRun(options: AppOptions, sources: Sources, context: ProcessContext): Promise<ExitCode> {
+  const { files, python } = sources
   const { plan: whole, warnings } = loadPlan({
     inventories: options.inventories,
     playbooks: options.playbooks,
@@ -80,18 +97,22 @@ async function loadAndRun(given: AppOptions, context: ProcessContext): Promise<E
     ignoredInventories: options.ansible?.ignoredInventories,
     collectionPaths: options.ansible?.collectionPaths ?? [],
     defers: !looksAtAll(options),
+    python,
   })
   const warn = context.warn ?? ((warning) => context.stderr.write(`${formatDiagnostic(warning)}\n`))
   const allWarnings = [...options.warnings, ...warnings]
   for (const warning of allWarnings) warn(warning)
   tellPrograms(allWarnings, options, context)
   const plan = select(whole, options)
-  if (options.syntaxCheck) return exitCodes.ok
+  if (options.syntaxCheck) {
+    for (const text of pythonNotice(plan, python)) context.stderr.write(`${text}\n`)
+    return exitCodes.ok
+  }
   if (options.listHosts || options.listTasks || options.listTags) {
     context.stdout.write(listing(plan, options, context))
     return exitCodes.ok
   }
-  return execute(plan, { files, watch, keyring }, options, context)
+  return execute(plan, sources, options, context)
 }
 
 /** Lists, checks and choices need every task. */
@@ -109,7 +130,7 @@ function select(plan: Plan, options: AppOptions): Plan {
 
 async function execute(
   plan: Plan,
-  { files, watch, keyring }: WatchedFiles & { readonly keyring: Keyring },
+  { files, watch, keyring, python }: Sources,
   options: AppOptions,
   context: ProcessContext,
 ): Promise<ExitCode> {
@@ -155,6 +176,7 @@ async function execute(
     connections,
     passwords,
   })
+  for (const text of pythonNotice(plan, python)) emit({ type: 'message', level: 'info', text })
   if (past) emit({ type: 'message', ...whatResumes(past) })
   try {
     return await executeRun(record ? { ...run, progress: record.progress } : run, files)

@@ -1,3 +1,5 @@
+import type { JinjaPlugins } from './plugins.js'
+
 /** A function that a role gives to expressions. */
 export interface RoleFunction {
   (...args: never[]): unknown
@@ -8,6 +10,8 @@ export interface RoleFunction {
 export interface RoleFunctions {
   get(name: string): RoleFunction | undefined
   keys(): Iterable<string>
+  /** What Jinja falls back on. */
+  readonly plugins?: JinjaPlugins
 }
 
 /**

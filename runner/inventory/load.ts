@@ -3,12 +3,14 @@ import type { Report } from '../errors.js'
 import { constant } from '../expression/index.js'
 import { type SourceFile, withholdValues } from '../source.js'
 import type { Files } from '../syntax/files.js'
+import { entryOf } from '../syntax/read.js'
 import { parseYaml } from '../syntax/yaml.js'
 import { readVariableSource } from '../vars/load.js'
 import { addChild, addHost, createDraft, type Draft, finish } from './builder.js'
 import { readHostKey } from './host-key.js'
 import { readIniInventory } from './ini-source.js'
 import type { Addition, LoadedInventory } from './inventory.js'
+import { type InventoryPlugins, readPlugin, readVarsPlugins } from './plugin-source.js'
 import { isProgram, readProgram } from './program.js'
 import { RangeSyntaxError } from './ranges.js'
 import { readVarsFolders } from './vars-files.js'
@@ -24,6 +26,7 @@ export interface InventoryOptions {
   readonly report: Report
   /** The playbook's folder, whose `group_vars` and `host_vars` hold too. */
   readonly playbookDir?: string | undefined
+  readonly plugins?: InventoryPlugins | undefined
 }
 
 /**
@@ -36,7 +39,7 @@ export function loadInventory(options: InventoryOptions): LoadedInventory {
   const dirs: string[] = []
   for (const source of sources) {
     if (source.includes(',') && !files.isFile(source)) readHostList(source, draft, report)
-    else dirs.push(readPath(source, files, draft, report))
+    else dirs.push(readPath(source, draft, options))
   }
   return assemble(draft, dirs, options)
 }
@@ -49,8 +52,19 @@ function assemble(draft: Draft, dirs: readonly string[], options: InventoryOptio
   const beside = [...new Set(dirs)].map((dir) => readVarsFolders(dir, 'inventory', known))
   const isNew = playbookDir !== undefined && !dirs.some((dir) => resolve(dir) === resolve(playbookDir))
   const own = isNew ? [readVarsFolders(playbookDir, 'playbook', known)] : []
+  const places = [
+    ...[...new Set(dirs)].map((dir) => [dir, 'inventory'] as const),
+    ...(isNew ? [[playbookDir, 'playbook'] as const] : []),
+  ]
+  const ofPlugins = readVarsPlugins(places, known, options)
   return {
-    ...createInventory(hosts, groups, [...beside, ...own], resolve(dirs[0] ?? '.'), draft.origins),
+    ...createInventory(
+      hosts,
+      groups,
+      [...beside, ...own, ...ofPlugins],
+      resolve(dirs[0] ?? '.'),
+      draft.origins,
+    ),
     grown(additions, later) {
       for (const addition of additions) addTo(draft, addition)
       return assemble(draft, dirs, { ...options, report: later })
@@ -97,15 +111,16 @@ function readHostList(source: string, draft: Draft, report: Report): void {
 }
 
 /** Read a file, or the files of a folder; gives the folder that its `group_vars` stand in. */
-function readPath(source: string, files: Files, draft: Draft, report: Report): string {
+function readPath(source: string, draft: Draft, options: InventoryOptions): string {
+  const { files, report } = options
   if (!files.isDirectory(source)) {
-    readFile(source, files, draft, report)
+    readFile(source, draft, options)
     return dirname(source)
   }
   const found = inventoryFiles(source, files)
   if (found.length === 0)
     report({ code: 'inventory', message: `the directory ${source} contains no inventory` })
-  for (const path of found) readFile(path, files, draft, report)
+  for (const path of found) readFile(path, draft, options)
   return source
 }
 
@@ -123,12 +138,13 @@ function inventoryFiles(dir: string, files: Files, ignored = ignoredEndings): st
     )
 }
 
-function readFile(path: string, files: Files, draft: Draft, report: Report): void {
-  readSource(path, files, draft, report)
+function readFile(path: string, draft: Draft, options: InventoryOptions): void {
+  readSource(path, draft, options)
   for (const name of draft.hosts.keys()) if (!draft.origins.has(name)) draft.origins.set(name, resolve(path))
 }
 
-function readSource(path: string, files: Files, draft: Draft, report: Report): void {
+function readSource(path: string, draft: Draft, options: InventoryOptions): void {
+  const { files, report } = options
   if (isProgram(path, files)) {
     readProgram(path, files, draft, report)
     return
@@ -145,16 +161,20 @@ function readSource(path: string, files: Files, draft: Draft, report: Report): v
     return
   }
   if (isIni(file)) readIniInventory(file, draft, report)
-  else readYamlFile(file, draft, report)
+  else readYamlFile(file, draft, options)
 }
 
-function readYamlFile(file: SourceFile, draft: Draft, report: Report): void {
+function readYamlFile(file: SourceFile, draft: Draft, options: InventoryOptions): void {
+  const { report } = options
   let errors = 0
   const root = parseYaml(file, (diagnostic) => {
     if (diagnostic.severity !== 'warning') errors++
     report(diagnostic)
   })
-  if (root) readYamlInventory(root, draft, report)
+  const plugin = root?.kind === 'mapping' ? entryOf(root, 'plugin') : undefined
+  if (plugin?.value.kind === 'scalar' && plugin.value.value !== null)
+    readPlugin(String(plugin.value.value), plugin.keySpan, draft, options)
+  else if (root) readYamlInventory(root, draft, report)
   else if (errors === 0) report({ code: 'inventory', message: `the inventory ${file.path} is empty` })
 }
 

@@ -46,9 +46,13 @@ export function isProgram(path: string, files: Files): boolean {
  * `{{ … }}` or `<%= %>` is taken literally.
  */
 export function readProgram(path: string, files: Files, draft: Draft, report: Report): void {
+  const answer = ask({ path, files, draft, report, hosts: new Set() }, ['--list'])
+  if (answer) readAnswer(answer, path, files, draft, report)
+}
+
+/** The answer to `--list`, of a program or of a plugin. */
+export function readAnswer(answer: Json, path: string, files: Files, draft: Draft, report: Report): void {
   const program: Program = { path, files, draft, report, hosts: new Set() }
-  const answer = ask(program, ['--list'])
-  if (!answer) return
   const { _meta: meta, ...groups } = answer
   for (const [name, body] of Object.entries(groups)) readGroup(name, body, program)
   const known = isObject(meta) && isObject(meta.hostvars) ? meta.hostvars : undefined

@@ -28,10 +28,12 @@ const endings = ['', '.yml', '.yaml', '.json']
 const sopsEndings = ['.sops.yaml', '.sops.yml', '.sops.json']
 const hasSopsEnding = (path: string): boolean => sopsEndings.some((ending) => path.endsWith(ending))
 
+export const groupLayerName = (place: Place, group: string): LayerName =>
+  group === 'all' ? `${place}-group-vars-all` : `${place}-group-vars-files`
+
 /** Read `group_vars/` and `host_vars/` of a folder, for the groups and hosts that there are. */
 export function readVarsFolders(dir: string, place: Place, known: Known): VarsFolders {
-  const groupLayer = (name: string): LayerName =>
-    name === 'all' ? `${place}-group-vars-all` : `${place}-group-vars-files`
+  const groupLayer = (name: string): LayerName => groupLayerName(place, name)
   const hosts = new Set([...known.hosts.keys(), 'localhost'])
   return {
     place,

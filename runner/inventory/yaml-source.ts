@@ -1,7 +1,7 @@
 import type { Report } from '../errors.js'
 import { constant } from '../expression/index.js'
 import type { MappingEntry, MappingNode, Node } from '../syntax/node.js'
-import { asMapping, entryOf, isNull, unknownKeys } from '../syntax/read.js'
+import { asMapping, isNull, unknownKeys } from '../syntax/read.js'
 import { resolvePlain } from '../syntax/scalars.js'
 import { variablesFromNode } from '../vars/variables.js'
 import { addChild, addHost, type Draft, groupOf } from './builder.js'
@@ -12,22 +12,7 @@ import { RangeSyntaxError } from './ranges.js'
 /** Read an inventory in Ansible's YAML form (JSON too) into the draft. */
 export function readYamlInventory(root: Node, draft: Draft, report: Report): void {
   const mapping = asMapping(root, 'an inventory', report)
-  const plugin = mapping && entryOf(mapping, 'plugin')
-  if (plugin?.value.kind === 'scalar' && plugin.value.value !== null) {
-    reportPlugin(plugin, String(plugin.value.value), report)
-    return
-  }
   for (const entry of mapping?.entries ?? []) readGroup(entry, draft, report)
-}
-
-function reportPlugin({ keySpan }: MappingEntry, name: string, report: Report): void {
-  const hint = `give -i an executable file instead, with the lines #!/bin/sh and ansible-inventory -i ${keySpan.file.path} --list`
-  report({
-    code: 'inventory',
-    message: `this file configures the inventory plugin ${name}, which tsplay cannot run`,
-    span: keySpan,
-    hint,
-  })
 }
 
 function readGroup({ key: name, keySpan, value }: MappingEntry, draft: Draft, report: Report): void {

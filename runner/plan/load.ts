@@ -7,6 +7,7 @@ import { shippedDigest } from '../library/digest.js'
 import { loadLibrary } from '../library/load.js'
 import { shippedFolder } from '../library/shipped-folder.js'
 import type { Library } from '../modules/library.js'
+import { createPython, type Python } from '../python/index.js'
 import type { SourceFile } from '../source.js'
 import type { Files } from '../syntax/files.js'
 import { extraLayer } from '../vars/extra.js'
@@ -36,6 +37,8 @@ export interface PlanOptions {
   readonly ignoredInventories?: RegExp | undefined
   /** Includes of playbooks that ship may be read when a host comes to them. */
   readonly defers?: boolean
+  /** For a caller that closes it. Otherwise its process, if one is needed, ends with this one. */
+  readonly python?: Python
 }
 
 /**
@@ -93,8 +96,10 @@ export interface LoadedPlan {
  * Reads and checks everything that a run needs.
  * @throws InputError with every mistake that was found
  */
-export function loadPlan(options: PlanOptions): LoadedPlan {
-  const library = loadLibrary(options)
+export function loadPlan(given: PlanOptions): LoadedPlan {
+  const options = { ...given, python: given.python ?? createPython(given) }
+  const own = loadLibrary(options)
+  const library = { ...own, functions: { ...own.functions, plugins: options.python.jinja } }
   if (!options.defers || !areShipped(options)) return loadWhole(options, library)
   const root = `${dirname(shippedFolder('playbooks', options.files))}/`
   // The summaries of the build do not describe roles that were edited since.
@@ -118,7 +123,7 @@ function areShipped(options: PlanOptions): boolean {
 }
 
 /** @param root the folder of the package, where its includes may be read later */
-function loadWhole(options: PlanOptions, library: Library, root?: string): LoadedPlan {
+function loadWhole(options: PlanOptions & { python: Python }, library: Library, root?: string): LoadedPlan {
   const found: Diagnostic[] = []
   const known = new Set<string>()
   const report = (diagnostic: Diagnostic): void => {
@@ -140,6 +145,7 @@ function loadWhole(options: PlanOptions, library: Library, root?: string): Loade
     ],
     collectionPaths: [...(options.collectionPaths ?? []), resolve(options.cwd, 'collections')],
     library,
+    python: options.python,
     roles: new Map(),
     playDefaults: options.playDefaults,
     readDirective,
@@ -148,6 +154,7 @@ function loadWhole(options: PlanOptions, library: Library, root?: string): Loade
   const playbooks = options.playbooks
     .map((name) => ({ name, path: findPlaybook(name, options, report) }))
     .filter(({ path }) => path !== '')
+  for (const { path } of playbooks) options.python.ansible.addFolder(dirname(path), 'playbook')
   const ofInventory = new Set<Diagnostic>()
   const inventory = loadInventory({
     sources: options.inventories,
@@ -157,6 +164,7 @@ function loadWhole(options: PlanOptions, library: Library, root?: string): Loade
       ofInventory.add(diagnostic)
       report(diagnostic)
     },
+    plugins: options.python.inventory,
     playbookDir: playbooks[0] && dirname(playbooks[0].path),
   })
   const isNeeded = neededBy(() => [extraVars, ...inventoryLayers(inventory)])

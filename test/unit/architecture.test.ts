@@ -35,7 +35,7 @@ const folderOf = (path: string): string => (path.includes('/') ? path.split('/')
 const layers = [
   ...['source.ts', 'diagnostic-codes.ts', 'exit-codes.ts', 'errors.ts', 'events.ts', 'glob.ts', 'version.ts'],
   ...['syntax', 'secrets', 'transport', 'report', 'expression', 'vars', 'inventory', 'modules', 'library'],
-  ...['plan', 'schema', 'engine', 'app', 'api.ts', 'index.ts', 'cli', 'cli.ts'],
+  ...['python', 'plan', 'schema', 'engine', 'app', 'api.ts', 'index.ts', 'cli', 'cli.ts'],
 ]
 
 /** Lower parts that a folder must not know either. */
@@ -48,6 +48,7 @@ const forbidden: Readonly<Record<string, readonly string[]>> = {
   inventory: ['report'],
   modules: ['syntax', 'inventory', 'report'],
   library: ['inventory', 'report'],
+  python: ['report'],
   plan: ['transport', 'secrets', 'report'],
   schema: ['transport', 'report'],
   engine: ['report', 'library', 'schema'],
@@ -116,13 +117,17 @@ describe('architecture', () => {
   })
 
   it('starts processes only where a user asked for a program', () => {
-    const starters = modules.filter((module) => module.imports.includes('node:child_process'))
+    const starters = modules.filter((module) =>
+      module.imports.some((name) => /^node:(child_process|worker_threads)$/.test(name)),
+    )
     const paths = starters.map((module) => module.path).sort()
     expect(paths).toEqual([
       'app/options/vault-keys.ts',
       'cli/commands/vault-files.ts',
       'expression/jinja/programs.ts',
       'inventory/program.ts',
+      'python/find.ts',
+      'python/process.ts',
       'secrets/sops.ts',
       'transport/session/bsd-tools.ts',
       'transport/session/local.ts',

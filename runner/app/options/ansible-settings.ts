@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { dirname, resolve } from 'node:path'
 import { type Diagnostic, InputError } from '../../errors.js'
@@ -19,6 +20,8 @@ export interface AnsibleSettings {
   readonly port: string | undefined
   readonly rolePaths: readonly string[]
   readonly collectionPaths: readonly string[]
+  /** They name vars plugins whose work tsplay does not do itself. */
+  readonly hasVarsPlugins?: boolean
   readonly warnings: readonly Diagnostic[]
   readonly playDefaults?: PlayDefaults
   /** The names that are skipped in a directory of inventories. */
@@ -46,6 +49,8 @@ const used: Readonly<Record<string, { kind: Kind; option?: string; env?: string 
   'defaults.inventory': { kind: 'sources', option: 'inventory' },
   'defaults.roles_path': { kind: 'paths' },
   'defaults.collections_path': { kind: 'paths' },
+  'defaults.vars_plugins': { kind: 'paths' },
+  'defaults.vars_plugins_enabled': { kind: 'list', env: 'VARS_ENABLED' },
   'defaults.remote_user': { kind: 'text', option: 'user' },
   'defaults.private_key_file': { kind: 'path', option: 'private-key' },
   'defaults.host_key_checking': { kind: 'flag' },
@@ -109,6 +114,9 @@ const withoutEffect = new Set(
   use_persistent_connections usetty verbosity`.split(/\s+/),
 )
 
+/** The user's Ansible reads these itself, when it runs a module or plugin for tsplay. */
+const readByAnsible = /^(?:library|module_utils|(?:filter|test|lookup|inventory)_plugins)$/
+
 /** Reads ansible.cfg and the variables `ANSIBLE_…`, which win over it. @throws InputError for a flag that is none */
 export function readAnsibleSettings(env: NodeJS.ProcessEnv, cwd: string): AnsibleSettings {
   const warnings: Diagnostic[] = []
@@ -149,6 +157,11 @@ export function readAnsibleSettings(env: NodeJS.ProcessEnv, cwd: string): Ansibl
     port: text('defaults.remote_port'),
     rolePaths: listed('defaults.roles_path') ?? usualFolders('roles'),
     collectionPaths: listed('defaults.collections_path') ?? usualFolders('collections'),
+    hasVarsPlugins:
+      (listed('defaults.vars_plugins') ?? []).some((folder) => existsSync(folder)) ||
+      (listed('defaults.vars_plugins_enabled') ?? []).some(
+        (name) => !/(?:host_group_vars|\bsops)$/.test(name),
+      ),
     warnings,
     origins,
     playDefaults: playDefaultsOf(values),
@@ -170,6 +183,7 @@ const plainName = ({ section, key }: Setting): string => oldNames[`${section}.${
 const isWithoutEffect = ({ section, key }: Setting): boolean =>
   sectionsWithoutEffect.has(section) ||
   withoutEffect.has(key) ||
+  readByAnsible.test(key) ||
   Object.keys(used).some((name) => name.endsWith(`.${key}`))
 
 const unquoted = (text: string): string => text.replace(/^(["'])(.*)\1$/s, '$2')

@@ -4,6 +4,7 @@ import { type Diagnostic, InputError, usage } from '../../errors.js'
 import { vaultedFiles } from '../../expression/vault.js'
 import { loadInventory } from '../../inventory/index.js'
 import type { Inventory } from '../../inventory/inventory.js'
+import { createPython } from '../../python/index.js'
 import { Keyring } from '../../secrets/vault/keyring.js'
 import { diskFiles, type Files } from '../../syntax/files.js'
 import { namesOnly } from '../../vars/load.js'
@@ -21,7 +22,8 @@ export function readInventories(
   { stderr, cwd }: Pick<CommandWorld, 'stderr' | 'cwd'>,
   files: Files = namesOnly(filesWith({}, cwd)),
 ): Inventory {
-  const usual = sources.length > 0 ? undefined : readAnsibleSettings(process.env, cwd).options.inventory
+  const settings = readAnsibleSettings(process.env, cwd)
+  const usual = sources.length > 0 ? undefined : settings.options.inventory
   const chosen = usual === undefined ? sources : [usual].flat().map(String)
   if (chosen.length === 0) throw usage('no inventory given', '-i inventory.yaml')
   const found: Diagnostic[] = []
@@ -29,6 +31,7 @@ export function readInventories(
     sources: chosen,
     files,
     report: (one) => found.push(one),
+    plugins: createPython({ ...settings, cwd, files }).inventory,
   })
   refuse(found, { stderr })
   return inventory

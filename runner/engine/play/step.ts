@@ -147,11 +147,11 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
       if (register && given) for (const host of to) setVariable(host, register, given.value)
       if (what.kind === 'include') return
       for (const host of to) {
-        if (what.action.module.name === 'set_fact')
-          for (const name of new Set([...what.action.argumentNames, ...(done.factNames ?? [])])) {
-            const fact = from.variables.get(name)
-            if (fact) setVariable(host, name, fact.value)
-          }
+        const named = what.action.module.name === 'set_fact' ? what.action.argumentNames : []
+        for (const name of new Set([...named, ...(done.factNames ?? [])])) {
+          const fact = from.variables.get(name)
+          if (fact) setVariable(host, name, fact.value)
+        }
         if (what.action.module.name === 'include_vars') includeVariables(host, from.included)
         if (from.facts && factModules.has(what.action.module.name)) {
           host.facts = from.facts

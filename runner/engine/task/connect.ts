@@ -21,12 +21,9 @@ export async function openHost(
   effective: Effective,
   quiet = false,
 ): Promise<ApplyHost> {
-  const { run, batch, host, task } = context
+  const { run, host, task } = context
   const name = effective.delegate ?? host.name
-  const connectionScope =
-    name === host.name
-      ? scope
-      : taskScope(run, batch, run.hosts.get(name) ?? createHostRun(name), { role: task.role })
+  const connectionScope = scopeOfTarget(context, scope, name)
   const { target, become } = connectionOf(name, connectionScope, task.keywords, run.options.connection)
   if (target.password) run.redactor.add(target.password)
   if (become?.password) run.redactor.add(become.password)
@@ -52,6 +49,12 @@ export async function openHost(
     exclusive: !readsOnly(task),
     onOutput,
   })
+}
+
+/** The variables that say how a host is entered: the task's, or those of its delegate. */
+export function scopeOfTarget({ run, batch, host, task }: TaskRun, scope: Scope, name: string): Scope {
+  if (name === host.name) return scope
+  return taskScope(run, batch, run.hosts.get(name) ?? createHostRun(name), { role: task.role })
 }
 
 /** A few modules need no lock either. */

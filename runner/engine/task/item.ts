@@ -4,6 +4,7 @@ import { isJinja } from '../../expression/language.js'
 import { withHomes } from '../../modules/kit/homes.js'
 import { type AnyModule, type ApplyHost, HostError, ModuleFailure } from '../../modules/kit/module.js'
 import type { Action } from '../../plan/plays.js'
+import { isPythonModule, type PythonModule } from '../../python/modules.js'
 import { formatPosition } from '../../source.js'
 import { ConnectError } from '../../transport/transport.js'
 import type { Applier } from './applier.js'
@@ -13,6 +14,7 @@ import { runControl } from './control.js'
 import { namesOf, writtenNames } from './files.js'
 import { conditionText, type Effective, evaluateKeywords, firstFalse } from './keywords.js'
 import { applyOrPredict, type Planned, planModule, validateFor } from './module.js'
+import { runPython } from './python.js'
 import type { Attempt, ItemOutcome, TaskRun } from './task-run.js'
 import { unknownCause } from './unknown.js'
 
@@ -30,6 +32,8 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
     if (effective.checkMode && isSkippedCommand(context, values))
       return overAttempt(skippedCommand(label, effective))
     if (action.module.probeHasEffects) context.run.effects.before('effect')
+    if (isPythonModule(action.module))
+      return pythonAttempt(context, action.module, values, scope, effective, label)
     const background = backgroundOf(context.task, scope)
     const host = await openHost(context, scope, effective, background !== undefined)
     const homes = effective.delegate === undefined ? context.host.homes : new Map()
@@ -74,6 +78,22 @@ function controlAttempt(
 ): Attempt {
   const finish = async (): Promise<ItemOutcome> => ({
     ...(await runControl(context, action, values, scope, effective)),
+    label,
+    effective,
+  })
+  return { effective, finish: () => guarded(label, effective, finish) }
+}
+
+function pythonAttempt(
+  context: TaskRun,
+  module: PythonModule,
+  values: unknown,
+  scope: Scope,
+  effective: Effective,
+  label: string | undefined,
+): Attempt {
+  const finish = async (): Promise<ItemOutcome> => ({
+    ...(await runPython(context, module, values, scope, effective)),
     label,
     effective,
   })

@@ -109,6 +109,7 @@ function missingFunctions(functions: CertainUses['functions'], locate: Locate): 
 const isProvided = (name: string): boolean =>
   name === varsName ||
   hasDefault(name) ||
+  name === 'ansible_playbook_python' ||
   /^template_(?:host|path|fullpath|destpath|uid|mtime|run_date)$/.test(name) ||
   ansibleConstant(name) !== undefined
 

@@ -13,9 +13,12 @@ import { hasDefault } from './defaults.js'
 import { ansibleConstant, ansibleFact, ansibleFacts, factNameOf, isPlainFact } from './facts.js'
 import type { LookupContext } from './lookups/define.js'
 import { findFile, readClearText } from './lookups/read.js'
-import { lookupOf } from './lookups.js'
-import type { Context } from './run/frame.js'
+import { hasLookup, lookupOf } from './lookups.js'
+import { moduleFactName, moduleFacts } from './module-facts.js'
+import { shortName } from './run/call.js'
+import type { Context, Lookup } from './run/frame.js'
 import { readTemplate } from './run/template.js'
+import { inPython } from './values/plugin-errors.js'
 import { type Mapping, UndefinedError, ValueError } from './values/values.js'
 
 type Search = Pick<LookupContext, 'folders' | 'subfolders'>
@@ -36,13 +39,19 @@ export function contextOf(scope: Scope, file: SourceFile, search?: Search): Cont
       (folder) => typeof folder === 'string',
     )
   const context: Context = {
-    variable: (name) => variable(scope, name),
+    variable: (name) => variable(scope, name) ?? fromPython(scope, name),
     beforeCall: (kind, name) => beforeCall(scope, kind, name),
     warn(text) {
       beforeImpure(scope, 'volatile')
       scope.effects?.warn?.(`${file.path}: ${text}`)
     },
-    lookup(name) {
+    plugins() {
+      beforeImpure(scope, 'effect')
+      return scope.functions?.plugins
+    },
+    lookup(fullName) {
+      const name = shortName(fullName)
+      if (!hasLookup(name)) return pluginLookup(fullName, context, scope, folders())
       beforeCall(scope, 'lookup', name)
       return lookupOf(name, {
         ...search,
@@ -62,6 +71,30 @@ export function contextOf(scope: Scope, file: SourceFile, search?: Search): Cont
     controller,
   }
   return context
+}
+
+function pluginLookup(
+  name: string,
+  context: Context,
+  scope: Scope,
+  folders: readonly string[],
+): Lookup | undefined {
+  const plugins = context.plugins?.()
+  if (!plugins?.has('lookup', name)) return undefined
+  const place = { folders, variable: context.variable, names: () => scope.names() }
+  return {
+    run: (terms, options) =>
+      [inPython('lookup', name, () => plugins.lookup(name, terms, options, place))].flat(),
+  }
+}
+
+/** What only the user's Ansible, or one of its modules, can tell. */
+function fromPython(scope: Scope, name: string): { readonly value: unknown } | undefined {
+  const plugins = scope.functions?.plugins
+  if (name !== 'ansible_playbook_python')
+    return plugins?.hasModules() ? variable(scope, moduleFactName(name)) : undefined
+  const value = inPython('lookup', name, () => plugins?.interpreter())
+  return value === undefined ? undefined : { value }
 }
 
 /** `with_NAME`: what the lookup NAME gives for these terms, in a task of the file. */
@@ -89,7 +122,12 @@ function variable(scope: Scope, name: string): { readonly value: unknown } | und
   const found = own ?? scope.lookup(name)
   if (found) {
     const value = isLazy(found.value) ? found.value : reveal(seal(found.exact ?? found.value))
-    return { value: name === hostVarsName ? withFacts(value as HostVariables) : value }
+    return {
+      value:
+        name === hostVarsName
+          ? withFacts(value as HostVariables, scope.functions?.plugins?.hasModules() ?? false)
+          : value,
+    }
   }
   const usual = hasDefault(name) ? scope.lookup(defaultPrefix + name) : undefined
   if (usual?.value !== undefined) return usual
@@ -100,6 +138,13 @@ function variable(scope: Scope, name: string): { readonly value: unknown } | und
   const fact = factNameOf(name)
   if (name !== 'ansible_facts' && fact === undefined) return undefined
   const facts = factsIn(() => scope.lookup('facts')?.value)
+  if (fact === undefined && scope.functions?.plugins?.hasModules())
+    return {
+      value: {
+        ...moduleFacts(scope.names(), (each) => variable(scope, each)?.value),
+        ...ansibleFacts(facts ?? {}),
+      },
+    }
   const value = fact === undefined ? ansibleFacts(facts ?? {}) : facts && ansibleFact(facts, fact)
   return value === undefined ? undefined : { value }
 }
@@ -128,11 +173,22 @@ function factNamed(scope: Scope, name: string): { readonly value: unknown } | un
 type HostVariables = Readonly<Record<string, Readonly<Record<string, unknown>> | undefined>>
 
 /** `hostvars` with the facts of each host under their names in Ansible. */
-function withFacts(hosts: HostVariables): HostVariables {
+function withFacts(hosts: HostVariables, hasModules: boolean): HostVariables {
   return new Proxy(hosts, {
     get(_, host) {
       const variables = typeof host === 'string' ? hosts[host] : undefined
-      return variables && hostView(variables)
+      return variables && (hasModules ? withModuleFacts(hostView(variables)) : hostView(variables))
+    },
+  })
+}
+
+function withModuleFacts(view: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
+  return new Proxy(view, {
+    get(_, name) {
+      if (typeof name !== 'string') return undefined
+      const own = view[name]
+      if (name !== 'ansible_facts') return own === undefined ? view[moduleFactName(name)] : own
+      return { ...moduleFacts(Object.keys(view), (each) => view[each]), ...(own as object) }
     },
   })
 }

@@ -1,3 +1,4 @@
+import type { JinjaPlugins } from '../plugins.js'
 import type { LookupContext } from './lookups/define.js'
 import { effectLookups } from './lookups/effects.js'
 import { fileLookups } from './lookups/files.js'
@@ -10,7 +11,9 @@ const lookups = new Map(
   Object.entries({ ...listLookups, ...variableLookups, ...fileLookups, ...effectLookups }),
 )
 
-export const hasLookup = (name: string): boolean => lookups.has(name)
+/** With `plugins`, a name that tsplay lacks starts Python. */
+export const hasLookup = (name: string, plugins?: JinjaPlugins): boolean =>
+  lookups.has(name) || (plugins?.has('lookup', name) ?? false)
 
 /** The lookup of this name; nothing where tsplay has none. */
 export function lookupOf(name: string, context: LookupContext): Lookup | undefined {

@@ -216,7 +216,7 @@ function checkKeywords(keywords: Keywords, names: Known, report: Report): void {
 }
 
 /** Every task of a play, handlers included. */
-function allTasks(play: Play): Task[] {
+export function allTasks(play: Play): Task[] {
   return [...play.nodes, ...play.handlers].flatMap(tasksOf)
 }
 

@@ -58,7 +58,7 @@ export function computedModule(
   return { name: textNode(word, written.span), named }
 }
 
-function moduleEntry(entry: MappingEntry, reader: Reader): MappingEntry | undefined {
+export function moduleEntry(entry: MappingEntry, reader: Reader): MappingEntry | undefined {
   const { value } = entry
   if (value.kind === 'mapping') {
     const module = nodeOf(value, 'module')

@@ -2,6 +2,7 @@ import type { Diagnostic, Report } from '../../errors.js'
 import type { Compiled } from '../../expression/compiled.js'
 import { compileExpression, compileJinjaExpression, compileNode, isJinja } from '../../expression/index.js'
 import type { Library } from '../../modules/library.js'
+import type { Python } from '../../python/index.js'
 import type { Files } from '../../syntax/files.js'
 import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
 import { isNull } from '../../syntax/read.js'
@@ -24,6 +25,7 @@ export interface Reader {
   /** `-e`. */
   readonly extraVars: Layer
   readonly library: Library
+  readonly python: Python
   /** Folders that roles are looked for in, after those beside the playbook. */
   readonly rolePaths: readonly string[]
   /** Folders that hold collections, after the one beside the playbook. */

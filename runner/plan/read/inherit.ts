@@ -58,7 +58,7 @@ export function inheritKeywords(
 function readModuleDefaults(node: Node, outer: ModuleDefaults, reader: Reader): ModuleDefaults {
   const defaults = new Map(outer)
   for (const { key, keySpan, value } of asMapping(node, "'module_defaults'", reader.report)?.entries ?? []) {
-    const name = lookUpModule(key, reader.library)?.module.name
+    const name = lookUpModule(key, reader.library)?.module.name ?? reader.python.modules.nameOf(key)
     const args = asMapping(value, `the defaults of '${key}'`, reader.report)
     if (!name)
       reader.report({

@@ -11,7 +11,7 @@ import { checkKeys, isPluginLoop, nodeOf, variableName } from './structure.js'
 /** The list that a task loops over: `loop`, or one of Ansible's `with_…`. */
 export function readLoop(task: MappingNode, context: ParseContext, reader: Reader): Compiled | undefined {
   const isSource = ({ key, value }: MappingEntry) =>
-    isLoop(key) && (supported.task.has(key) || isPluginLoop(key, value))
+    isLoop(key) && (supported.task.has(key) || isPluginLoop(key, value, reader))
   const first = task.entries.find(isSource)
   const second = first && task.entries.find((entry) => entry !== first && isSource(entry))
   if (second)

@@ -1,5 +1,5 @@
 import { didYouMean } from '../../errors.js'
-import { isJinja } from '../../expression/language.js'
+import { hasLookup, isJinja } from '../../expression/index.js'
 import { unsupportedReason } from '../../modules/kit/unsupported-arguments.js'
 import type { Span } from '../../source.js'
 import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
@@ -14,9 +14,10 @@ import { isLoop, supported } from './keywords.js'
 /** Loops by the names that collections have for them. */
 export function withPlainLoops(task: MappingNode): MappingNode {
   if (!task.entries.some(({ key }) => key.startsWith('with_') && key.includes('.'))) return task
+  const plain = (name: string) => [name.replace(/^.*\./, '')].find((short) => hasLookup(short)) ?? name
   const entries = task.entries.map((entry) =>
     entry.key.startsWith('with_')
-      ? { ...entry, key: `with_${entry.key.slice('with_'.length).replace(/^.*\./, '')}` }
+      ? { ...entry, key: `with_${plain(entry.key.slice('with_'.length))}` }
       : entry,
   )
   return { ...task, entries }
@@ -78,23 +79,27 @@ function missingIn(action: MappingEntry, task: MappingNode, reader: Reader): str
       didYouMean(action.key, actionNames(reader.library).names) !== undefined
     return isMisspelt ? undefined : `there is no module ${action.key}`
   }
-  const unknown = givenArguments(found, action, task).find((key) => isUnknown(found, key))
+  const unknown = givenArguments(found, action, task).find((key) => isUnknownArgument(found, key))
   if (unknown === undefined) return undefined
   const reason = unsupportedReason(found.module.name, unknown)
   return `${found.module.name} does not take ${unknown}${reason === undefined ? '' : ` (${reason})`}`
 }
 
-function isUnknown(found: FoundModule, key: string): boolean {
+export function isUnknownArgument(found: FoundModule, key: string): boolean {
   const known = argumentNames(found)
   const aliases = 'aliases' in found.module ? (found.module.aliases ?? {}) : {}
   return known !== undefined && !known.has(key) && !Object.hasOwn(aliases, key)
 }
 
-function givenArguments(found: FoundModule, action: MappingEntry, task: MappingNode): string[] {
+export function givenArguments(
+  found: FoundModule | undefined,
+  action: MappingEntry,
+  task: MappingNode,
+): string[] {
   const args = task.entries.find(({ key }) => key === 'args')?.value
   return [action.value, args].flatMap((node) => {
     if (node?.kind === 'mapping') return node.entries.map(({ key }) => key)
-    const isWords = node?.kind === 'scalar' && !found.module.freeForm
+    const isWords = node?.kind === 'scalar' && !found?.module.freeForm
     return isWords ? (argumentWords(node) ?? []).map(({ key }) => key) : []
   })
 }

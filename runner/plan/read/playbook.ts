@@ -26,6 +26,7 @@ export function readPlaybook(
     return []
   }
   decideFile(file, false)
+  reader.python.ansible.addFolder(dirname(path), 'playbook')
   let isBroken = false
   const node = parseYaml(file, (diagnostic) => {
     isBroken ||= diagnostic.severity !== 'warning'

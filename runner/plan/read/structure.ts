@@ -66,8 +66,10 @@ export function checkFields(
 }
 
 /** `with_NAME` in Jinja, where NAME is a lookup of the language. */
-export function isPluginLoop(key: string, { span }: { readonly span: Span }): boolean {
-  return key.startsWith('with_') && isJinja(span.file) && hasLookup(key.slice('with_'.length))
+export function isPluginLoop(key: string, { span }: { readonly span: Span }, reader: Reader): boolean {
+  return (
+    key.startsWith('with_') && isJinja(span.file) && hasLookup(key.slice('with_'.length), reader.python.jinja)
+  )
 }
 
 /** Reports every key that may not stand there. `others` are further keys that are known (modules). */
@@ -80,7 +82,7 @@ export function checkKeys(
   const loops = place === 'task' || place === 'handler'
   for (const { key, keySpan } of mapping.entries) {
     if (supported[place].has(key) || others.has(key)) continue
-    if (loops && isPluginLoop(key, { span: keySpan })) continue
+    if (loops && isPluginLoop(key, { span: keySpan }, reader)) continue
     if (refused.has(key)) {
       reader.report({
         code: 'unsupported-key',

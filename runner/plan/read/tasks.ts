@@ -3,6 +3,7 @@ import type { Report } from '../../errors.js'
 import type { Compiled } from '../../expression/compiled.js'
 import { isJinja, suitsAnsible } from '../../expression/language.js'
 import { addHostModule } from '../../modules/control/add-host.js'
+import { isPythonModule } from '../../python/modules.js'
 import type { Span } from '../../source.js'
 import { reportingMemo } from '../../syntax/memo.js'
 import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
@@ -29,6 +30,7 @@ import { supported } from './keywords.js'
 import { decideFile } from './language.js'
 import { readLoop, readLoopControl } from './loop.js'
 import { deferMissing, lateReader, withPlainLoops } from './missing.js'
+import { withPython } from './python.js'
 import { checkSource } from './search.js'
 import {
   checkFields,
@@ -71,7 +73,7 @@ export function readTaskFile(path: string, span: Span, context: ParseContext, re
 
 function readTaskOrBlock(written: MappingNode, context: ParseContext, outer: Reader): PlanNode[] {
   if (nodeOf(written, 'block')) return [readBlock(written, context, outer)]
-  const { reader, errors } = recordErrors(outer)
+  const { reader, errors } = recordErrors(withPython(written, context, outer))
   const mapping = deferMissing(withPlainLoops(written), context, reader)
   const place = context.handler ? 'handler' : 'task'
   checkKeys(mapping, place, reader, actionNames(reader.library))
@@ -144,12 +146,13 @@ function withOwnLayers(
   return own.length > 0 ? [...outer, ...own] : outer
 }
 
-/** By task, as it is written: nothing around it changes its action but `module_defaults`. */
+/** By task, as it is written: nothing around it changes its action but `module_defaults` and the search for Python modules. */
 const actions = reportingMemo<MappingNode, Action>(({ span }) => span.file)
 
 const actionOf: typeof readAction = (found, entry, mapping, defaults, reader) => {
   const read = (report: Report) => readAction(found, entry, mapping, defaults, { ...reader, report })
-  return defaults.has(found.module.name) ? read(reader.report) : actions(mapping, reader.report, read)
+  const isOwn = defaults.has(found.module.name) || isPythonModule(found.module)
+  return isOwn ? read(reader.report) : actions(mapping, reader.report, read)
 }
 
 function readTask(

@@ -5,6 +5,10 @@ import { quoteLatin1 } from '../quote.js'
  * power: the next run does it. So the lists outlast a reboot, and are seldom on the same file system.
  */
 export const listTemplate = '/var/tmp/.tsplay-left.XXXXXXXXXX'
+
+/** An upload whose name ends like this stays where it is until the shell ends. All others are soon moved to their places. */
+export const lastingSuffix = '.lasting'
+
 const lists = listTemplate.replace(/X+$/, '*')
 
 /**

@@ -4,7 +4,7 @@ import type { Channel, ChannelEnd } from './channel.js'
 import { type BodyCache, renderFrame, renderPrelude } from './frame.js'
 import { type HostLock, whyUnlocked } from './host-lock.js'
 import { type Job, killedOutcome, newJob, type SessionOutcome } from './job.js'
-import { renderParts } from './leftovers.js'
+import { lastingSuffix, renderParts } from './leftovers.js'
 import type { LockHolder } from './lock-holder.js'
 import { type Marker, markerReader } from './markers.js'
 import { onAbort } from './on-abort.js'
@@ -146,8 +146,8 @@ export class Session {
   /** The shell removes this file when it ends, however that comes about: a lost connection included. */
   removeAtEnd(path: string): void {
     this.#parts.add(path)
-    const [oldest] = this.#parts
-    if (this.#parts.size > maxParts) this.#parts.delete(oldest!)
+    const passing = [...this.#parts].filter((part) => !part.endsWith(lastingSuffix))
+    if (passing.length > maxParts) this.#parts.delete(passing[0]!)
     this.#channel.stdin.write(renderParts(this.#parts))
   }
 

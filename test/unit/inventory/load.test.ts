@@ -76,7 +76,7 @@ describe('mistakes', () => {
     ['a: {hosts: {h: , h: }}\n', '~1:18 the key "h" occurs twice in this mapping'],
     [
       'plugin: aws_ec2\nregions: []\n',
-      '1:1 this file configures the inventory plugin aws_ec2, which tsplay cannot run',
+      '1:1 this file configures the inventory plugin aws_ec2, which is not installed',
     ],
     [
       'a: {children: {b: {children: {c: {children: {a: }}}}}}\n',

@@ -1,7 +1,9 @@
 import { didYouMean } from '../../../errors.js'
+import type { JinjaPlugins } from '../../plugins.js'
 import type { Definition, Host } from '../library/define.js'
 import { filters } from '../library/filters.js'
 import { tests } from '../library/tests.js'
+import { inPython } from '../values/plugin-errors.js'
 import { defined, Missing, truth, Undefined, ValueError } from '../values/values.js'
 import type { Frame, Options } from './frame.js'
 
@@ -30,17 +32,18 @@ export function callTest(
   return truth(call(frame, tests, 'test', name, value, positional, named))
 }
 
-export function missingFunction(kind: 'filter' | 'test', name: string): ValueError {
+export function missingFunction(kind: 'filter' | 'test', name: string, plugins?: JinjaPlugins): ValueError {
   const meant = didYouMean(shortName(name), (kind === 'filter' ? filters : tests).keys())
-  return new ValueError(`unknown ${kind} ${name}`, meant && `did you mean ${meant}?`)
+  return new ValueError(`unknown ${kind} ${name}`, meant ? `did you mean ${meant}?` : plugins?.remedy(name))
 }
 
 /** `default`, `is defined` and their like. */
 export const takesUndefined = (kind: 'filter' | 'test', name: string): boolean =>
   (kind === 'filter' ? filters : tests).get(shortName(name))?.takesUndefined === true
 
-export const hasFunction = (kind: 'filter' | 'test', name: string): boolean =>
-  (kind === 'filter' ? filters : tests).has(shortName(name))
+/** With `plugins`, a name that tsplay lacks starts Python. */
+export const hasFunction = (kind: 'filter' | 'test', name: string, plugins?: JinjaPlugins): boolean =>
+  (kind === 'filter' ? filters : tests).has(shortName(name)) || (plugins?.has(kind, name) ?? false)
 
 function call(
   frame: Frame,
@@ -52,8 +55,7 @@ function call(
   named: Options,
 ): unknown {
   const short = table.has(name) ? name : shortName(name)
-  const definition = table.get(short)
-  if (!definition) throw missingFunction(kind, name)
+  const definition = table.get(short) ?? pluginOf(frame, kind, name)
   if (!definition.takesUndefined) {
     // An error only where it is used: `ternary` may drop it.
     if (kind === 'filter' && value instanceof Undefined && !(value instanceof Missing)) return value
@@ -61,6 +63,18 @@ function call(
   }
   frame.context.beforeCall?.(kind, short)
   return definition.call(value, positional, named, new FrameHost(frame), name)
+}
+
+/** @throws ValueError if the user's Ansible does not have it either */
+function pluginOf({ context }: Frame, kind: 'filter' | 'test', name: string): Definition {
+  const plugins = context.plugins?.()
+  if (!plugins || !hasFunction(kind, name, plugins)) throw missingFunction(kind, name, plugins)
+  return {
+    takesUndefined: false,
+    parameters: [],
+    call: (value, positional, named) =>
+      inPython(kind, name, () => plugins.call(kind, name, value, positional, named)),
+  }
 }
 
 /** What filters such as `map` and `from_yaml` ask of their surroundings. */

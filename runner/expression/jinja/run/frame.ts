@@ -1,3 +1,4 @@
+import type { JinjaPlugins } from '../../plugins.js'
 import type { CallKind } from '../../purity.js'
 import type { Controller } from '../library/define.js'
 import { ValueError } from '../values/values.js'
@@ -6,8 +7,8 @@ export type Options = Readonly<Record<string, unknown>>
 
 /** A lookup plugin: terms and options in, a list out. */
 export interface Lookup {
-  /** All other options are refused. */
-  readonly options: readonly string[]
+  /** All other options are refused. Absent where the lookup checks them itself. */
+  readonly options?: readonly string[]
   run(terms: readonly unknown[], options: Options): readonly unknown[]
 }
 
@@ -19,6 +20,8 @@ export interface Context {
   /** The text must contain no values: the task may have `no_log`. */
   warn?(text: string): void
   lookup?(name: string): Lookup | undefined
+  /** Call it only for a name that tsplay lacks. @throws if Python must not run now */
+  plugins?(): JinjaPlugins | undefined
   /** The text of a template that is included or imported. */
   readTemplate?(name: string): string | undefined
   /** Renders a text that stands in a template: `lookup('url', 'https://{{ host }}/')`. */

@@ -13,7 +13,6 @@ import {
   Undefined,
   ValueError,
 } from '../values/values.js'
-import { shortName } from './call.js'
 import type { Frame } from './frame.js'
 
 const maxRange = 1_000_000
@@ -65,12 +64,12 @@ function now(positional: readonly unknown[], named: Readonly<Record<string, unkn
 function lookupFunction(frame: Frame, isQuery: boolean): Callable {
   return ([plugin, ...terms], { wantlist = false, errors = 'strict', ...options }) => {
     const name = toText(plugin)
-    const find = frame.context.lookup?.(shortName(name))
-    if (!find) return fail(`unknown lookup ${name}`)
+    const find = frame.context.lookup?.(name)
+    if (!find) throw new ValueError(`unknown lookup ${name}`, frame.context.plugins?.()?.remedy(name))
     if (!['strict', 'warn', 'ignore'].includes(toText(errors)))
       fail('lookup: errors must be one of strict, warn, ignore')
     // Outside of `attempt`: an unsupported option must not become an empty result.
-    checkOptions(`the lookup ${name}`, options, find.options)
+    if (find.options) checkOptions(`the lookup ${name}`, options, find.options)
     const items = attempt(() => find.run(terms, options), errors !== 'strict')
     if (!items && errors === 'warn')
       frame.context.warn?.(`the lookup ${name} failed; errors='strict' shows why`)

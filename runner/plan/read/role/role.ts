@@ -33,6 +33,7 @@ export function readRole(
 ): Role | undefined {
   const path = findRole(name, span, near, reader)
   if (!path) return undefined
+  reader.python.ansible.addFolder(path, 'role')
   const key = JSON.stringify([path, from.vars_from, from.defaults_from])
   const { specs, defaults, ...shared } = reader.roles.get(key) ?? readShared(key, path, span, reader, from)
   const ownName = name.includes('/') ? basename(name) : name
@@ -49,7 +50,7 @@ export function readRole(
   }
 }
 
-/** What a role says of itself; `galaxy_info` and `collections` are for others than who runs it. */
+/** What a role says of itself; `galaxy_info` is for Ansible Galaxy, and `collections` for the search of Python modules. */
 export const metaFields = ['dependencies', 'allow_duplicates', 'argument_specs', 'galaxy_info', 'collections']
 
 function readShared(key: string, path: string, span: Span, outer: Reader, from: RoleFiles): SharedParts {

@@ -1,0 +1,29 @@
+import { allTasks } from '../plan/check/index.js'
+import type { Plan, Task } from '../plan/plays.js'
+import type { Python } from '../python/index.js'
+import { isPythonModule } from '../python/modules.js'
+import { formatPosition, type Span } from '../source.js'
+
+/** The places of the tasks that run through Python, by module. A task that is read twice counts once. */
+export function pythonTasks(tasks: readonly Task[]): Map<string, Span[]> {
+  const found = new Map<string, Map<string, Span>>()
+  for (const { action, span } of tasks) {
+    if (!isPythonModule(action.module)) continue
+    const { name, lacking } = action.module.python
+    const title = lacking.length > 0 ? `${name}, for ${lacking.join(', ')}` : name
+    found.set(title, (found.get(title) ?? new Map()).set(formatPosition(span), span))
+  }
+  return new Map([...found].map(([title, spans]) => [title, [...spans.values()]]))
+}
+
+/** `site.yml:3:7 and 2 more` */
+export const placesText = ([first, ...others]: readonly Span[]): string =>
+  `${first ? formatPosition(first) : ''}${others.length > 0 ? ` and ${others.length} more` : ''}`
+
+/** What is said before a run that has Python modules; nothing for any other. */
+export function pythonNotice(plan: Plan, python: Python): string[] {
+  const found = python.modules.isUsed ? [...pythonTasks(plan.plays.flatMap(allTasks))] : []
+  if (found.length === 0) return []
+  const head = `these tasks run through ansible-core ${python.ansible.installation.version}, and need Python on their hosts:`
+  return [[head, ...found.map(([title, spans]) => `  ${title} (${placesText(spans)})`)].join('\n')]
+}

@@ -1,0 +1,61 @@
+import type { Scope } from '../../expression/compiled.js'
+import { moduleFactName } from '../../expression/jinja/module-facts.js'
+import { localNames } from '../../inventory/inventory.js'
+import { callModule } from '../../python/call.js'
+import type { PythonModule } from '../../python/modules.js'
+import { openHost, scopeOfTarget } from './connect.js'
+import type { Effective } from './keywords.js'
+import type { ItemOutcome, TaskRun } from './task-run.js'
+import { UnknownError } from './unknown.js'
+
+/**
+ * One item of a task with a Python module. Such a module probes and applies in one call, and predicts by itself in check mode.
+ * @throws ModuleFailure, HostError, ConnectError, EvaluationError, UnknownError
+ */
+export async function runPython(
+  context: TaskRun,
+  module: PythonModule,
+  args: unknown,
+  scope: Scope,
+  effective: Effective,
+): Promise<Omit<ItemOutcome, 'label' | 'effective'>> {
+  const { run, title } = context
+  run.trial?.refuse()
+  const host = await openHost(context, scope, effective, true)
+  const interpreter = scopeOfTarget(context, scope, host.name).lookup('ansible_python_interpreter')?.value
+  const { checkMode, diff, noLog } = effective
+  const { status, fields, differences, warnings, facts } = await callModule(
+    module,
+    host,
+    args as Record<string, unknown>,
+    {
+      checkMode,
+      diff,
+      noLog,
+      interpreter: typeof interpreter === 'string' ? interpreter : undefined,
+      isController: localNames.has(host.name) && !run.inventory.current.hosts.has(host.name),
+      store: run.store,
+      hide: (secrets) => run.redactor.add(secrets),
+    },
+  )
+  if (run.options.check && status === 'skipped' && /does not support check mode/.test(String(fields.msg)))
+    throw new UnknownError(title, `${module.python.name} has no check mode`)
+  if (checkMode && status === 'changed') context.host.planned.push({ task: title, provides: ['*'] })
+  for (const text of noLog ? [] : warnings)
+    run.emit({ type: 'message', level: 'warning', text: `${host.name}: ${module.name}: ${text}` })
+  return {
+    status,
+    message: status === 'failed' || status === 'skipped' ? messageOf(fields.msg, status) : undefined,
+    summary: [],
+    differences,
+    result: fields,
+    // Also without `changed`: what was probed for later tasks must not rely on the word of foreign code.
+    applied: !checkMode,
+    facts:
+      facts &&
+      Object.fromEntries(Object.entries(facts).map(([name, value]) => [moduleFactName(name), value])),
+  }
+}
+
+const messageOf = (said: unknown, status: string): string =>
+  typeof said === 'string' ? said : (JSON.stringify(said) ?? `the module says that it ${status}`)

@@ -1,0 +1,13 @@
+import { PluginError, type PluginKind } from '../../plugins.js'
+import { ValueError } from './values.js'
+
+/** Calls into Python; its failure becomes an error of the template. */
+export function inPython<T>(kind: PluginKind, name: string, call: () => T): T {
+  try {
+    return call()
+  } catch (error) {
+    throw error instanceof PluginError
+      ? new ValueError(`the ${kind} ${name} failed: ${error.message}`, error.hint)
+      : error
+  }
+}

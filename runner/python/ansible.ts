@@ -1,0 +1,127 @@
+import { dirname, resolve } from 'node:path'
+import { PluginError } from '../expression/plugins.js'
+import { shippedFolder } from '../library/shipped-folder.js'
+import { diskFiles, type Files } from '../syntax/files.js'
+import { findAnsible, interpreterOf } from './find.js'
+import { fromJson, toJson } from './json.js'
+import { LineProcess } from './process.js'
+
+export interface AnsibleOptions {
+  readonly cwd: string
+  readonly files: Files
+  readonly collectionPaths?: readonly string[] | undefined
+}
+
+/** The user's ansible-core, and its settings for the Python of hosts. */
+interface Installation {
+  readonly version: string
+  /** `interpreter_python`: a path, or `auto…`. */
+  readonly interpreter: string
+  readonly candidates: readonly string[]
+}
+
+/** What a plugin may ask while it runs. */
+type Questions = Readonly<Record<string, (argument: string) => unknown>>
+
+interface Reply {
+  readonly value?: unknown
+  readonly error?: string
+  readonly question?: string
+  readonly argument: string
+}
+
+/** The Python programs ship as source, next to this file. */
+export const programPath = (name: 'controller.py' | 'host.py'): string =>
+  resolve(dirname(shippedFolder('roles', diskFiles())), 'runner/python', name)
+
+export const installAnsible =
+  'install ansible-core on the controller, for example with: pipx install --include-deps ansible'
+
+/** The user's ansible-core for one run. Nothing is searched or started before the first request. */
+export class Ansible {
+  readonly #folders = new Set<string>()
+  readonly #playbookDirs = new Set<string>()
+  #program: { readonly path: string | undefined } | undefined
+  #interpreter: string | undefined
+  #running: { process: LineProcess; installation?: Installation; folders: number } | undefined
+
+  constructor(readonly options: AnsibleOptions) {}
+
+  get isInstalled(): boolean {
+    this.#program ??= { path: findAnsible(process.env) }
+    return this.#program.path !== undefined
+  }
+
+  /** The Python of the controller. @throws PluginError */
+  get interpreter(): string {
+    if (!this.isInstalled) throw new PluginError('ansible-playbook is not in PATH', installAnsible)
+    this.#interpreter ??= interpreterOf(this.#program!.path!)
+    return this.#interpreter
+  }
+
+  /** @throws PluginError */
+  get installation(): Installation {
+    return this.#start().installation!
+  }
+
+  /** Grows when plugins may have been added: what was not found before may be found now. */
+  get generation(): number {
+    return this.#folders.size
+  }
+
+  /** The directory of a playbook or role, which may have `library`, `filter_plugins` and so on. */
+  addFolder(folder: string, kind: 'playbook' | 'role'): void {
+    this.#folders.add(folder)
+    if (kind === 'playbook') this.#playbookDirs.add(folder)
+  }
+
+  /** Calls a function of controller.py. @throws PluginError, and what the answer to a question throws */
+  request<T>(name: string, values: object, questions: Questions = {}): T {
+    const running = this.#start()
+    const folders = [...this.#folders].slice(running.folders)
+    running.folders = this.#folders.size
+    if (folders.length > 0) this.#exchange(running.process, 'add_folders', { folders })
+    return this.#exchange(running.process, name, values, questions) as T
+  }
+
+  close(): void {
+    this.#running?.process.close()
+    this.#running = undefined
+  }
+
+  #start() {
+    if (this.#running?.process.isOpen && this.#running.installation) return this.#running
+    this.close()
+    const { cwd, collectionPaths = [] } = this.options
+    const process = new LineProcess(this.interpreter, [programPath('controller.py')], cwd)
+    this.#running = { process, folders: 0 }
+    const paths = { collection_paths: collectionPaths, playbook_dirs: [...this.#playbookDirs, cwd] }
+    this.#running.installation = this.#exchange(process, 'start', paths) as Installation
+    return this.#running
+  }
+
+  #exchange(process: LineProcess, request: string, values: object, questions: Questions = {}): unknown {
+    const all: Questions = { ...questions, decrypt: (text) => this.#decrypt(text) }
+    // The plugin gets no answer then, and ends in its own way. The first error is the cause.
+    const errors: unknown[] = []
+    let line = toJson({ request, with: values })
+    for (;;) {
+      const { value, error, question, argument } = fromJson(process.exchange(line)) as Reply
+      if (question === undefined) {
+        if (errors.length > 0) throw errors[0]
+        if (error !== undefined) throw new PluginError(error)
+        return value
+      }
+      try {
+        line = toJson({ value: all[question]?.(argument) })
+      } catch (problem) {
+        errors.push(problem)
+        line = '{}'
+      }
+    }
+  }
+
+  #decrypt(text: string): string | undefined {
+    return this.options.files.openVaulted?.('a value that a plugin reads', text).toString('base64')
+  }
+}

@@ -1,0 +1,131 @@
+import { randomBytes } from 'node:crypto'
+import { readFileSync } from 'node:fs'
+import { booleanOf } from '../expression/booleans.js'
+import { PluginError } from '../expression/plugins.js'
+import { type ApplyHost, type Completed, ModuleFailure } from '../modules/kit/module.js'
+import type { RunStore } from '../modules/kit/run-store.js'
+import { shellScript } from '../modules/kit/script.js'
+import { lastingSuffix } from '../transport/session/leftovers.js'
+import { actionProblem } from './actions.js'
+import { programPath } from './ansible.js'
+import { toJson } from './json.js'
+import type { PythonModule } from './modules.js'
+import { type ModuleResult, readResult } from './result.js'
+
+/** How a task calls its module. */
+export interface CallOptions {
+  readonly checkMode: boolean
+  readonly diff: boolean
+  readonly noLog: boolean
+  /** `ansible_python_interpreter` of the host. */
+  readonly interpreter: string | undefined
+  /** The host is `localhost`, and not in the inventory: Ansible uses its own Python there. */
+  readonly isController: boolean
+  readonly store: RunStore
+  /** Receives the values of the arguments that the module declares `no_log`. */
+  readonly hide: (secrets: readonly unknown[]) => void
+}
+
+const runScript = shellScript(
+  'python-module',
+  'apply',
+  ['interpreter', 'candidates', 'program', 'archive', 'entry'],
+  `set -f
+for candidate in $candidates; do
+  [ -n "$interpreter" ] || ! command -v "$candidate" >/dev/null 2>&1 || interpreter=$candidate
+done
+if ! command -v "\${interpreter%% *}" >/dev/null 2>&1; then
+  printf 'tsplay: no python'
+  exit 0
+fi
+# shellcheck disable=SC2086 # may be several words: /usr/bin/env python3
+$interpreter -c "$program" "$archive" "$entry"`,
+)
+
+interface Packed {
+  /** A zip of the module and its imports, in base64. */
+  readonly archive: string
+  readonly entry: string
+}
+
+const createState = () => ({
+  program: readFileSync(programPath('host.py'), 'utf8'),
+  packed: new Map<string, Packed>(),
+  /** Where a module is on a host, by host, user and module. */
+  sent: new Map<string, Promise<string>>(),
+})
+
+/** Runs a module once. Its code is sent once for each host and user, and goes with the connection. @throws ModuleFailure, HostError */
+export async function callModule(
+  { python }: PythonModule,
+  host: ApplyHost,
+  args: Readonly<Record<string, unknown>>,
+  options: CallOptions,
+): Promise<ModuleResult> {
+  const { ansible, name, path } = python
+  const given = Object.keys(args).filter((key) => key !== 'remote_src' || booleanOf(args[key]))
+  const problem = python.hasAction && actionProblem(name, given)
+  if (problem) throw new ModuleFailure(problem)
+  const state = options.store.get(createState)
+  const { installation, packed } = prepare(python, state.packed)
+  const named = options.interpreter ?? (options.isController ? ansible.interpreter : installation.interpreter)
+  const interpreter = named.startsWith('auto') ? '' : named
+  const values = {
+    interpreter,
+    candidates: installation.candidates.join(' '),
+    program: state.program,
+    entry: packed.entry,
+  }
+  const stdin = toJson({
+    ANSIBLE_MODULE_ARGS: { ...args, ...internalArguments(name, installation.version, options) },
+  })
+  const key = JSON.stringify([host.name, host.user, path])
+  const run = async (): Promise<Completed> => {
+    const sent = state.sent.get(key) ?? send(host, packed)
+    state.sent.set(key, sent)
+    sent.catch(() => state.sent.delete(key))
+    return host.run(runScript({ ...values, archive: await sent }, { stdin }))
+  }
+  let completed = await run()
+  if (says(completed, 'no archive')) {
+    state.sent.delete(key)
+    completed = await run()
+  }
+  if (says(completed, 'no python'))
+    throw new ModuleFailure(
+      `${name} is a Python module, and ${host.name} has no ${interpreter || 'Python 3'}`,
+      {},
+      'install python3 in an earlier task (`package` needs no Python), or set ansible_python_interpreter',
+    )
+  return readResult(name, completed, options.hide)
+}
+
+const says = ({ stdout }: Completed, text: string): boolean => stdout.equals(Buffer.from(`tsplay: ${text}`))
+
+function prepare({ ansible, name, path }: PythonModule['python'], known: Map<string, Packed>) {
+  try {
+    const packed = known.get(path) ?? ansible.request<Packed>('pack_module', { name, path })
+    known.set(path, packed)
+    return { packed, installation: ansible.installation }
+  } catch (error) {
+    if (!(error instanceof PluginError)) throw error
+    throw new ModuleFailure(`Ansible cannot load ${name}: ${error.message}`, {}, error.hint)
+  }
+}
+
+/** The user who runs the module writes the file, so an unprivileged one can read it, and nobody else. */
+async function send(host: ApplyHost, { archive }: Packed): Promise<string> {
+  const path = `/tmp/.tsplay.${randomBytes(12).toString('hex')}${lastingSuffix}`
+  await host.upload(Buffer.from(archive, 'base64'), path)
+  return path
+}
+
+const internalArguments = (name: string, version: string, { checkMode, diff, noLog }: CallOptions) => ({
+  _ansible_check_mode: checkMode,
+  _ansible_diff: diff,
+  _ansible_no_log: noLog,
+  _ansible_module_name: name,
+  _ansible_version: version,
+  // The module makes a private directory there if it needs one. A become user may have no home.
+  _ansible_remote_tmp: '/tmp',
+})

@@ -1,0 +1,35 @@
+import { spawnSync } from 'node:child_process'
+import { accessSync, constants, readFileSync, statSync } from 'node:fs'
+import { delimiter, resolve } from 'node:path'
+import { PluginError } from '../expression/plugins.js'
+
+/** The user's `ansible-playbook`: the one that TSPLAY_ANSIBLE_PLAYBOOK names, or the first in PATH. `none` turns Python off. */
+export function findAnsible({
+  TSPLAY_ANSIBLE_PLAYBOOK: named,
+  PATH = '',
+}: NodeJS.ProcessEnv): string | undefined {
+  if (named) return named === 'none' ? undefined : resolve(named)
+  const folders = PATH.split(delimiter).filter(Boolean)
+  return folders.map((folder) => resolve(folder, 'ansible-playbook')).find(isProgram)
+}
+
+function isProgram(path: string): boolean {
+  try {
+    accessSync(path, constants.X_OK)
+    return statSync(path).isFile()
+  } catch {
+    return false
+  }
+}
+
+/** The Python that has this Ansible. A wrapper, such as a shim of pyenv, is asked for it. @throws PluginError */
+export function interpreterOf(program: string): string {
+  const hint = 'set TSPLAY_ANSIBLE_PLAYBOOK to the path of a working ansible-playbook'
+  if (!isProgram(program)) throw new PluginError(`${program} is not a program`, hint)
+  const named = /^#!\s*(\/\S*\/python[\d.]*)\s/.exec(readFileSync(program, 'latin1'))?.[1]
+  if (named) return named
+  const { stdout } = spawnSync(program, ['--version'], { encoding: 'utf8', timeout: 60_000 })
+  const said = /python version = .*\((\/.*)\)$/m.exec(stdout ?? '')?.[1]
+  if (said) return said
+  throw new PluginError(`${program} --version does not name its Python`, hint)
+}

@@ -1,0 +1,32 @@
+import type { JinjaPlugins } from '../expression/plugins.js'
+import type { InventoryPlugins } from '../inventory/plugin-source.js'
+import { Ansible, type AnsibleOptions } from './ansible.js'
+import { PythonModules } from './modules.js'
+import { inventoryPlugins, jinjaPlugins } from './plugins.js'
+
+export interface PythonOptions extends AnsibleOptions {
+  readonly hasVarsPlugins?: boolean | undefined
+}
+
+/** What the user's Ansible adds to one run. Python starts when one of these first needs it. */
+export interface Python {
+  readonly ansible: Ansible
+  readonly modules: PythonModules
+  readonly jinja: JinjaPlugins
+  readonly inventory: InventoryPlugins
+  /** The inventory and vars plugins that have run. */
+  readonly sources: ReadonlySet<string>
+}
+
+export function createPython(options: PythonOptions): Python {
+  const ansible = new Ansible(options)
+  const modules = new PythonModules(ansible)
+  const sources = new Set<string>()
+  return {
+    ansible,
+    modules,
+    jinja: jinjaPlugins(ansible, () => modules.isUsed),
+    inventory: inventoryPlugins(ansible, options.hasVarsPlugins ?? false, sources),
+    sources,
+  }
+}

@@ -1,0 +1,21 @@
+import { Float } from '../expression/float.js'
+import { defined } from '../expression/jinja/values/values.js'
+import { Secret } from '../secrets/secret.js'
+
+/** JSON for Python: secrets in clear, `8.0` as a float, and without what is omitted. @throws UndefinedError */
+export function toJson(value: unknown): string {
+  const isThere = (each: unknown): boolean => each !== undefined && typeof each !== 'symbol'
+  if (defined(value) instanceof Float) return String(value)
+  if (value instanceof Secret) return JSON.stringify(value.reveal())
+  if (Buffer.isBuffer(value)) return JSON.stringify(value.toString('utf8'))
+  if (Array.isArray(value)) return `[${value.filter(isThere).map(toJson).join(',')}]`
+  if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null'
+  const entries = Object.entries(value).filter(([, inner]) => isThere(inner))
+  return `{${entries.map(([key, inner]) => `${JSON.stringify(key)}:${toJson(inner)}`).join(',')}}`
+}
+
+/** What controller.py wrote. */
+export const fromJson = (text: string): unknown =>
+  JSON.parse(text, (_, value) =>
+    typeof value?.__tsplay_float === 'number' ? new Float(value.__tsplay_float) : value,
+  )

@@ -1,0 +1,114 @@
+import { z } from 'zod'
+import { PluginError } from '../expression/plugins.js'
+import type { AnyModule } from '../modules/kit/module.js'
+import { actionProblem } from './actions.js'
+import type { Ansible } from './ansible.js'
+import { remedyFor } from './plugins.js'
+
+/** A module of Ansible's in the place of one of ours. The engine does not probe and apply it: it calls it once (call.ts). */
+export interface PythonModule extends AnyModule {
+  readonly python: {
+    readonly ansible: Ansible
+    /** Its full name in Ansible. */
+    readonly name: string
+    readonly path: string
+    readonly hasAction: boolean
+    /** The arguments that the native module of this name lacks. */
+    readonly lacking: readonly string[]
+  }
+}
+
+export const isPythonModule = (module: object): module is PythonModule => 'python' in module
+
+/** Where a task stands, which decides what a short name means. */
+export interface Search {
+  readonly collections: readonly string[]
+  readonly role: string | undefined
+}
+
+/** Why Python cannot run a task either. */
+export interface Refusal {
+  /** Absent if Ansible has no such module or argument. */
+  readonly reason?: string
+  readonly hint: string | undefined
+}
+
+/** The answer of find_module. */
+interface Found {
+  readonly name: string
+  readonly hasAction: boolean
+  readonly path?: string
+  readonly usesModuleUtils?: boolean
+  readonly options?: readonly string[]
+}
+
+const anyArguments = z.looseObject({})
+
+const neverCalled = (): never => {
+  throw new Error('a Python module has no probe and no apply')
+}
+
+/** Finds modules as Ansible does: in `library`, in collections, and by its redirects. */
+export class PythonModules {
+  readonly #found = new Map<string, Found>()
+  isUsed = false
+
+  constructor(private readonly ansible: Ansible) {}
+
+  /**
+   * @param given the names of the task's arguments, as far as they are known
+   * @param native our module of this name, and those of the arguments that it lacks
+   */
+  find(
+    name: string,
+    search: Search,
+    given: readonly string[],
+    native?: { readonly module: AnyModule; readonly lacking: readonly string[] },
+  ): PythonModule | Refusal {
+    const { ansible } = this
+    if (!ansible.isInstalled) return { hint: remedyFor(ansible, name) }
+    try {
+      const found = this.#lookUp(name, search, native !== undefined)
+      const { path, hasAction, options = [] } = found
+      const lacking = native?.lacking ?? []
+      if (path === undefined && !hasAction) return { hint: remedyFor(ansible, found.name) }
+      if (lacking.some((key) => !options.includes(key))) return { hint: undefined }
+      const problem = hasAction ? actionProblem(found.name, given) : undefined
+      if (problem || path === undefined) return { reason: problem ?? 'it has no module', hint: replaceIt }
+      if (!found.usesModuleUtils)
+        return { reason: `${path} does not use AnsibleModule`, hint: 'run it with `script`' }
+      this.isUsed = true
+      return {
+        // The native name keeps `module_defaults` in effect.
+        name: native?.module.name ?? found.name,
+        doc: { summary: path, examples: [] },
+        args: anyArguments,
+        ...(native?.module.freeForm && { freeForm: native.module.freeForm }),
+        probeHasEffects: true,
+        probe: neverCalled,
+        diff: (_args) => neverCalled(),
+        apply: neverCalled,
+        python: { ansible, name: found.name, path, hasAction, lacking },
+      }
+    } catch (error) {
+      if (!(error instanceof PluginError)) throw error
+      return { reason: `Ansible cannot load it: ${error.message}`, hint: error.hint }
+    }
+  }
+
+  /** The name that `module_defaults` has for a module. */
+  nameOf(name: string): string | undefined {
+    const found = name.includes('/') ? undefined : this.find(name, { collections: [], role: undefined }, [])
+    return found && isPythonModule(found) ? found.name : undefined
+  }
+
+  #lookUp(name: string, { collections, role }: Search, withOptions: boolean): Found {
+    const request = { name, collections, role: role ?? null, with_options: withOptions }
+    const key = JSON.stringify([request, this.ansible.generation])
+    const found = this.#found.get(key) ?? this.ansible.request<Found>('find_module', request)
+    this.#found.set(key, found)
+    return found
+  }
+}
+
+const replaceIt = 'replace the task with other modules, or run this playbook with Ansible'

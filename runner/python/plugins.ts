@@ -1,0 +1,74 @@
+import { type JinjaPlugins, PluginError } from '../expression/plugins.js'
+import type { InventoryPlugins } from '../inventory/plugin-source.js'
+import { type Ansible, installAnsible } from './ansible.js'
+
+/** What to install for a module or plugin that was not found. */
+export function remedyFor(ansible: Ansible, name: string): string | undefined {
+  const collection = /^(?!ansible\.(?:builtin|legacy)\.)(\w+\.\w+)\.\w/.exec(name)?.[1]
+  if (!ansible.isInstalled) return `if Ansible has it, ${installAnsible}`
+  return (
+    collection &&
+    `install or update its collection: ansible-galaxy collection install --upgrade ${collection}`
+  )
+}
+
+export function jinjaPlugins(ansible: Ansible, hasModules: () => boolean): JinjaPlugins {
+  const found = new Set<string>()
+  const failures = new Map<string, string>()
+  return {
+    has(kind, name) {
+      const key = `${kind} ${name}`
+      try {
+        if (!found.has(key) && ansible.isInstalled && ansible.request('has_plugin', { kind, name }))
+          found.add(key)
+      } catch (error) {
+        if (!(error instanceof PluginError)) throw error
+        failures.set(name, `Ansible cannot load it: ${error.message}`)
+      }
+      return found.has(key)
+    },
+    remedy: (name) => failures.get(name) ?? remedyFor(ansible, name),
+    call: (kind, name, value, positional, named) =>
+      ansible.request('call_function', { kind, name, value: value ?? null, positional, named }),
+    lookup: (name, terms, options, { folders, variable, names }) =>
+      ansible.request(
+        'call_lookup',
+        { name, terms, options, folders },
+        {
+          variable: (key) => [variable(key)].flatMap((known) => (known ? [known.value] : [])),
+          names: () => [...names()],
+        },
+      ),
+    interpreter: () => (ansible.isInstalled ? ansible.interpreter : undefined),
+    hasModules,
+  }
+}
+
+/** @param hasVarsPlugins Ansible's settings name vars plugins */
+export function inventoryPlugins(
+  ansible: Ansible,
+  hasVarsPlugins: boolean,
+  used: Set<string>,
+): InventoryPlugins {
+  return {
+    hasVarsPlugins,
+    read(source) {
+      const answer = ansible.isInstalled
+        ? ansible.request<Record<string, unknown> | null>('read_inventory', source)
+        : null
+      if (answer) used.add(`inventory plugin ${source.name}`)
+      return answer ?? undefined
+    },
+    variables(folder, hosts, groups, pluginFolders) {
+      for (const each of pluginFolders) ansible.addFolder(each, 'role')
+      const answer = ansible.request<ReturnType<InventoryPlugins['variables']>>('read_variables', {
+        folder,
+        hosts,
+        groups,
+      })
+      used.add('vars plugins')
+      return answer
+    },
+    remedy: (name) => remedyFor(ansible, name),
+  }
+}

@@ -1,0 +1,90 @@
+import type { Difference } from '../events.js'
+import { isMapping, type Mapping } from '../expression/jinja/values/values.js'
+import { type Completed, ModuleFailure, type ResultFields } from '../modules/kit/module.js'
+
+/** What a Python module has said. */
+export interface ModuleResult {
+  readonly status: 'ok' | 'changed' | 'skipped' | 'failed'
+  /** As Ansible registers them. */
+  readonly fields: ResultFields
+  readonly differences: readonly Difference[]
+  readonly warnings: readonly string[]
+  readonly facts: Mapping | undefined
+}
+
+const secretsLine = /\ntsplay: secrets (.*)\n/
+
+/** Fields for Ansible's engine. `invocation` repeats the arguments. */
+const isInternal = (key: string): boolean =>
+  key.startsWith('_ansible_') || ['invocation', 'exception', 'deprecations', 'warnings'].includes(key)
+
+/** @throws ModuleFailure if the module printed no result */
+export function readResult(
+  name: string,
+  completed: Completed,
+  hide: (secrets: readonly unknown[]) => void,
+): ModuleResult {
+  const printed = completed.stdout.toString('utf8')
+  hide([parse(secretsLine.exec(printed)?.[1])].flat())
+  const stdout = printed.replace(secretsLine, '')
+  const result = parse(/^\{.*\}(?=\s*$)/ms.exec(stdout)?.[0]) ?? parse(stdout.match(/^\{.*\}$/gm)?.at(-1))
+  if (!isMapping(result)) throw noResult(name, stdout, completed)
+  const warnings = [result.warnings ?? []].flat().map(warningText)
+  const fields = {
+    ...Object.fromEntries(Object.entries(result).filter(([key]) => !isInternal(key))),
+    ...linesOf(result, 'stdout'),
+    ...linesOf(result, 'stderr'),
+    ...(warnings.length > 0 && { warnings }),
+  }
+  const failed = result.failed ?? ![undefined, 0, '0'].includes(result.rc as number)
+  return {
+    status: failed ? 'failed' : result.skipped ? 'skipped' : result.changed ? 'changed' : 'ok',
+    fields,
+    differences: [result.diff]
+      .flat()
+      .filter(isMapping)
+      .flatMap((diff) => differenceOf(name, diff)),
+    warnings,
+    facts: !failed && isMapping(result.ansible_facts) ? result.ansible_facts : undefined,
+  }
+}
+
+function parse(text: string | undefined): unknown {
+  try {
+    return text === undefined ? undefined : JSON.parse(text)
+  } catch {
+    return undefined
+  }
+}
+
+function noResult(name: string, stdout: string, { code, stderr, truncated }: Completed): ModuleFailure {
+  if (truncated) return new ModuleFailure(`the result of ${name} is too large`)
+  const complaint = stderr.toString('utf8').trim()
+  const cause = complaint.split('\n').at(-1) || `exit code ${code}`
+  return new ModuleFailure(`${name} ended without a result: ${cause}`, {
+    rc: code,
+    module_stdout: stdout,
+    module_stderr: complaint,
+  })
+}
+
+/** Since ansible-core 2.19 a warning is an object. */
+const warningText = (warning: unknown): string =>
+  String(isMapping(warning) && isMapping(warning.event) ? warning.event.msg : warning)
+
+function linesOf(result: Mapping, stream: 'stdout' | 'stderr'): ResultFields {
+  const text = result[stream]
+  if (typeof text !== 'string' || `${stream}_lines` in result) return {}
+  return { [`${stream}_lines`]: text === '' ? [] : text.replace(/\r?\n$/, '').split(/\r\n|[\r\n]/) }
+}
+
+function differenceOf(name: string, diff: Mapping): Difference[] {
+  const text = (value: unknown): string =>
+    typeof value === 'string'
+      ? value
+      : value === undefined || value === null
+        ? ''
+        : `${JSON.stringify(value, null, 2)}\n`
+  const [before, after] = [text(diff.before), text(diff.after ?? diff.prepared)]
+  return before === after ? [] : [{ subject: String(diff.after_header ?? name), before, after }]
+}

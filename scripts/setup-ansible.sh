@@ -1,0 +1,26 @@
+#!/bin/sh
+# Installs ansible-core and four collections from PyPI into .lab-ansible/, for the tests of Python modules and plugins.
+set -eu
+cd "$(dirname "$0")/.."
+
+if cmp -s scripts/setup-ansible.sh .lab-ansible/installed; then exit 0; fi
+rm -rf .lab-ansible
+if ! python3 -c 'import sys; sys.exit(sys.version_info < (3, 11))' || ! python3 -m venv .lab-ansible; then
+  echo 'missing: Python 3.11 or newer with venv (Debian: python3-venv), which runs ansible-core' >&2
+  exit 1
+fi
+
+python=.lab-ansible/bin/python
+export PIP_DISABLE_PIP_VERSION_CHECK=1
+"$python" -m pip install --quiet ansible-core==2.19.15
+# The package ansible has ninety collections; unpacking all of them would take longer than the tests.
+"$python" -m pip download --quiet --no-deps --dest .lab-ansible ansible==12.3.0
+"$python" - .lab-ansible/ansible-*.whl <<'PYTHON'
+import sys, sysconfig, zipfile
+names = ('ansible/posix', 'community/crypto', 'community/general', 'kubernetes/core')
+wanted = tuple('ansible_collections/%s/' % name for name in names)
+wheel = zipfile.ZipFile(sys.argv[1])
+wheel.extractall(sysconfig.get_path('purelib'), [name for name in wheel.namelist() if name.startswith(wanted)])
+PYTHON
+rm .lab-ansible/ansible-*.whl
+cp scripts/setup-ansible.sh .lab-ansible/installed

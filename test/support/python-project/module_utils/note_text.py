@@ -1,0 +1,2 @@
+def line(text):
+    return text + '\n'
