@@ -12,7 +12,7 @@ fi
 
 python=.lab-ansible/bin/python
 export PIP_DISABLE_PIP_VERSION_CHECK=1
-"$python" -m pip install --quiet ansible-core==2.19.15
+"$python" -m pip install --quiet --no-compile ansible-core==2.19.15
 # The package ansible has ninety collections; unpacking all of them would take longer than the tests.
 "$python" -m pip download --quiet --no-deps --dest .lab-ansible ansible==12.3.0
 "$python" - .lab-ansible/ansible-*.whl <<'PYTHON'

@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url'
 import { loadLibrary } from '../runner/library/load.js'
 import { declaredScripts } from '../runner/modules/kit/script.js'
 import { allModules } from '../runner/modules/library.js'
+import '../runner/python/call.js'
 import { diskFiles } from '../runner/syntax/files.js'
 import { renderScript } from '../runner/transport/session/script.js'
 

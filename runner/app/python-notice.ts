@@ -20,10 +20,13 @@ export function pythonTasks(tasks: readonly Task[]): Map<string, Span[]> {
 export const placesText = ([first, ...others]: readonly Span[]): string =>
   `${first ? formatPosition(first) : ''}${others.length > 0 ? ` and ${others.length} more` : ''}`
 
-/** What is said before a run that has Python modules; nothing for any other. */
-export function pythonNotice(plan: Plan, python: Python): string[] {
-  const found = python.modules.isUsed ? [...pythonTasks(plan.plays.flatMap(allTasks))] : []
-  if (found.length === 0) return []
-  const head = `these tasks run through ansible-core ${python.ansible.installation.version}, and need Python on their hosts:`
-  return [[head, ...found.map(([title, spans]) => `  ${title} (${placesText(spans)})`)].join('\n')]
+/** What is said before a run that is known to need Python; nothing for any other. */
+export function pythonNotice(plan: Plan, { ansible, modules, used }: Python): string[] {
+  const tasks = modules.isUsed ? [...pythonTasks(plan.plays.flatMap(allTasks))] : []
+  const lines = [
+    ...tasks.map(([title, spans]) => `  on hosts: ${title} (${placesText(spans)})`),
+    ...[...used].map((plugin) => `  on the controller: ${plugin}`),
+  ]
+  if (lines.length === 0) return []
+  return [[`this run needs Python and uses ansible-core ${ansible.installation.version}`, ...lines].join('\n')]
 }

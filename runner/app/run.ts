@@ -8,7 +8,7 @@ import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { forgetPasswordHashes } from '../expression/jinja/library/password-hash.js'
 import { vaultedFiles } from '../expression/vault.js'
 import { shippedFolder } from '../library/shipped-folder.js'
-import { loadPlan } from '../plan/load.js'
+import { loadPlan, type PlanOptions } from '../plan/load.js'
 import type { Plan, Play } from '../plan/plays.js'
 import { listPlan } from '../plan/select/list.js'
 import { startAt } from '../plan/select/start-at.js'
@@ -87,15 +87,7 @@ interface Sources extends WatchedFiles {
 async function planAndRun(options: AppOptions, sources: Sources, context: ProcessContext): Promise<ExitCode> {
   const { files, python } = sources
   const { plan: whole, warnings } = loadPlan({
-    inventories: options.inventories,
-    playbooks: options.playbooks,
-    extraVars: options.extraVars,
-    files,
-    cwd: context.cwd,
-    rolePaths: options.ansible?.rolePaths ?? [],
-    playDefaults: options.ansible?.playDefaults,
-    ignoredInventories: options.ansible?.ignoredInventories,
-    collectionPaths: options.ansible?.collectionPaths ?? [],
+    ...planOptionsOf(options, files, context.cwd),
     defers: !looksAtAll(options),
     python,
   })
@@ -114,6 +106,18 @@ async function planAndRun(options: AppOptions, sources: Sources, context: Proces
   }
   return execute(plan, sources, options, context)
 }
+
+export const planOptionsOf = (options: AppOptions, files: Files, cwd: string): PlanOptions => ({
+    inventories: options.inventories,
+    playbooks: options.playbooks,
+    extraVars: options.extraVars,
+    files,
+    cwd,
+    rolePaths: options.ansible?.rolePaths ?? [],
+    playDefaults: options.ansible?.playDefaults,
+    ignoredInventories: options.ansible?.ignoredInventories,
+    collectionPaths: options.ansible?.collectionPaths ?? [],
+})
 
 /** Lists, checks and choices need every task. */
 function looksAtAll(options: AppOptions): boolean {

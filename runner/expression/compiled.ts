@@ -2,6 +2,7 @@ import type { Diagnostic } from '../errors.js'
 import type { Span } from '../source.js'
 import { withoutFloats } from './float.js'
 import type { RoleFunctions } from './functions.js'
+import type { JinjaPlugins } from './plugins.js'
 
 /** A value that is known. */
 export interface Known {
@@ -48,7 +49,7 @@ export interface Compiled {
   /** Where one of its names stands first; nothing where that is not known. */
   readonly place?: ((name: string) => Span | undefined) | undefined
   /** Errors that it is certain to run into when it is evaluated: reported where the run would use it. */
-  readonly problems?: readonly Diagnostic[]
+  readonly problems?: (plugins: JinjaPlugins | undefined) => readonly Diagnostic[]
   /** Set when the value is plain data, known without a scope. */
   readonly constant?: Known
   /** The value as it stands in the file, templates not evaluated, where it is not constant. */

@@ -39,6 +39,8 @@ export interface PlanOptions {
   readonly defers?: boolean
   /** For a caller that closes it. Otherwise its process, if one is needed, ends with this one. */
   readonly python?: Python
+  /** Receives the plan before it is checked, also if parts of it could not be read. */
+  readonly onRead?: (plan: Plan) => void
 }
 
 /**
@@ -173,6 +175,7 @@ function loadWhole(options: PlanOptions & { python: Python }, library: Library, 
     readPlaybook(path, { ...reader, deferral }).map((play) => ({ ...play, playbook: name })),
   )
   const plan: Plan = { plays, inventory, playbooks: options.playbooks, library }
+  options.onRead?.(plan)
   const hasInventory = options.inventories.length > 0
   // What could not be read may define what all the others need: telling that it is missing would only hide the cause.
   if (found.some(isUnreadable)) throw new InputError(found)
@@ -204,7 +207,7 @@ function neededBy(layers: () => readonly Layer[]): Deferral['isNeeded'] {
   }
 }
 
-function isUnreadable({ code, severity }: Diagnostic): boolean {
+export function isUnreadable({ code, severity }: Diagnostic): boolean {
   return severity !== 'warning' && ['yaml', 'missing-role', 'cycle'].includes(code)
 }
 

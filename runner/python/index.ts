@@ -14,19 +14,19 @@ export interface Python {
   readonly modules: PythonModules
   readonly jinja: JinjaPlugins
   readonly inventory: InventoryPlugins
-  /** The inventory and vars plugins that have run. */
-  readonly sources: ReadonlySet<string>
+  /** The plugins that were needed so far, such as `filter to_ini`. */
+  readonly used: ReadonlySet<string>
 }
 
 export function createPython(options: PythonOptions): Python {
   const ansible = new Ansible(options)
   const modules = new PythonModules(ansible)
-  const sources = new Set<string>()
+  const used = new Set<string>()
   return {
     ansible,
     modules,
-    jinja: jinjaPlugins(ansible, () => modules.isUsed),
-    inventory: inventoryPlugins(ansible, options.hasVarsPlugins ?? false, sources),
-    sources,
+    jinja: jinjaPlugins(ansible, used, () => modules.isUsed),
+    inventory: inventoryPlugins(ansible, options.hasVarsPlugins ?? false, used),
+    used,
   }
 }

@@ -12,8 +12,7 @@ export function remedyFor(ansible: Ansible, name: string): string | undefined {
   )
 }
 
-export function jinjaPlugins(ansible: Ansible, hasModules: () => boolean): JinjaPlugins {
-  const found = new Set<string>()
+export function jinjaPlugins(ansible: Ansible, found: Set<string>, hasModules: () => boolean): JinjaPlugins {
   const failures = new Map<string, string>()
   return {
     has(kind, name) {

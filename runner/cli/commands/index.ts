@@ -14,6 +14,7 @@ const asking = async () => ({ ...world(), ask: (await import('../../app/prompt.j
 const commands: Partial<Record<CommandName, Command>> = {
   inventory: async (argv) => (await import('./inventory.js')).inventoryCommand(argv, world()),
   explain: async (argv) => (await import('./explain.js')).explainCommand(argv, world()),
+  compat: async (argv) => (await import('./compat.js')).compatCommand(argv, await asking()),
   journal: async (argv) => {
     const { journalCommand } = await import('./journal.js')
     return journalCommand(argv, { ...world(), colour: wantsColour(), journal: journalFolder() ?? '' })

@@ -5,6 +5,7 @@ import { seal } from '../data.js'
 import { varsName } from '../javascript/names.js'
 import { isJinja } from '../language.js'
 import { type Locate, locator } from '../locate.js'
+import type { JinjaPlugins } from '../plugins.js'
 import { type CertainUses, certainUses } from './certain.js'
 import { contextOf } from './context.js'
 import { hasDefault } from './defaults.js'
@@ -84,7 +85,7 @@ function compile(
         throw explained(error, scope, piece ? locate(piece.start, piece.end) : span, place)
       }
     }
-    const problems = missingFunctions(functions, locate)
+    const problems: Compiled['problems'] = (plugins) => missingFunctions(functions, locate, plugins)
     return { names: variableNames(names.keys()), span, place, problems, evaluate }
   } catch (error) {
     if (error instanceof RangeError) return fail(tooDeep, 0)
@@ -95,12 +96,12 @@ function compile(
 
 const noUses: CertainUses = { names: new Map(), functions: new Map() }
 
-/** Filters and tests that tsplay does not have: an error if the value is used. */
-function missingFunctions(functions: CertainUses['functions'], locate: Locate): Diagnostic[] {
+/** Filters and tests that neither tsplay nor the user's Ansible has: an error if the value is used. */
+function missingFunctions(functions: CertainUses['functions'], locate: Locate, plugins: JinjaPlugins | undefined): Diagnostic[] {
   return [...functions].flatMap(([use, at]) => {
     const [kind, name] = use.split(' ') as ['filter' | 'test', string]
-    if (hasFunction(kind, name)) return []
-    const { message, hint } = missingFunction(kind, name)
+    if (hasFunction(kind, name, plugins)) return []
+    const { message, hint } = missingFunction(kind, name, plugins)
     return [{ code: 'template', message, span: locate(at, at + name.length), hint }]
   })
 }

@@ -8,7 +8,7 @@ import { parseYaml } from '../../syntax/yaml.js'
 type Language = ReturnType<typeof languageIn>
 
 const yamlFolders = ['tasks', 'handlers', 'defaults', 'vars', 'meta']
-const conditionKeys = new Set(['when', 'changed_when', 'failed_when', 'until', 'that'])
+export const conditionKeys = new Set(['when', 'changed_when', 'failed_when', 'until', 'that'])
 
 /**
  * Decides which language a role is in, by its content, and marks its files. One language holds for a whole role: many

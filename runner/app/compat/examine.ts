@@ -1,0 +1,162 @@
+import { dirname, relative, resolve } from 'node:path'
+import { type Diagnostic, InputError } from '../../errors.js'
+import { missingFunction } from '../../expression/jinja/run/call.js'
+import { PluginError } from '../../expression/plugins.js'
+import { filesBelow } from '../../inventory/vars-files.js'
+import { allTasks } from '../../plan/check/index.js'
+import { loadPlan, type PlanOptions } from '../../plan/load.js'
+import type { Include, Plan, PlanNode, Task } from '../../plan/plays.js'
+import type { Python } from '../../python/index.js'
+import { isPythonModule } from '../../python/modules.js'
+import { formatPosition, type SourceFile, type Span } from '../../source.js'
+import type { Files } from '../../syntax/files.js'
+import { pythonTasks } from '../python-notice.js'
+import { foreignFunctions, type PlacedUse } from './plugins.js'
+import { type MissingRequirements, missingRequirements } from './requirements.js'
+
+/** What the files of a project need, and what of it is not there. */
+export interface Findings {
+  /** The number of tasks, by native module. */
+  readonly native: ReadonlyMap<string, number>
+  /** The modules and plugins that Python runs, with their places. */
+  readonly python: ReadonlyMap<string, readonly Span[]>
+  /** A run would not start. */
+  readonly blockers: readonly Diagnostic[]
+  /** A task fails on a host that reaches it. */
+  readonly conditional: readonly Diagnostic[]
+  readonly warnings: readonly Diagnostic[]
+  readonly requirements: readonly MissingRequirements[]
+  /** Includes whose content only the run knows. */
+  readonly unread: readonly Span[]
+}
+
+type Options = PlanOptions & { readonly python: Python }
+
+/** Warnings about something that tsplay lacks. */
+const isLack = ({ code }: Diagnostic): boolean => ['unsupported-key', 'unknown-module', 'unknown-argument'].includes(code)
+
+/** Reads everything that a run would read, and continues after errors. Connects to no host. */
+export function examine(given: Options): Findings {
+  const seen = new Map<string, SourceFile>()
+  const read: Files['read'] = (path) => {
+    const file = given.files.read(path)
+    if (file) seen.set(resolve(path), file)
+    return file
+  }
+  const options = { ...given, files: { ...given.files, read } }
+  const main = load(options)
+  const late = (main.plan?.plays ?? []).flatMap((play) => [...play.nodes, ...play.handlers].flatMap(lateIncludes))
+  const candidates = loadCandidates(late, main, options)
+  const tasks = [...new Map([...main.tasks, ...candidates.tasks].map((task) => [formatPosition(task.span), task])).values()]
+  const blockers = main.found.filter(({ severity }) => severity !== 'warning')
+  const warnings = main.found.filter(({ severity }) => severity === 'warning')
+  const functions = sortFunctions(foreignFunctions(seen.values()), options.python)
+  const told = new Set(blockers.map(({ span }) => span && formatPosition(span)))
+  const conditional = [...warnings.filter(isLack), ...candidates.found.filter(isLack), ...functions.missing]
+  return {
+    native: countNative(tasks),
+    python: new Map<string, readonly Span[]>([
+      ...[...pythonTasks(tasks)].map(([name, spans]) => [`module ${name}`, spans] as const),
+      ...[...options.python.used].map((name) => [name, []] as const),
+      ...functions.found,
+    ]),
+    blockers,
+    conditional: conditional.filter(({ span }) => !span || (!told.has(formatPosition(span)) && told.add(formatPosition(span)))),
+    warnings: warnings.filter((one) => !isLack(one)),
+    requirements: requirementsOf(main.plan, options),
+    unread: late.filter((include) => !includesRoleFile(include)).map(({ task }) => task.span),
+  }
+}
+
+interface Loaded {
+  readonly plan: Plan | undefined
+  readonly tasks: readonly Task[]
+  readonly found: readonly Diagnostic[]
+}
+
+function load(options: Options): Loaded {
+  let plan: Plan | undefined
+  const loaded = (found: readonly Diagnostic[]): Loaded => ({ plan, tasks: plan?.plays.flatMap(allTasks) ?? [], found })
+  const onRead = (read: Plan): void => {
+    plan = read
+  }
+  try {
+    return loaded(loadPlan({ ...options, onRead }).warnings)
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error
+    return loaded(error.diagnostics)
+  }
+}
+
+function lateIncludes(node: PlanNode): Include[] {
+  if (node.kind === 'block') return [...node.block, ...node.rescue, ...node.always].flatMap(lateIncludes)
+  if (node.kind !== 'include') return []
+  return node.load ? [node] : node.children.flatMap(lateIncludes)
+}
+
+const includesRoleFile = ({ task }: Include): boolean => task.role !== undefined && task.action.module.name === 'include_tasks'
+
+/** `include_tasks: "{{ os }}.yml"` in a role may mean any of its task files: those that nothing else names are read, too. */
+function loadCandidates(late: readonly Include[], { plan, tasks }: Loaded, options: Options): Loaded {
+  const known = new Set(tasks.map(({ span }) => span.file.path))
+  const imports = [...new Set(late.filter(includesRoleFile).map(({ task }) => task.role!.path))].flatMap((name) =>
+    filesBelow(resolve(name, 'tasks'), options.files)
+      .filter((path) => /\.ya?ml$/.test(path) && !known.has(path))
+      .map((path) => ({ import_role: { name, tasks_from: relative(resolve(name, 'tasks'), path) } })),
+  )
+  if (!plan?.plays[0] || imports.length === 0) return { plan: undefined, tasks: [], found: [] }
+  const path = resolve(plan.plays[0].playbookDir, '.tsplay-compat.yml')
+  const playbook = { path, text: JSON.stringify([{ name: '{{ "in Jinja" }}', hosts: 'all', tasks: imports }]) }
+  const files: Files = {
+    ...options.files,
+    read: (each) => (each === path ? playbook : options.files.read(each)),
+    isFile: (each) => each === path || options.files.isFile(each),
+  }
+  return load({ ...options, files, playbooks: [path], inventories: [] })
+}
+
+function sortFunctions(uses: readonly PlacedUse[], { jinja }: Python) {
+  const found = new Map<string, Span[]>()
+  const missing: Diagnostic[] = []
+  for (const { kind, name, span } of uses) {
+    const key = `${kind} ${name}`
+    if (jinja.has(kind, name)) found.set(key, [...(found.get(key) ?? []), span])
+    else {
+      const hint = kind === 'lookup' ? jinja.remedy(name) : missingFunction(kind, name, jinja).hint
+      missing.push({ code: 'template', message: `unknown ${key}`, span, hint })
+    }
+  }
+  return { found, missing }
+}
+
+function countNative(tasks: readonly Task[]): Map<string, number> {
+  const counts = new Map<string, number>()
+  for (const { action, span } of tasks) {
+    const { name } = action.module
+    // A task that cannot run is planned as `fail`.
+    const isStandIn = name === 'fail' && !/\bfail\b/.test(span.file.text.slice(span.start, span.end))
+    if (!isPythonModule(action.module) && !isStandIn) counts.set(name, (counts.get(name) ?? 0) + 1)
+  }
+  return counts
+}
+
+function requirementsOf(plan: Plan | undefined, { cwd, files, playbooks, python, rolePaths = [], collectionPaths = [] }: Options) {
+  const dirs = [...playbooks.map((name) => dirname(resolve(cwd, name))), ...(plan?.plays ?? []).map((play) => play.playbookDir)]
+  return missingRequirements({
+    cwd,
+    files,
+    rolePaths,
+    projectDirs: [...new Set([cwd, ...dirs])],
+    collectionPaths: () => [...collectionPaths, ...foldersOfAnsible(python)],
+  })
+}
+
+/** The package `ansible` keeps its collections among Python's packages. */
+function foldersOfAnsible({ ansible }: Python): readonly string[] {
+  try {
+    return ansible.request<string[]>('collection_folders', {})
+  } catch (error) {
+    if (error instanceof PluginError) return []
+    throw error
+  }
+}
