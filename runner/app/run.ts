@@ -11,11 +11,12 @@ import { localNames } from '../inventory/inventory.js'
 import { splitPattern } from '../inventory/pattern.js'
 import { shippedFolder } from '../library/shipped-folder.js'
 import { hasOptionalGroups } from '../plan/check/hosts.js'
-import { loadPlan } from '../plan/load.js'
+import { loadPlan, type PlanOptions } from '../plan/load.js'
 import type { Plan, Play } from '../plan/plays.js'
 import { listPlan } from '../plan/select/list.js'
 import { startAt } from '../plan/select/start-at.js'
 import { selectTags } from '../plan/select/tags.js'
+import { createPython, type Python } from '../python/index.js'
 import { createJournal } from '../report/journal.js'
 import { createJsonlReporter, diagnosticEvent } from '../report/jsonl.js'
 import { createRedactingEmit } from '../report/redact-events.js'
@@ -33,6 +34,7 @@ import { createReporter, journalOf, openRecord, openReports } from './outputs.js
 import { readPasswords } from './passwords.js'
 import type { ProcessContext } from './process-context.js'
 import { askTerminal, askWithin } from './prompt.js'
+import { pythonNotice } from './python-notice.js'
 import { whatResumes } from './resume/find.js'
 import { prepareResume } from './resume/record.js'
 import { type WatchedFiles, watchFiles } from './resume/watch-files.js'
@@ -69,18 +71,26 @@ async function loadAndRun(given: AppOptions, context: ProcessContext): Promise<E
   setMaxListeners(0, context.stop, context.abort)
   const keyring = await readKeyring(given.vault ?? {}, context.ask ?? askTerminal)
   const { files, watch } = watchFiles(vaultedFiles(context.files ?? diskFiles(), keyring))
-  const options = withExtraVars(given, files)
+  const python = createPython({ ...given.ansible, cwd: context.cwd, files })
+  try {
+    return await planAndRun(withExtraVars(given, files), { files, watch, keyring, python }, context)
+  } finally {
+    python.ansible.close()
+  }
+}
+
+/** What a run reads with. */
+interface Sources extends WatchedFiles {
+  readonly keyring: Keyring
+  readonly python: Python
+}
+
+async function planAndRun(options: AppOptions, sources: Sources, context: ProcessContext): Promise<ExitCode> {
+  const { files, python } = sources
   const { plan: whole, warnings } = loadPlan({
-    inventories: options.inventories,
-    playbooks: options.playbooks,
-    extraVars: options.extraVars,
-    files,
-    cwd: context.cwd,
-    rolePaths: options.ansible?.rolePaths ?? [],
-    playDefaults: options.ansible?.playDefaults,
-    ignoredInventories: options.ansible?.ignoredInventories,
-    collectionPaths: options.ansible?.collectionPaths ?? [],
+    ...planOptionsOf(options, files, context.cwd),
     defers: !looksAtAll(options),
+    python,
   })
   if (options.inventories.length === 0 && !options.syntaxCheck && !needsNoInventory(whole))
     throw usage('no inventory given', `tsplay -i inventory.yaml ${options.playbooks.join(' ')}`)
@@ -89,12 +99,15 @@ async function loadAndRun(given: AppOptions, context: ProcessContext): Promise<E
   for (const warning of allWarnings) warn(warning)
   tellPrograms(allWarnings, options, context)
   const plan = select(whole, options)
-  if (options.syntaxCheck) return exitCodes.ok
+  if (options.syntaxCheck) {
+    for (const text of pythonNotice(plan, python)) context.stderr.write(`${text}\n`)
+    return exitCodes.ok
+  }
   if (options.listHosts || options.listTasks || options.listTags) {
     context.stdout.write(listing(plan, options, context))
     return exitCodes.ok
   }
-  return execute(plan, { files, watch, keyring }, options, context)
+  return execute(plan, sources, options, context)
 }
 
 /** All plays are for the controller; or Ansible's playbook begins there, and may add hosts. */
@@ -103,6 +116,18 @@ function needsNoInventory({ plays }: Plan): boolean {
     splitPattern(String(hosts.constant?.value)).some((name) => localNames.has(name))
   return plays.every(isLocal) || (isLocal(plays[0]!) && hasOptionalGroups(plays[0]!))
 }
+
+export const planOptionsOf = (options: AppOptions, files: Files, cwd: string): PlanOptions => ({
+    inventories: options.inventories,
+    playbooks: options.playbooks,
+    extraVars: options.extraVars,
+    files,
+    cwd,
+    rolePaths: options.ansible?.rolePaths ?? [],
+    playDefaults: options.ansible?.playDefaults,
+    ignoredInventories: options.ansible?.ignoredInventories,
+    collectionPaths: options.ansible?.collectionPaths ?? [],
+})
 
 /** Lists, checks and choices need every task. */
 function looksAtAll(options: AppOptions): boolean {
@@ -119,7 +144,7 @@ function select(plan: Plan, options: AppOptions): Plan {
 
 async function execute(
   plan: Plan,
-  { files, watch, keyring }: WatchedFiles & { readonly keyring: Keyring },
+  { files, watch, keyring, python }: Sources,
   options: AppOptions,
   context: ProcessContext,
 ): Promise<ExitCode> {
@@ -165,6 +190,7 @@ async function execute(
     connections,
     passwords,
   })
+  for (const text of pythonNotice(plan, python)) emit({ type: 'message', level: 'info', text })
   if (past) emit({ type: 'message', ...whatResumes(past) })
   try {
     return await executeRun(record ? { ...run, progress: record.progress } : run, files)

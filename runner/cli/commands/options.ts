@@ -4,6 +4,7 @@ import { type Diagnostic, InputError, usage } from '../../errors.js'
 import { vaultedFiles } from '../../expression/vault.js'
 import { loadInventory } from '../../inventory/index.js'
 import type { Inventory } from '../../inventory/inventory.js'
+import { createPython } from '../../python/index.js'
 import { Keyring } from '../../secrets/vault/keyring.js'
 import { diskFiles, type Files } from '../../syntax/files.js'
 import { namesOnly } from '../../vars/load.js'
@@ -31,6 +32,7 @@ export function readInventories(
     ignored: settings.ignoredInventories,
     files,
     report: (one) => found.push(one),
+    plugins: createPython({ ...settings, cwd, files }).inventory,
   })
   refuse(found, { stderr })
   return inventory
