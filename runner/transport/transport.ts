@@ -62,6 +62,8 @@ export interface Script {
   /** Assigned before the body runs. Secrets are masked in whatever is shown. NUL is refused. */
   readonly vars?: Readonly<Record<string, string | Buffer | Secret>>
   readonly environment?: Readonly<Record<string, string>>
+  /** Where the body starts, if the user may enter it; otherwise where the connection began. */
+  readonly directory?: string | undefined
   /** What the body reads from its standard input; without it, /dev/null. */
   readonly stdin?: string | Buffer | undefined
   readonly timeoutMs?: number | undefined

@@ -14,6 +14,8 @@ export interface RemoteOptions {
   /** The host whose task it is, if that was delegated and may overlap with those of other hosts. */
   readonly taskOf?: string | undefined
   readonly environment: Readonly<Record<string, string>>
+  /** Where scripts start, if not where the connection began. */
+  readonly directory?: string | undefined
   /** Milliseconds for all scripts and uploads together; of a module's own limit and this one, the shorter holds. */
   readonly timeoutMs?: number | undefined
   readonly signal: AbortSignal
@@ -153,6 +155,7 @@ function prepare(script: Query, options: RemoteOptions, leftMs: number | undefin
   return {
     ...script,
     environment: { ...options.environment, ...script.environment },
+    directory: options.directory,
     timeoutMs: shorter(script.timeoutMs, leftMs),
   }
 }

@@ -1,6 +1,7 @@
 import { type Compiled, EvaluationError, type Scope } from '../../expression/compiled.js'
-import { isJinja } from '../../expression/language.js'
+import { isJinja, mayBeAnsible } from '../../expression/language.js'
 import { withHomes } from '../../modules/kit/homes.js'
+import { withHostPaths } from '../../modules/kit/host-paths.js'
 import { type AnyModule, type ApplyHost, HostError, ModuleFailure } from '../../modules/kit/module.js'
 import type { Action } from '../../plan/plays.js'
 import { formatPosition } from '../../source.js'
@@ -32,7 +33,9 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
     const background = backgroundOf(context.task, scope)
     const host = await openHost(context, scope, effective, background !== undefined)
     const homes = effective.delegate === undefined ? context.host.homes : new Map()
-    const args = validateFor(action, await withHomes(values, host, homes), isJinja(context.task.span.file))
+    const { file } = context.task.span
+    const placed = mayBeAnsible(file) ? await withHostPaths(action.module, values, host) : values
+    const args = validateFor(action, await withHomes(placed, host, homes), isJinja(file))
     const found = await planModule(action.module, args, host, context.controllerFor(scope))
     const direct = context.run.appliers.for(effective.checkMode, context.task)
     const applier = direct && background ? inBackground(direct, background, found, context.kill) : direct

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { findPath } from '../files/lib/fragments.js'
 import { type Change, defineModule, ModuleFailure } from '../kit/module.js'
 import { outputFields } from '../kit/outcome.js'
-import { int, name, path, text } from '../kit/schema.js'
+import { int, name, path, program, text } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { joinWords } from '../kit/shell-words.js'
 import { enterChdir } from './creates-removes.js'
@@ -26,7 +26,7 @@ const args = z
       .refine((v) => v > 0, 'must be positive')
       .optional()
       .describe('Number of jobs to run at the same time.'),
-    make: path.optional().describe('Path of make. Default: `gmake` or `make`.'),
+    make: program.optional().describe('Name or path of make. Default: `gmake` or `make`.'),
   })
   .superRefine((value, context) => {
     if (value.target !== undefined && value.targets !== undefined)

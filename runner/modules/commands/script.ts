@@ -1,7 +1,7 @@
 import { basename } from 'node:path'
 import { z } from 'zod'
 import { type Controller, defineModule } from '../kit/module.js'
-import { path, reveal, text } from '../kit/schema.js'
+import { program, reveal, text } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { joinWords, splitShellWords, WordsError } from '../kit/shell-words.js'
 import { always } from '../kit/without-effect.js'
@@ -20,7 +20,7 @@ const args = z
     cmd: text.describe(
       'Path of a script on the controller, followed by its arguments. Relative paths are searched in `files/`.',
     ),
-    executable: path.optional().describe('Interpreter. Default: the one in the first line of the script.'),
+    executable: program.optional().describe('Interpreter. Default: the one in the first line of the script.'),
     ...guardArgs,
     decrypt: always(true, 'files of the controller are always decrypted'),
   })

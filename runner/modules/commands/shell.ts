@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { Secret } from '../../secrets/secret.js'
 import { defineModule } from '../kit/module.js'
-import { path, reveal, secretText } from '../kit/schema.js'
+import { program, reveal, secretText } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { joinWords } from '../kit/shell-words.js'
 import {
@@ -19,7 +19,7 @@ const args = z.strictObject({
   cmd: secretText
     .refine((v) => reveal(v).trim() !== '', 'the command is empty')
     .describe('Commands for the shell.'),
-  executable: path.default('/bin/sh').describe('Path of the shell.'),
+  executable: program.default('/bin/sh').describe('Name or path of the shell.'),
   ...guardArgs,
 })
 

@@ -2,6 +2,7 @@ import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { z } from 'zod'
 import { expressionOf } from '../kit/expressions.js'
+import { ifRemote } from '../kit/host-paths.js'
 import { type Change, type Controller, defineModule, ModuleFailure, type ProbeHost } from '../kit/module.js'
 import { attributes, bool, path, text } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
@@ -101,6 +102,7 @@ export const assemble = defineModule({
     ],
   },
   args: args as z.ZodType<Args>,
+  sourceOnHost: ({ remote_src = true }) => ifRemote(remote_src),
   canPrefetch: true,
   prepare: (args, controller) => prepare(args, controller),
   async probe(host, args: Args): Promise<State> {

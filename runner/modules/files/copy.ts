@@ -2,6 +2,7 @@ import { stat as statLocal } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { z } from 'zod'
 import { Secret } from '../../secrets/secret.js'
+import { ifRemote } from '../kit/host-paths.js'
 import { type Change, type Controller, defineModule, ModuleFailure } from '../kit/module.js'
 import { attributes, bool, mode, modeOrPreserve, path, reveal } from '../kit/schema.js'
 import { always } from '../kit/without-effect.js'
@@ -109,6 +110,7 @@ export const copy = defineModule({
     ],
   },
   args: args as z.ZodType<Args>,
+  sourceOnHost: ({ remote_src }) => ifRemote(remote_src),
   canPrefetch: true,
   prepare: (args, controller) => prepareCopy(args, controller),
   async probe(host, args: Args): Promise<State> {

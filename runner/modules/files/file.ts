@@ -71,6 +71,7 @@ export const file = defineModule({
     ],
   },
   args,
+  sourceOnHost: () => 'text',
   canPrefetch: true,
   probe: (host, args: Args): Promise<PathState> => probeFilePath(host, specOf(args)),
   diff: (args, state) => planPath(specOf(args), state),

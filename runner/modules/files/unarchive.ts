@@ -1,6 +1,7 @@
 import type { Readable } from 'node:stream'
 import { z } from 'zod'
 import { guardArgs, probeGuards } from '../commands/creates-removes.js'
+import { ifRemote } from '../kit/host-paths.js'
 import {
   type ApplyHost,
   type Change,
@@ -123,6 +124,7 @@ export const unarchive = defineModule({
     ],
   },
   args: args as z.ZodType<Args>,
+  sourceOnHost: ({ remote_src, copy }) => ifRemote(bool.safeParse(copy).data === false || remote_src),
   prepare: (args, controller) => prepare(args, controller),
   probe: (host, args: Args) => probe(host, args),
   diff(args, state): Change<Manifest | undefined> | undefined {

@@ -129,6 +129,11 @@ export interface Module<A = unknown, S = unknown, C = unknown> {
   filesWritten?(change: Change<C>): readonly string[] | undefined
   /** What a task of Ansible's means where it leaves an argument out, if that is not the schema's default. */
   readonly ansibleDefaults?: Readonly<Record<string, unknown>>
+  /**
+   * Whether `src` names a file of the host, where the schema cannot say so. `text`: a relative one does not start in the working
+   * directory.
+   */
+  sourceOnHost?(given: Readonly<Record<string, unknown>>): 'path' | 'text' | undefined
   /** Ansible's action plugins: read or render what stands on the controller. Runs in check mode too. */
   prepare?(args: A, controller: Controller): Promise<A>
   /** Read-only: one script, one round trip. */

@@ -58,16 +58,23 @@ export const word = name.refine((v) => /^[^\s-]\S*$/.test(v), 'must be one word'
 
 export const umask = text.refine((v) => /^0?[0-7]{3}$/.test(v), "must be octal: '022'")
 
-const pathRule = (v: string) => /^(?:\/|~[\w.-]*(?:\/|$))/.test(v)
+const pathRule = z.refine<string>(
+  (v) => /^(?:\/|~[\w.-]*(?:\/|$))/.test(v),
+  'must be an absolute path, or begin with ~/',
+)
 
 /**
  * A path on a host: absolute, or below the home of the user that the task runs as. A final slash is kept. That of another user,
- * `~user/`, is absolute before a module sees it (homes.ts).
+ * `~user/`, is absolute before a module sees it (homes.ts); so are relative paths in Ansible's tasks (host-paths.ts).
  */
-export const path = z
-  .string()
-  .refine(noNul, nulMessage)
-  .refine(pathRule, 'must be an absolute path, or begin with ~/')
+export const path = z.string().refine(noNul, nulMessage).check(pathRule)
+
+/** Whether a schema is `path`, possibly with further rules. */
+export const isPathSchema = (schema: z.core.$ZodType): boolean =>
+  schema instanceof z.ZodString && (schema.def.checks ?? []).includes(pathRule)
+
+/** A program on a host: its path, or a name that is searched in the PATH. */
+export const program = name.refine((v) => !v.startsWith('-'), 'is not a program')
 
 /** A path on the controller, as `Controller.find` takes it. */
 export const localPath = z.string().min(1).refine(noNul, nulMessage)

@@ -1,9 +1,10 @@
 import { z } from 'zod'
 import { didYouMean } from '../../errors.js'
 import type { Compiled } from '../../expression/index.js'
-import { isJinja } from '../../expression/language.js'
+import { isJinja, mayBeAnsible } from '../../expression/language.js'
 import type { ControlModule } from '../../modules/control/control.js'
 import { asAnsibleTakes } from '../../modules/kit/convert.js'
+import { withSamplePaths } from '../../modules/kit/host-paths.js'
 import { type Problem, problemsOf } from '../../modules/kit/problems.js'
 import { unsupportedReason } from '../../modules/kit/unsupported-arguments.js'
 import type { MappingEntry, Node } from '../../syntax/node.js'
@@ -77,7 +78,8 @@ function checkConstants(
   const dynamic = new Set<string>()
   for (const [name, value] of values) if (!value.constant) dynamic.add(name)
   const constants = values.filter(([name]) => !dynamic.has(name))
-  const given = Object.fromEntries(constants.map(([key, value]) => [key, value.constant?.value]))
+  const written = Object.fromEntries(constants.map(([key, value]) => [key, value.constant?.value]))
+  const given = mayBeAnsible(entry.keySpan.file) ? withSamplePaths(found.module, written) : written
   const isAnsible = isJinja(entry.keySpan.file)
   const first = judge(found.module.args, given)
   const verdict =

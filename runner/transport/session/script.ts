@@ -6,9 +6,9 @@ const nameRule = /^[A-Za-z_][A-Za-z0-9_]*$/
 /** Scripts are constants, so there are few names. */
 const checkedNames = new Set<string>()
 
-/** The assignments that precede a script's body: its environment, exported, then its variables; a character a byte. */
+/** What precedes a script's body: its directory, its environment, exported, then its variables; a character a byte. */
 export function assignments(script: Script): string {
-  let text = ''
+  let text = script.directory === undefined ? '' : `cd -P -- ${quoteLatin1(script.directory)} 2>/dev/null\n`
   for (const [name, value] of Object.entries(script.environment ?? {}))
     text += `export ${assignment(name, value)}`
   for (const [name, value] of Object.entries(script.vars ?? {})) text += assignment(name, value)

@@ -1,5 +1,16 @@
 import { z } from 'zod'
-import { bool, int, name, nameList, owner, path, reveal, secretLine, text } from '../../kit/schema.js'
+import {
+  bool,
+  int,
+  name,
+  nameList,
+  owner,
+  path,
+  program,
+  reveal,
+  secretLine,
+  text,
+} from '../../kit/schema.js'
 
 const plain = name.refine((v) => !v.includes(':'), 'must have no colon')
 
@@ -12,7 +23,7 @@ export const userArgs = z.strictObject({
   group: owner.optional().describe('Primary group.'),
   groups: nameList.optional().describe('Supplementary groups.'),
   append: bool.default(false).describe('Add the user to `groups` without removing it from others.'),
-  shell: path.optional(),
+  shell: program.optional(),
   home: path.optional(),
   comment: plain.optional(),
   create_home: bool.default(true),
