@@ -4,7 +4,7 @@ import { EvaluationError } from '../expression/compiled.js'
 import { resolvePattern } from '../inventory/index.js'
 import { addHostModule } from '../modules/control/add-host.js'
 import { groupByModule } from '../modules/control/group-by.js'
-import type { PlanNode, Play, Prompt } from '../plan/plays.js'
+import type { PlanNode, Play } from '../plan/plays.js'
 import { withCurrentVars } from '../plan/read/vars-files.js'
 import type { Files } from '../syntax/files.js'
 import type { Run } from './context.js'
@@ -16,10 +16,9 @@ import {
   type PlayLimits,
   patternOf,
   playHosts,
-  playScope,
   runPlay,
 } from './play/play.js'
-import { firstFalse } from './task/keywords.js'
+import { askAll, inputErrors } from './prompts.js'
 import { connectionPasswords, hideVariables } from './task/redact.js'
 import { taskScope } from './variables/scope.js'
 
@@ -186,62 +185,6 @@ function hideSecrets(run: Run, play: Play, names: readonly string[]): void {
       ...play.secrets,
       ...connectionPasswords,
     ])
-  }
-}
-
-/** `vars_prompt`: each variable is asked for once a run. */
-async function askAll(run: Run, play: Play, answers: Map<string, unknown>): Promise<void> {
-  for (const prompt of play.prompts) {
-    const scope = playScope(run, play)
-    const known = run.options.extraVars.has(prompt.name) || answers.has(prompt.name)
-    if (known || inputErrors(() => firstFalse(prompt.when, scope, 'when'))) continue
-    const fallback = prompt.default?.evaluate(scope)
-    const answer = await askFor(run, prompt, String(prompt.prompt.evaluate(scope)), fallback)
-    answers.set(prompt.name, answer)
-    if (prompt.private) run.redactor.add(answer)
-  }
-}
-
-/** @throws InputError where nobody can answer and there is no default */
-async function askFor(run: Run, prompt: Prompt, text: string, fallback: unknown): Promise<unknown> {
-  try {
-    const answer = await askTwice(run, prompt, text)
-    return answer === '' && fallback !== undefined ? fallback : answer
-  } catch (error) {
-    if (error instanceof InputError) throw error
-    if (fallback !== undefined) return fallback
-    const why = error instanceof Error ? error.message : 'there is no terminal to ask on'
-    throw new InputError([
-      {
-        code: 'option',
-        message: `'${prompt.name}' needs an answer, but ${why}: ${text}`,
-        span: prompt.span,
-        // The question may name a way of its own.
-        hint: text.includes('-e ') ? undefined : `set it on the command line: -e ${prompt.name}=…`,
-      },
-    ])
-  }
-}
-
-/** With `confirm`, until both answers are the same; a person may try five times. */
-async function askTwice(run: Run, prompt: Prompt, text: string): Promise<string> {
-  const options = { private: prompt.private }
-  for (let left = 5; left > 0; left--) {
-    const answer = await run.ask(text, options)
-    if (!prompt.confirm || answer === (await run.ask(`confirm ${text}`, options))) return answer
-    run.emit({ type: 'message', level: 'warning', text: `the two answers for '${prompt.name}' differ` })
-  }
-  const message = `the two answers for '${prompt.name}' differed five times`
-  throw new InputError([{ code: 'option', message, span: prompt.span }])
-}
-
-/** Errors in what is evaluated before any host is touched are bad input. */
-function inputErrors<T>(work: () => T): T {
-  try {
-    return work()
-  } catch (error) {
-    if (!(error instanceof EvaluationError)) throw error
-    throw new InputError([{ code: 'expression', message: error.message, span: error.span, hint: error.hint }])
   }
 }
 

@@ -10,9 +10,6 @@ export function markJinja(file: SourceFile): void {
 /** Whether the texts of a file are in Jinja, as its role or playbook is. */
 export const isJinja = (file: SourceFile): boolean => jinjaFiles.has(file)
 
-/** Whether Ansible could run a file: it is in Jinja, or shows no language, as a list of roles does. */
-export const suitsAnsible = (file: SourceFile): boolean => isJinja(file) || !file.text.includes('<%')
-
 /** What a text says of the language that it is in. */
 export function languageIn(text: string): 'javascript' | 'jinja' | undefined {
   if (text.includes('<%')) return 'javascript'

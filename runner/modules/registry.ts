@@ -186,7 +186,7 @@ export const moduleAliases: Readonly<Record<string, string>> = {
 }
 
 const collections =
-  /^(ansible\.(builtin|legacy|posix)|community\.(general|crypto|mysql|postgresql)|ansible\.mysql|kubernetes\.core)\./
+  /^(ansible\.(builtin|legacy|posix)|community\.(general|crypto|mysql|postgresql)|ansible\.mysql|kubernetes\.core|community\.kubernetes)\./
 
 /** The name of a module without its collection, and for an alias: `ansible.builtin.yum` is `dnf`. */
 export function canonicalName(name: string): string {

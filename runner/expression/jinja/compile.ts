@@ -88,7 +88,7 @@ function compile(
   try {
     const template = read()
     // In playbooks a task may ask `is defined` for another: there, nothing is certain before the run.
-    const { names, functions } = isJinja(span.file) ? noUses : certainUses(template.tree)
+    const names = isJinja(span.file) ? noNames : certainUses(template.tree).names
     const place = (name: string): Span | undefined => {
       const at = names.get(name)
       return at === undefined ? undefined : locate(at, at + name.length)
@@ -102,7 +102,7 @@ function compile(
         throw explained(error, scope, piece ? locate(piece.start, piece.end) : span, place)
       }
     }
-    const problems: Compiled['problems'] = (plugins) => missingFunctions(functions, locate, plugins)
+    const problems: Compiled['problems'] = (plugins) => missingFunctions(certainUses(template.tree).functions, locate, plugins)
     return { names: variableNames(names.keys()), span, place, problems, evaluate }
   } catch (error) {
     if (error instanceof RangeError) return fail(tooDeep, 0)
@@ -111,7 +111,7 @@ function compile(
   }
 }
 
-const noUses: CertainUses = { names: new Map(), functions: new Map() }
+const noNames: CertainUses['names'] = new Map()
 
 /** Filters and tests that neither tsplay nor the user's Ansible has: an error if the value is used. */
 function missingFunctions(functions: CertainUses['functions'], locate: Locate, plugins: JinjaPlugins | undefined): Diagnostic[] {

@@ -94,7 +94,7 @@ function fromPython(scope: Scope, name: string): { readonly value: unknown } | u
   if (name !== 'ansible_playbook_python')
     return plugins?.hasModules() ? variable(scope, moduleFactName(name)) : undefined
   const value = inPython('lookup', name, () => plugins?.interpreter())
-  return value === undefined ? undefined : { value }
+  return { value: value ?? 'python3' }
 }
 
 /** `with_NAME`: what the lookup NAME gives for these terms, in a task of the file. */
@@ -142,7 +142,7 @@ function variable(scope: Scope, name: string): { readonly value: unknown } | und
     return {
       value: {
         ...moduleFacts(scope.names(), (each) => variable(scope, each)?.value),
-        ...(facts && ansibleFacts(facts)),
+        ...(facts ? ansibleFacts(facts) : {}),
       },
     }
   const value = fact === undefined ? (facts ? ansibleFacts(facts) : {}) : facts && ansibleFact(facts, fact)

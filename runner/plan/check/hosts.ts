@@ -1,6 +1,6 @@
 import { type Diagnostic, InputError, type Report } from '../../errors.js'
 import { EvaluationError, type Scope } from '../../expression/compiled.js'
-import { suitsAnsible } from '../../expression/language.js'
+import { mayBeAnsible } from '../../expression/language.js'
 import { resolvePattern } from '../../inventory/index.js'
 import type { Inventory } from '../../inventory/inventory.js'
 import type { Play } from '../plays.js'
@@ -14,7 +14,7 @@ export interface KnownHosts {
 }
 
 /** In Ansible's playbooks, groups are optional. In tsplay's own, a name that is no host and no group is an error. */
-export const hasOptionalGroups = (play: Play): boolean => suitsAnsible(play.span.file)
+export const hasOptionalGroups = (play: Play): boolean => mayBeAnsible(play.span.file)
 
 export function hostsOf(play: Play, inventory: Inventory, scope: Scope, report: Report): KnownHosts {
   const absent: Diagnostic[] = []

@@ -6,7 +6,8 @@ import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
 import { argumentNames } from './action-arguments.js'
 import { actionNames, directives, type FoundModule, lookUpModule, plainName } from './action-names.js'
 import { isOtherModule } from './ansible-modules.js'
-import type { ParseContext, Reader } from './context.js'
+import { onlyWarning, type ParseContext, type Reader, readValue } from './context.js'
+import { isTemplate } from './structure.js'
 import { argumentWords } from './free-form.js'
 import { takesKeyword } from './include-keywords.js'
 import { isLoop, supported } from './keywords.js'
@@ -25,7 +26,7 @@ export function withPlainLoops(task: MappingNode): MappingNode {
 
 /**
  * Ansible's roles have tasks for many systems. One that needs a module or an argument that tsplay lacks is an error before the
- * run only if every host gets there. Behind a condition it is a warning, and the task fails on a host that reaches it.
+ * run only if every host gets there. Otherwise it is a warning, and the task fails on a host that reaches it.
  */
 export function deferMissing(task: MappingNode, context: ParseContext, reader: Reader): MappingNode {
   if (!isJinja(task.span.file) || !isConditional(task, context)) return task
@@ -53,13 +54,34 @@ export function deferMissing(task: MappingNode, context: ParseContext, reader: R
 /** A mistake in a task of Ansible's that a host may never reach is a warning: the task fails where one does. */
 export function lateReader(task: MappingNode, context: ParseContext, reader: Reader): Reader {
   if (!isJinja(task.span.file) || !isConditional(task, context)) return reader
-  return { ...reader, report: (problem) => reader.report({ ...problem, severity: 'warning' }) }
+  return onlyWarning(reader)
 }
 
+/** Filters and tests that the arguments are certain to use, and that nobody has. */
+export function checkFunctions(node: Node, reader: Reader): void {
+  if (node.kind === 'mapping') for (const { value } of node.entries) checkFunctions(value, reader)
+  else if (node.kind === 'sequence') for (const item of node.items) checkFunctions(item, reader)
+  else if (isJinja(node.span.file) && isTemplate(node) && /\||\bis\b/.test(String(node.value))) {
+    const { problems } = readValue(node, { ...reader, report: () => undefined })
+    for (const problem of problems?.(reader.library.functions.plugins) ?? []) reader.report(problem)
+  }
+}
+
+/** A host may never reach the task, or the run goes on after its failure. */
 const isConditional = (task: MappingNode, context: ParseContext): boolean =>
   context.isConditional === true ||
+  context.handler ||
   context.keywords.when.length > 0 ||
-  task.entries.some(({ key }) => key === 'when' || isLoop(key))
+  context.keywords.ignore_errors !== undefined ||
+  task.entries.some(
+    ({ key, value }) => key === 'when' || key === 'ignore_errors' || (isLoop(key) && !hasItems(key, value)),
+  )
+
+/** The loop is certain to run its task. */
+const hasItems = (key: string, list: Node): boolean =>
+  list.kind === 'sequence' &&
+  (key === 'loop' || key === 'with_items') &&
+  list.items.some((item) => key === 'loop' || item.kind === 'mapping' || (item.kind === 'scalar' && !isTemplate(item)))
 
 /** What tsplay lacks for a task; nothing where it has all of it, or where the name is probably misspelt. */
 function missingIn(action: MappingEntry, task: MappingNode, reader: Reader): string | undefined {

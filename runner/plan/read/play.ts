@@ -1,6 +1,6 @@
 import { didYouMean } from '../../errors.js'
 import type { Compiled } from '../../expression/compiled.js'
-import { suitsAnsible } from '../../expression/language.js'
+import { mayBeAnsible } from '../../expression/language.js'
 import type { MappingNode, Node } from '../../syntax/node.js'
 import { asBoolean, asMapping } from '../../syntax/read.js'
 import { parseYamlData } from '../../syntax/yaml.js'
@@ -45,7 +45,7 @@ export function readPlay(
   reader: Reader,
 ): ReadPlay | undefined {
   checkKeys(written, 'play', reader)
-  const defaults = suitsAnsible(written.span.file) ? reader.playDefaults : undefined
+  const defaults = mayBeAnsible(written.span.file) ? reader.playDefaults : undefined
   const mapping = withDefaults(written, defaults?.keywords ?? {}, reader)
   const hosts = nodeOf(mapping, 'hosts')
   if (!hosts) {

@@ -1,7 +1,7 @@
 import { dirname } from 'node:path'
 import type { Report } from '../../errors.js'
 import type { Compiled } from '../../expression/compiled.js'
-import { isJinja, suitsAnsible } from '../../expression/language.js'
+import { isJinja, mayBeAnsible } from '../../expression/language.js'
 import { addHostModule } from '../../modules/control/add-host.js'
 import { isPythonModule } from '../../python/modules.js'
 import type { Span } from '../../source.js'
@@ -29,7 +29,7 @@ import { extendContext, inheritKeywords } from './inherit.js'
 import { supported } from './keywords.js'
 import { decideFile } from './language.js'
 import { readLoop, readLoopControl } from './loop.js'
-import { deferMissing, lateReader, withPlainLoops } from './missing.js'
+import { checkFunctions, deferMissing, lateReader, withPlainLoops } from './missing.js'
 import { withPython } from './python.js'
 import { checkSource } from './search.js'
 import {
@@ -171,6 +171,7 @@ function readTask(
     (action.module === addHostModule ? action.argumentNames : undefined)
   const task = Object.assign(frame, { action }, produces && { produces })
   checkSource(task, context.playbookDir, reader.files, late.report)
+  checkFunctions(entry.value, late)
   checkAsync(task, mapping, reader)
   return task
 }
@@ -253,7 +254,7 @@ function readMeta(
     })
   if (!action) return undefined
   const others = [
-    ...(suitsAnsible(mapping.span.file) ? ignoredByMeta : []),
+    ...(mayBeAnsible(mapping.span.file) ? ignoredByMeta : []),
     ...(context.handler ? ['listen'] : []),
   ]
   checkFields(mapping, [entry.key, 'name', 'tags', 'vars', 'when', ...others], "'meta'", reader)

@@ -18,6 +18,8 @@ const kinds: Readonly<Record<string, ShaCryptKind>> = {
   sha512_crypt: 'sha512',
 }
 
+export const isHashKind = (name: string): boolean => Object.hasOwn(kinds, name)
+
 interface HashOptions {
   readonly salt?: string | undefined
   readonly saltSize?: number | undefined
@@ -30,7 +32,7 @@ export function passwordHash(
   name: string,
   { salt, saltSize, rounds }: HashOptions,
 ): string {
-  const kind = Object.hasOwn(kinds, name) ? kinds[name] : undefined
+  const kind = isHashKind(name) ? kinds[name] : undefined
   if (!kind) return fail(`password_hash: '${name}' is not supported: use sha512 or sha256`)
   if (salt !== undefined && !/^[./0-9A-Za-z]{0,16}$/.test(salt))
     return fail('password_hash: a salt can have up to 16 letters, digits, dots and slashes')

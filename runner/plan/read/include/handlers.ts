@@ -10,12 +10,10 @@ export function onlyHandlers(nodes: readonly PlanNode[], reader: Reader): Handle
     if (node.kind === 'task' || node.kind === 'include') return [node]
     if (node.kind === 'meta' && node.action !== 'flush_handlers') return [metaHandler(node, reader)]
     if (node.kind === 'block' && isJinja(node.span.file)) return onlyHandlers(node.block, reader)
-    reader.report({
-      code: 'structure',
-      message: `${node.kind === 'meta' ? 'flush_handlers' : 'a block'} cannot be a handler`,
-      span: node.span,
-      hint: node.kind === 'meta' ? undefined : 'put the tasks into a file, and include_tasks it',
-    })
+    // As in Ansible, only a task that notifies it fails.
+    const flush = { message: 'flush_handlers cannot be a handler', severity: 'warning' } as const
+    const block = { message: 'a block cannot be a handler', hint: 'put the tasks into a file, and include_tasks it' }
+    reader.report({ code: 'structure', span: node.span, ...(node.kind === 'meta' ? flush : block) })
     return []
   })
 }
