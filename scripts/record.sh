@@ -20,6 +20,7 @@ if [ $# = 0 ]; then
   for record in test/recorded/*/record.py; do
     python "$record"
   done
-  set -- test/unit/inventory/ansible.test.ts test/e2e/language test/lab/modules/ansible.test.ts
+  sh scripts/setup-ansible.sh
+  set -- test/unit/inventory/ansible.test.ts test/unit/python/same.test.ts test/e2e/language test/lab/modules/ansible.test.ts
 fi
 exec npx vitest run "$@"

@@ -27,6 +27,7 @@ export const processTests = [
   'modules/packages/{pip,tools}.test.ts',
   'modules/system/{swap,tools}.test.ts',
   'plan/{keywords,planted-mistakes}.test.ts',
+  'python/**',
   'report/files.test.ts',
   'roles/{command-line,flags,images,inventories,node-prep,remove-scripts,reset,restore,runtimes}.test.ts',
   'schema/schema.test.ts',

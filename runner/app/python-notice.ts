@@ -28,5 +28,7 @@ export function pythonNotice(plan: Plan, { ansible, modules, used }: Python): st
     ...[...used].map((plugin) => `  on the controller: ${plugin}`),
   ]
   if (lines.length === 0) return []
-  return [[`this run needs Python and uses ansible-core ${ansible.installation.version}`, ...lines].join('\n')]
+  return [
+    [`this run needs Python and uses ansible-core ${ansible.installation.version}`, ...lines].join('\n'),
+  ]
 }

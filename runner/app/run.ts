@@ -108,15 +108,15 @@ async function planAndRun(options: AppOptions, sources: Sources, context: Proces
 }
 
 export const planOptionsOf = (options: AppOptions, files: Files, cwd: string): PlanOptions => ({
-    inventories: options.inventories,
-    playbooks: options.playbooks,
-    extraVars: options.extraVars,
-    files,
-    cwd,
-    rolePaths: options.ansible?.rolePaths ?? [],
-    playDefaults: options.ansible?.playDefaults,
-    ignoredInventories: options.ansible?.ignoredInventories,
-    collectionPaths: options.ansible?.collectionPaths ?? [],
+  inventories: options.inventories,
+  playbooks: options.playbooks,
+  extraVars: options.extraVars,
+  files,
+  cwd,
+  rolePaths: options.ansible?.rolePaths ?? [],
+  playDefaults: options.ansible?.playDefaults,
+  ignoredInventories: options.ansible?.ignoredInventories,
+  collectionPaths: options.ansible?.collectionPaths ?? [],
 })
 
 /** Lists, checks and choices need every task. */

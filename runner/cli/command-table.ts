@@ -6,7 +6,10 @@ export const commandTable = {
     '-i INVENTORY HOST VARIABLE [PLAYBOOK] | CODE',
     'show where a value comes from, or what an error means',
   ],
-  compat: ['[-i INVENTORY] [-e VARS] PLAYBOOK...', 'tell whether playbooks of Ansible will run; exit with 1 if not'],
+  compat: [
+    '[-i INVENTORY] [-e VARS] PLAYBOOK...',
+    'tell whether playbooks of Ansible will run; exit with 1 if not',
+  ],
   journal: ['[RUN | --list]', 'show a past run'],
   unlock: ['-i INVENTORY [--force] HOST...', 'release the lock of a dead run'],
   init: ['[--server HOST]... [--agent HOST]... [FILE]', 'write an inventory for a cluster'],

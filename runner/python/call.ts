@@ -32,7 +32,8 @@ const runScript = shellScript(
   ['interpreter', 'candidates', 'program', 'archive', 'entry'],
   `set -f
 for candidate in $candidates; do
-  [ -n "$interpreter" ] || ! command -v "$candidate" >/dev/null 2>&1 || interpreter=$candidate
+  # A shim of pyenv is in PATH also if its version is not.
+  [ -n "$interpreter" ] || ! "$candidate" -V </dev/null >/dev/null 2>&1 || interpreter=$candidate
 done
 if ! command -v "\${interpreter%% *}" >/dev/null 2>&1; then
   printf 'tsplay: no python'

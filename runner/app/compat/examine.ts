@@ -33,7 +33,8 @@ export interface Findings {
 type Options = PlanOptions & { readonly python: Python }
 
 /** Warnings about something that tsplay lacks. */
-const isLack = ({ code }: Diagnostic): boolean => ['unsupported-key', 'unknown-module', 'unknown-argument'].includes(code)
+const isLack = ({ code }: Diagnostic): boolean =>
+  ['unsupported-key', 'unknown-module', 'unknown-argument'].includes(code)
 
 /** Reads everything that a run would read, and continues after errors. Connects to no host. */
 export function examine(given: Options): Findings {
@@ -45,9 +46,15 @@ export function examine(given: Options): Findings {
   }
   const options = { ...given, files: { ...given.files, read } }
   const main = load(options)
-  const late = (main.plan?.plays ?? []).flatMap((play) => [...play.nodes, ...play.handlers].flatMap(lateIncludes))
+  const late = (main.plan?.plays ?? []).flatMap((play) =>
+    [...play.nodes, ...play.handlers].flatMap(lateIncludes),
+  )
   const candidates = loadCandidates(late, main, options)
-  const tasks = [...new Map([...main.tasks, ...candidates.tasks].map((task) => [formatPosition(task.span), task])).values()]
+  const tasks = [
+    ...new Map(
+      [...main.tasks, ...candidates.tasks].map((task) => [formatPosition(task.span), task]),
+    ).values(),
+  ]
   const blockers = main.found.filter(({ severity }) => severity !== 'warning')
   const warnings = main.found.filter(({ severity }) => severity === 'warning')
   const functions = sortFunctions(foreignFunctions(seen.values()), options.python)
@@ -61,7 +68,9 @@ export function examine(given: Options): Findings {
       ...functions.found,
     ]),
     blockers,
-    conditional: conditional.filter(({ span }) => !span || (!told.has(formatPosition(span)) && told.add(formatPosition(span)))),
+    conditional: conditional.filter(
+      ({ span }) => !span || (!told.has(formatPosition(span)) && told.add(formatPosition(span))),
+    ),
     warnings: warnings.filter((one) => !isLack(one)),
     requirements: requirementsOf(main.plan, options),
     unread: late.filter((include) => !includesRoleFile(include)).map(({ task }) => task.span),
@@ -76,7 +85,11 @@ interface Loaded {
 
 function load(options: Options): Loaded {
   let plan: Plan | undefined
-  const loaded = (found: readonly Diagnostic[]): Loaded => ({ plan, tasks: plan?.plays.flatMap(allTasks) ?? [], found })
+  const loaded = (found: readonly Diagnostic[]): Loaded => ({
+    plan,
+    tasks: plan?.plays.flatMap(allTasks) ?? [],
+    found,
+  })
   const onRead = (read: Plan): void => {
     plan = read
   }
@@ -94,19 +107,24 @@ function lateIncludes(node: PlanNode): Include[] {
   return node.load ? [node] : node.children.flatMap(lateIncludes)
 }
 
-const includesRoleFile = ({ task }: Include): boolean => task.role !== undefined && task.action.module.name === 'include_tasks'
+const includesRoleFile = ({ task }: Include): boolean =>
+  task.role !== undefined && task.action.module.name === 'include_tasks'
 
 /** `include_tasks: "{{ os }}.yml"` in a role may mean any of its task files: those that nothing else names are read, too. */
 function loadCandidates(late: readonly Include[], { plan, tasks }: Loaded, options: Options): Loaded {
   const known = new Set(tasks.map(({ span }) => span.file.path))
-  const imports = [...new Set(late.filter(includesRoleFile).map(({ task }) => task.role!.path))].flatMap((name) =>
-    filesBelow(resolve(name, 'tasks'), options.files)
-      .filter((path) => /\.ya?ml$/.test(path) && !known.has(path))
-      .map((path) => ({ import_role: { name, tasks_from: relative(resolve(name, 'tasks'), path) } })),
+  const imports = [...new Set(late.filter(includesRoleFile).map(({ task }) => task.role!.path))].flatMap(
+    (name) =>
+      filesBelow(resolve(name, 'tasks'), options.files)
+        .filter((path) => /\.ya?ml$/.test(path) && !known.has(path))
+        .map((path) => ({ import_role: { name, tasks_from: relative(resolve(name, 'tasks'), path) } })),
   )
   if (!plan?.plays[0] || imports.length === 0) return { plan: undefined, tasks: [], found: [] }
   const path = resolve(plan.plays[0].playbookDir, '.tsplay-compat.yml')
-  const playbook = { path, text: JSON.stringify([{ name: '{{ "in Jinja" }}', hosts: 'all', tasks: imports }]) }
+  const playbook = {
+    path,
+    text: JSON.stringify([{ name: '{{ "in Jinja" }}', hosts: 'all', tasks: imports }]),
+  }
   const files: Files = {
     ...options.files,
     read: (each) => (each === path ? playbook : options.files.read(each)),
@@ -140,8 +158,14 @@ function countNative(tasks: readonly Task[]): Map<string, number> {
   return counts
 }
 
-function requirementsOf(plan: Plan | undefined, { cwd, files, playbooks, python, rolePaths = [], collectionPaths = [] }: Options) {
-  const dirs = [...playbooks.map((name) => dirname(resolve(cwd, name))), ...(plan?.plays ?? []).map((play) => play.playbookDir)]
+function requirementsOf(
+  plan: Plan | undefined,
+  { cwd, files, playbooks, python, rolePaths = [], collectionPaths = [] }: Options,
+) {
+  const dirs = [
+    ...playbooks.map((name) => dirname(resolve(cwd, name))),
+    ...(plan?.plays ?? []).map((play) => play.playbookDir),
+  ]
   return missingRequirements({
     cwd,
     files,

@@ -38,5 +38,9 @@ function usesOfNode(node: Node, isCondition: boolean): PlacedUse[] {
 
 function usesOfText(text: string, span: Span, isExpression: boolean): PlacedUse[] {
   const locate = locator(text, span)
-  return functionUses(text, isExpression).map(({ kind, name, at }) => ({ kind, name, span: locate(at, at + name.length) }))
+  return functionUses(text, isExpression).map(({ kind, name, at }) => ({
+    kind,
+    name,
+    span: locate(at, at + name.length),
+  }))
 }

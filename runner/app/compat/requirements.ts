@@ -21,11 +21,21 @@ interface Places {
   readonly files: Files
 }
 
-const fileNames = ['', 'roles/', 'collections/'].flatMap((dir) => [`${dir}requirements.yml`, `${dir}requirements.yaml`])
+const fileNames = ['', 'roles/', 'collections/'].flatMap((dir) => [
+  `${dir}requirements.yml`,
+  `${dir}requirements.yaml`,
+])
 
 /** Versions are not compared, and a collection that is given by its URL has no name to look for. */
-export function missingRequirements({ cwd, projectDirs, rolePaths, collectionPaths, files }: Places): MissingRequirements[] {
-  const isIn = (folders: readonly string[], path: string): boolean => folders.some((folder) => files.isDirectory(resolve(folder, path)))
+export function missingRequirements({
+  cwd,
+  projectDirs,
+  rolePaths,
+  collectionPaths,
+  files,
+}: Places): MissingRequirements[] {
+  const isIn = (folders: readonly string[], path: string): boolean =>
+    folders.some((folder) => files.isDirectory(resolve(folder, path)))
   const roleFolders = [...projectDirs.map((dir) => resolve(dir, 'roles')), ...rolePaths]
   const hasCollection = (name: string): boolean => {
     const folders = [...projectDirs.map((dir) => resolve(dir, 'collections')), ...collectionPaths()]
@@ -39,13 +49,18 @@ export function missingRequirements({ cwd, projectDirs, rolePaths, collectionPat
     const listed = root && toPlain(root)
     const { roles, collections } = isMapping(listed) ? listed : { roles: listed, collections: [] }
     const missing = {
-      role: namesOf(roles).map(roleName).filter((name) => !isIn(roleFolders, name)),
+      role: namesOf(roles)
+        .map(roleName)
+        .filter((name) => !isIn(roleFolders, name)),
       collection: namesOf(collections).filter((name) => /^\w+\.\w+$/.test(name) && !hasCollection(name)),
     }
     const shown = relative(cwd, path)
     return Object.entries(missing)
       .filter(([, names]) => names.length > 0)
-      .map(([kind, names]) => ({ names, command: `ansible-galaxy ${kind} install -r ${/^[\w./-]+$/.test(shown) ? shown : quote(shown).toString()}` }))
+      .map(([kind, names]) => ({
+        names,
+        command: `ansible-galaxy ${kind} install -r ${/^[\w./-]+$/.test(shown) ? shown : quote(shown).toString()}`,
+      }))
   })
 }
 

@@ -35,7 +35,10 @@ export async function compatCommand(
   try {
     const findings = examine({ ...planOptionsOf(options, files, cwd), python })
     const version = findings.python.size > 0 ? python.ansible.installation.version : ''
-    const text = [...sections(findings, options.warnings, version), verdict(findings, options.inventories.length > 0)]
+    const text = [
+      ...sections(findings, options.warnings, version),
+      verdict(findings, options.inventories.length > 0),
+    ]
     stdout.write(`${text.join('\n\n').replaceAll(`${cwd}/`, '')}\n`)
     return findings.blockers.length > 0 ? exitCodes.badInput : exitCodes.ok
   } finally {
@@ -48,16 +51,23 @@ function sections(findings: Findings, ofSettings: readonly Diagnostic[], version
   const total = native.reduce((sum, [, count]) => sum + count, 0)
   const names = native.map(([name, count]) => `${name}\0${count}`).join(', ')
   const all: Readonly<Record<string, readonly string[]>> = {
-    [`Native (${counted(total, 'task')})`]: (names.match(/\S.{0,96}(?= |$)/g) ?? []).map((line) => line.replaceAll('\0', ' ')),
-    [`Through Python (ansible-core ${version}; modules need Python on their hosts)`]: [...findings.python].map(
-      ([name, spans]) => (spans.length > 0 ? `${name} (${placesText(spans)})` : name),
+    [`Native (${counted(total, 'task')})`]: (names.match(/\S.{0,96}(?= |$)/g) ?? []).map((line) =>
+      line.replaceAll('\0', ' '),
     ),
+    [`Through Python (ansible-core ${version}; modules need Python on their hosts)`]: [
+      ...findings.python,
+    ].map(([name, spans]) => (spans.length > 0 ? `${name} (${placesText(spans)})` : name)),
     Blockers: findings.blockers.flatMap(linesOf),
     'Unsupported, but a run fails only if it gets there': findings.conditional.flatMap(linesOf),
     'Ignored settings': ofSettings.flatMap(linesOf),
     Warnings: findings.warnings.flatMap(linesOf),
-    'Requirements that are not installed': findings.requirements.flatMap(({ names, command }) => [names.join(', '), `  ${command}`]),
-    'Not examined, because only the run knows what they include': [...new Set(findings.unread.map(formatPosition))],
+    'Requirements that are not installed': findings.requirements.flatMap(({ names, command }) => [
+      names.join(', '),
+      `  ${command}`,
+    ]),
+    'Not examined, because only the run knows what they include': [
+      ...new Set(findings.unread.map(formatPosition)),
+    ],
   }
   return Object.entries(all)
     .filter(([, lines]) => lines.length > 0)
@@ -75,7 +85,8 @@ function verdict({ blockers, conditional }: Findings, hasInventory: boolean): st
   const isCutShort = blockers.some(isUnreadable)
   return [
     blockers.length > 0 ? `It will not run: ${counted(blockers.length, 'blocker')}.` : 'No blocker.',
-    conditional.length > 0 && `It fails if a host reaches ${conditional.length === 1 ? 'the place' : 'one of the places'} listed as unsupported.`,
+    conditional.length > 0 &&
+      `It fails if a host reaches ${conditional.length === 1 ? 'the place' : 'one of the places'} listed as unsupported.`,
     isCutShort && 'Variables and handlers are checked once all files and roles can be read.',
     !hasInventory && 'Without -i, hosts and their variables were not checked.',
   ]

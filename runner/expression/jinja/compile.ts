@@ -97,7 +97,11 @@ function compile(
 const noUses: CertainUses = { names: new Map(), functions: new Map() }
 
 /** Filters and tests that neither tsplay nor the user's Ansible has: an error if the value is used. */
-function missingFunctions(functions: CertainUses['functions'], locate: Locate, plugins: JinjaPlugins | undefined): Diagnostic[] {
+function missingFunctions(
+  functions: CertainUses['functions'],
+  locate: Locate,
+  plugins: JinjaPlugins | undefined,
+): Diagnostic[] {
   return [...functions].flatMap(([use, at]) => {
     const [kind, name] = use.split(' ') as ['filter' | 'test', string]
     if (hasFunction(kind, name, plugins)) return []

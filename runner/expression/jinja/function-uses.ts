@@ -36,10 +36,15 @@ function usesIn(tree: unknown): FunctionUse[] {
 
 function ownUses(node: Expression): FunctionUse[] {
   const named = (kind: PluginKind, argument: Expression | undefined): FunctionUse[] =>
-    argument?.kind === 'constant' && typeof argument.value === 'string' ? [{ kind, name: argument.value, at: argument.at }] : []
+    argument?.kind === 'constant' && typeof argument.value === 'string'
+      ? [{ kind, name: argument.value, at: argument.at }]
+      : []
   if (node.kind === 'call' && node.callee.kind === 'name' && /^(?:lookup|query|q)$/.test(node.callee.name))
     return named('lookup', node.args.positional[0])
   if (node.kind !== 'filter' && node.kind !== 'test') return []
   const caller = node.kind === 'filter' ? callers.get(node.name) : undefined
-  return [{ kind: node.kind, name: node.name, at: node.at }, ...(caller ? named(caller[0], node.args.positional[caller[1]]) : [])]
+  return [
+    { kind: node.kind, name: node.name, at: node.at },
+    ...(caller ? named(caller[0], node.args.positional[caller[1]]) : []),
+  ]
 }

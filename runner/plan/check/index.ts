@@ -56,7 +56,8 @@ export function checkPlan(plan: Plan, options: CheckOptions): void {
     const anywhere = withLayers(inPlay, all)
     checkPlay(play, all, { inPlay, anywhere }, options)
     checkLoops([...play.nodes, ...play.handlers], options.report)
-    if (options.hasInventory) checkInventory(inventory, anywhere, plan.library.functions.plugins, options.report)
+    if (options.hasInventory)
+      checkInventory(inventory, anywhere, plan.library.functions.plugins, options.report)
     for (const name of inPlay.used) used.add(name)
     if (!options.hasInventory) continue
     hosts.push(checkHosts(play, all, plan, produced, isLate ? onlyRoleValues(options) : options))

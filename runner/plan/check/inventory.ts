@@ -17,7 +17,12 @@ export function inventoryLayers(inventory: Inventory): ReadonlySet<Layer> {
  * Names that nothing defines, in the variables of an inventory that the plan uses, directly or through others, and in
  * those by which hosts are reached. An inventory may well hold variables of other playbooks, whose names are unknown here.
  */
-export function checkInventory(layers: ReadonlySet<Layer>, known: Known, plugins: JinjaPlugins | undefined, report: Report): void {
+export function checkInventory(
+  layers: ReadonlySet<Layer>,
+  known: Known,
+  plugins: JinjaPlugins | undefined,
+  report: Report,
+): void {
   const connection = [...layers].flatMap((layer) =>
     [...layer.vars.keys()].filter((name) => name.startsWith('ansible_')),
   )

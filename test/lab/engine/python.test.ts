@@ -1,0 +1,62 @@
+import { join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
+import type { RunEvent } from '../../../runner/events.js'
+import { hasAnsible, pythonProject, useAnsible } from '../../support/python.js'
+import { openLab } from '../lab.js'
+import { ourLabDir } from '../ours.js'
+import { program } from '../program.js'
+import { run } from '../run.js'
+
+const lab = openLab(ourLabDir())
+const host = 'agent-2'
+
+const playbook = `- hosts: ${host}
+  gather_facts: false
+  become: true
+  environment: { NOTE_WHERE: "{{ 'yes' }}" }
+  tasks:
+    - { name: no python, note: { path: /tmp/note }, ignore_errors: true }
+    - apt: { name: python3, update_cache: true, install_recommends: false }
+    - { name: root, note: { path: /root/note, text: "{{ item }}" }, loop: [a, b] }
+    - { name: nobody, note: { path: /tmp/note }, become_user: nobody }
+    - { name: login, note: { path: ~/note }, become: false, vars: { ansible_python_interpreter: /usr/bin/env python3.11 } }
+    - { name: timeout, note: { path: /root/note, then: hang }, timeout: 8, ignore_errors: true }
+    - shell: find /tmp -name '.tsplay.*.lasting' -user root -exec chown nobody {} +
+    - { name: replaced, note: { path: /root/note } }
+`
+
+it.skipIf(!hasAnsible)(
+  'runs a Python module as each user, sends it once, and leaves nothing behind',
+  async () => {
+    useAnsible()
+    await lab.fresh(host)
+    onTestFinished(async () => void (await lab.fresh(host)))
+    const dir = pythonProject(['library', 'module_utils'], { 'site.yml': playbook })
+    const args = [program, '-i', join(lab.dir, 'inventory.yaml'), 'site.yml', '--output', 'jsonl']
+    const { code, stdout, stderr } = await run(process.execPath, args, { cwd: dir, timeoutMs: 280_000 })
+    expect(code, stdout + stderr).toBe(0)
+    const events = stdout
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line) as RunEvent)
+    const items = (name: string) =>
+      events.flatMap((event) =>
+        event.type === 'host_finished' && event.task.name === name ? event.result.items : [],
+      )
+    const results = ['root', 'nobody', 'login', 'replaced'].flatMap(items).map(({ result }) => result)
+
+    expect(items('no python')[0]).toMatchObject({
+      status: 'failed',
+      message: `note is a Python module, and ${host} has no Python 3`,
+    })
+    expect(items('timeout')[0]).toMatchObject({ status: 'failed', message: 'timed out after 8 s' })
+    expect(results.map(({ user, mode }) => `${user} ${mode}`)).toEqual(
+      ['root', 'root', 'nobody', 'debian', 'root'].map((user) => `${user} 0o100600`),
+    )
+    // One archive for each user, and a new one in place of the one that another user owns.
+    const archives = results.map(({ archive }) => archive)
+    expect(archives.map((archive) => archives.indexOf(archive))).toEqual([0, 0, 2, 3, 4])
+    const left = () => lab.exec(host, "sudo find /tmp -name '*.lasting' -o -name 'ansible*'; pgrep python")
+    await expect.poll(async () => (await left()).stdout).toBe('')
+  },
+)
