@@ -117,7 +117,7 @@ function readPath(source: string, draft: Draft, options: InventoryOptions): stri
     readFile(source, draft, options)
     return dirname(source)
   }
-  const found = inventoryFiles(source, files)
+  const found = inventoryFiles(source, files, options.ignored)
   if (found.length === 0)
     report({ code: 'inventory', message: `the directory ${source} contains no inventory` })
   for (const path of found) readFile(path, draft, options)

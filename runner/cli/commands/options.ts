@@ -29,6 +29,7 @@ export function readInventories(
   const found: Diagnostic[] = []
   const inventory = loadInventory({
     sources: chosen,
+    ignored: settings.ignoredInventories,
     files,
     report: (one) => found.push(one),
     plugins: createPython({ ...settings, cwd, files }).inventory,
