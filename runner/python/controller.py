@@ -135,6 +135,25 @@ def options_of(path):
     return [name for key, option in options.items() for name in [key] + list(option.get('aliases') or [])]
 
 
+def action_groups(collection):
+    from ansible.utils.collection_loader._collection_finder import _get_collection_metadata
+    try:
+        return _get_collection_metadata(collection).get('action_groups') or {}
+    except ValueError:
+        return {}
+
+
+def has_group(name):
+    collection, _, group = name.rpartition('.')
+    return group in action_groups(collection or 'ansible.builtin')
+
+
+def groups_of(name):
+    collection, _, short = name.rpartition('.')
+    groups = action_groups(collection) if collection.count('.') == 1 else {}
+    return [group for group, members in groups.items() if short in members or name in members]
+
+
 def find_module(name, collections, role, with_options):
     search = (collections_of(role) if role else []) + collections
     search = search + ['ansible.legacy'] if search else None
@@ -151,6 +170,7 @@ def find_module(name, collections, role, with_options):
         'path': path,
         'hasAction': action.resolved or bool(module.action_plugin),
         'usesModuleUtils': is_python,
+        'groups': groups_of(module.resolved_fqcn or name),
         'options': options_of(path) if with_options else [],
     }
 
@@ -276,7 +296,7 @@ def collection_folders():
 
 requests = {function.__name__: function for function in (
     start, add_folders, find_module, pack_module, has_plugin, call_function, call_lookup, read_inventory, read_variables,
-    collection_folders)}
+    has_group, collection_folders)}
 
 try:
     serve()

@@ -15,6 +15,8 @@ export interface PythonModule extends AnyModule {
     readonly hasAction: boolean
     /** The arguments that the native module of this name lacks. */
     readonly lacking: readonly string[]
+    /** The groups of its collection that it is in, for `module_defaults`. */
+    readonly groups: readonly string[]
   }
 }
 
@@ -40,6 +42,7 @@ interface Found {
   readonly path?: string
   readonly usesModuleUtils?: boolean
   readonly options?: readonly string[]
+  readonly groups?: readonly string[]
 }
 
 const anyArguments = z.looseObject({})
@@ -69,7 +72,7 @@ export class PythonModules {
     if (!ansible.isInstalled) return { hint: remedyFor(ansible, name) }
     try {
       const found = this.#lookUp(name, search, native !== undefined)
-      const { path, hasAction, options = [] } = found
+      const { path, hasAction, options = [], groups = [] } = found
       const lacking = native?.lacking ?? []
       if (path === undefined && !hasAction) return { hint: remedyFor(ansible, found.name) }
       if (lacking.some((key) => !options.includes(key))) return { hint: undefined }
@@ -88,7 +91,7 @@ export class PythonModules {
         probe: neverCalled,
         diff: (_args) => neverCalled(),
         apply: neverCalled,
-        python: { ansible, name: found.name, path, hasAction, lacking },
+        python: { ansible, name: found.name, path, hasAction, lacking, groups },
       }
     } catch (error) {
       if (!(error instanceof PluginError)) throw error
@@ -98,8 +101,18 @@ export class PythonModules {
 
   /** The name that `module_defaults` has for a module. */
   nameOf(name: string): string | undefined {
-    const found = name.includes('/') ? undefined : this.find(name, { collections: [], role: undefined }, [])
+    const found = this.find(name, { collections: [], role: undefined }, [])
     return found && isPythonModule(found) ? found.name : undefined
+  }
+
+  /** Whether `module_defaults` can name this group. */
+  hasGroup(name: string): boolean {
+    try {
+      return this.ansible.request('has_group', { name })
+    } catch (error) {
+      if (error instanceof PluginError) return false
+      throw error
+    }
   }
 
   #lookUp(name: string, { collections, role }: Search, withOptions: boolean): Found {

@@ -3,6 +3,7 @@ import { EvaluationError } from '../../expression/compiled.js'
 import { type Compiled, compileJinja, constant, namesOf, omit, type Scope } from '../../expression/index.js'
 import { isJinja } from '../../expression/language.js'
 import type { AnyModule } from '../../modules/kit/module.js'
+import { isPythonModule } from '../../python/modules.js'
 import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
 import { entryOf, isNull } from '../../syntax/read.js'
 import type { Action, ModuleDefaults } from '../plays.js'
@@ -26,6 +27,7 @@ export function readAction(
   const { reader, errors } = recordErrors(outer)
   // From the weakest to the strongest; each is a list of entries, or an expression.
   const sources = [
+    ...(isPythonModule(found.module) ? found.module.python.groups : []).map((group) => defaults.get(`group/${group}`) ?? []),
     defaults.get(found.module.name) ?? [],
     extraArguments(task, reader),
     ownArguments(found, entry, reader),

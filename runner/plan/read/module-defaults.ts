@@ -36,14 +36,16 @@ function ofGroup({ key, keySpan }: MappingEntry, args: Arguments, reader: Reader
   const members = moduleNames(reader.library)
     .filter((name) => name === prefix || name.startsWith(`${prefix}_`))
     .map((name) => ({ name, known: argumentNames(lookUpModule(name, reader.library)!) }))
-  if (members.length === 0)
+  if (members.length === 0 && !reader.python.modules.hasGroup(key.slice('group/'.length)))
     reader.report({
       code: 'unknown-module',
-      message: `'${key}' is not a group of tsplay's own modules`,
+      message: `'${key}' is not a group of tsplay's own modules, nor of an installed collection`,
       span: keySpan,
       hint: 'set the defaults for each module',
     })
   // An argument that no member takes goes to all, so that their tasks do not ignore it.
   const isForeign = (name: string): boolean => !members.some(({ known }) => known?.has(name))
-  return members.map(({ name, known }) => [name, args.filter((arg) => known?.has(arg.key) || isForeign(arg.key))])
+  const own = members.map(({ name, known }): [string, Arguments] => [name, args.filter((arg) => known?.has(arg.key) || isForeign(arg.key))])
+  // Python modules know their groups.
+  return [...own, [`group/${prefix}`, args]]
 }

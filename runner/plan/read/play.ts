@@ -23,6 +23,7 @@ import { addRoleHandlers, readRoleEntry } from './imports.js'
 import { onlyHandlers } from './include/handlers.js'
 import { extendContext, inheritKeywords } from './inherit.js'
 import { readPrompts } from './prompts.js'
+import { addRolePlugins } from './python.js'
 import type { Role } from './role/types.js'
 import { checkKeys, collectionsOf, expectList, expectText, nodeOf } from './structure.js'
 import { readTasks } from './tasks.js'
@@ -131,6 +132,7 @@ function readSections(mapping: MappingNode, context: ParseContext, reader: Reade
     layers: [],
   })
   const section = (key: string): PlanNode[] => readTasks(nodeOf(mapping, key), context, reader)
+  if (nodeOf(mapping, 'pre_tasks')) addRolePlugins(mapping, context, reader)
   const before = [...section('pre_tasks'), flush()]
   const roles = expectList(nodeOf(mapping, 'roles'), "'roles'", reader).map((node) =>
     readRoleEntry(node, context, reader),

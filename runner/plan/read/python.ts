@@ -7,7 +7,8 @@ import { isAction, moduleEntry } from './action-words.js'
 import type { ParseContext, Reader } from './context.js'
 import { isLoop, refused, supported } from './keywords.js'
 import { givenArguments, isUnknownArgument } from './missing.js'
-import { collectionsOf } from './structure.js'
+import { roleFolder } from './role/find.js'
+import { collectionsOf, nodeOf } from './structure.js'
 
 /**
  * The reader for one task. If tsplay lacks the module or one of its arguments, and the user's Ansible has it, the name means the
@@ -20,6 +21,16 @@ export function withPython(task: MappingNode, context: ParseContext, reader: Rea
   if (isPythonModule(answer))
     return { ...reader, library: { ...reader.library, replaced: new Map([[action.key, answer]]) } }
   return { ...reader, report: (problem) => reader.report(explained(problem, action, answer)) }
+}
+
+/** `pre_tasks` are read before the roles of their play, and may use the modules and plugins of these roles. */
+export function addRolePlugins(play: MappingNode, context: ParseContext, reader: Reader): void {
+  const roles = nodeOf(play, 'roles')
+  for (const entry of roles?.kind === 'sequence' ? roles.items : []) {
+    const name = entry.kind === 'mapping' ? (nodeOf(entry, 'role') ?? nodeOf(entry, 'name')) : entry
+    const folder = name?.kind === 'scalar' ? roleFolder(String(name.value), context, reader) : undefined
+    if (folder) reader.python.ansible.addFolder(folder, 'role')
+  }
 }
 
 /** The entry that names the module: one that tsplay has, or else the first that is no keyword. */

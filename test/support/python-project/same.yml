@@ -6,6 +6,7 @@
     word: "{{ 'a' | surround('(', ')') }}"
   module_defaults:
     note: { text: by default }
+    group/acme.tools.echoes: { word: of the group }
   tasks:
     - note: { path: "{{ out }}/note" }
       environment: { NOTE_COLOUR: green }
@@ -26,6 +27,8 @@
       register: key
     - lineinfile: { path: "{{ out }}/note", line: second, attributes: "{{ omit }}" }
       register: line
+    - acme.tools.echo:
+      register: echoed
     - import_role: { name: greeter }
     - greet: { name: nobody }
       check_mode: true
@@ -44,6 +47,7 @@
           table: "{{ table }}"
           key: ["{{ key.changed }}", "{{ key.type }}", "{{ key_info.public_key_fingerprints.sha256 == key.fingerprint.sha256 }}"]
           argument: ["{{ line.msg }}", "{{ lookup('file', out + '/note') }}"]
+          group: "{{ echoed.word }}"
           role: ["{{ greeted }}", "{{ not_greeted is skipped }}"]
           filters:
             - "{{ ['a', 'b'] | map('surround', '<', right='!') }}"

@@ -89,7 +89,7 @@ describe.skipIf(!hasAnsible)('with Ansible', () => {
     - greet: { name: a, log: "{{ playbook_dir }}/log" }
       run_once: true`
     const dir = pythonProject(['library', 'module_utils', 'roles/greeter/library'])
-    const ran = await play(playOf(tasks, '  roles: [greeter]\n'), {
+    const ran = await play(playOf(tasks, '  roles: [greeter]\n').replace('  tasks:', '  pre_tasks:'), {
       dir,
       hosts: 2,
       args: ['--check', '--diff'],

@@ -29,7 +29,7 @@ it.skipIf(!hasAnsible)(
     expect(await run.closed, run.text()).toBe(0)
     expect(resultsIn(out)).toEqual(recording.answer(question, playbook))
     const [notice] = run.text().split('▶')
-    expect(notice).toMatch(/on hosts: community\.general\.sudoers \(.*same\.yml:21:7\)/)
+    expect(notice).toMatch(/on hosts: community\.general\.sudoers \(.*same\.yml:22:7\)/)
     expect(notice).toContain('on hosts: ansible.builtin.lineinfile, for attributes')
     expect(notice).toContain('on the controller: inventory plugin ansible.builtin.constructed')
   },
