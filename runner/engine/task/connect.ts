@@ -22,7 +22,7 @@ export async function openHost(
   effective: Effective,
   quiet = false,
 ): Promise<ApplyHost> {
-  const { run, host, task } = context
+  const { run, batch, host, task } = context
   const name = effective.delegate ?? host.name
   const connectionScope = scopeOfTarget(context, scope, name)
   const { target, become } = connectionOf(name, connectionScope, task.keywords, run.options.connection)
