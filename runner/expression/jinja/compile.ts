@@ -114,7 +114,11 @@ function compile(
 const noNames: CertainUses['names'] = new Map()
 
 /** Filters and tests that neither tsplay nor the user's Ansible has: an error if the value is used. */
-function missingFunctions(functions: CertainUses['functions'], locate: Locate, plugins: JinjaPlugins | undefined): Diagnostic[] {
+function missingFunctions(
+  functions: CertainUses['functions'],
+  locate: Locate,
+  plugins: JinjaPlugins | undefined,
+): Diagnostic[] {
   return [...functions].flatMap(([use, at]) => {
     const [kind, name] = use.split(' ') as ['filter' | 'test', string]
     if (hasFunction(kind, name, plugins)) return []
