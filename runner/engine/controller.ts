@@ -5,8 +5,9 @@ import { Readable } from 'node:stream'
 import { type Diagnostic, formatDiagnostic, InputError } from '../errors.js'
 import type { Compiled, Scope } from '../expression/compiled.js'
 import { compileTemplate } from '../expression/index.js'
-import { isJinja } from '../expression/language.js'
-import { type Controller, ModuleFailure } from '../modules/kit/module.js'
+import { compileJinjaFile } from '../expression/jinja/compile.js'
+import { isJinja, languageIn } from '../expression/language.js'
+import { type Controller, ModuleFailure, type RenderOptions } from '../modules/kit/module.js'
 import type { Task } from '../plan/plays.js'
 import { searchFolders } from '../plan/read/search.js'
 import { isVaulted } from '../secrets/vault/envelope.js'
@@ -28,8 +29,23 @@ export function createControllers(files: Files): ControllerFactory {
   const digests = new Map<string, { readonly stamp: string; readonly digest: Promise<Digest> }>()
   const compiled = fileMemo<Compiled>(files)
   const included = fileMemo<IncludedVars>(files)
-  const stream = createSharedReads()
-  const template = (path: string): Compiled => compiled(path, (noted) => compileFile(path, noted))
+  const template = (path: string, syntax: Syntax, prefersJinja: boolean): Compiled =>
+    compiled(JSON.stringify([path, syntax, prefersJinja]), (noted) =>
+      compileFile(path, noted, syntax, prefersJinja),
+    )
+  const encrypted: NonNullable<Controller['encrypted']> = {
+    // At once: the script that it is for leaves with those of other tasks.
+    readFile: async (path) => readFileSync(path),
+    stream: createSharedReads(),
+    digest(path) {
+      const stamp = stampOf(statSync(path, { throwIfNoEntry: false }))
+      const known = digests.get(path)
+      if (known?.stamp === stamp) return known.digest
+      const digest = digestFile(path)
+      digests.set(path, { stamp, digest })
+      return digest
+    },
+  }
 
   return {
     variables(request, task, playbookDir) {
@@ -38,24 +54,25 @@ export function createControllers(files: Files): ControllerFactory {
     },
     for: (task, playbookDir, scope) => ({
       find: (kind, path) => findFile(kind, path, task, playbookDir, files),
-      // At once: the script that it is for leaves with those of other tasks.
-      readFile: async (path) => decrypted(path, files) ?? readFileSync(path),
+      readFile: async (path) => decrypted(path, files) ?? encrypted.readFile(path),
       stream(path) {
         const content = decrypted(path, files)
-        return content ? Readable.from([content]) : stream(path)
+        return content ? Readable.from([content]) : encrypted.stream(path)
       },
       digest(path) {
         const content = decrypted(path, files)
-        if (content) return digestOf(content)
-        const stamp = stampOf(statSync(path, { throwIfNoEntry: false }))
-        const known = digests.get(path)
-        if (known?.stamp === stamp) return known.digest
-        const digest = digestFile(path)
-        digests.set(path, { stamp, digest })
-        return digest
+        return content ? digestOf(content) : encrypted.digest(path)
       },
-      render: (path) =>
-        String(template(path).evaluate(path.endsWith('.j2') ? withTemplateNames(scope, path) : scope)),
+      encrypted,
+      outputDirectory: isJinja(task.span.file) ? playbookDir : undefined,
+      render(path, { syntax = {}, dest } = {}) {
+        const prefersJinja = path.endsWith('.j2') || isJinja(task.span.file)
+        return String(
+          template(path, syntax, prefersJinja).evaluate(
+            prefersJinja ? withTemplateNames(scope, path, dest) : scope,
+          ),
+        )
+      },
     }),
   }
 }
@@ -88,14 +105,20 @@ function findFile(
   )
 }
 
-function compileFile(path: string, files: Files): Compiled {
+type Syntax = NonNullable<RenderOptions['syntax']>
+
+function compileFile(path: string, files: Files, syntax: Syntax, prefersJinja: boolean): Compiled {
   const diagnostics: Diagnostic[] = []
   const found = files.read(path)
   if (!found) throw new ModuleFailure(`no such template: ${path}`)
   // `compileTemplate` remembers its results by this object: with a copy, it reads the included templates again.
   const file = !isJinja(found) && found.text.includes('include') ? { ...found } : found
   files.adopt?.(file)
-  const compiled = compileTemplate(file, (diagnostic) => diagnostics.push(diagnostic), { files })
+  const report = (diagnostic: Diagnostic) => void diagnostics.push(diagnostic)
+  const isInJinja = Object.keys(syntax).length > 0 || (prefersJinja && languageIn(file.text) === 'jinja')
+  const compiled = isInJinja
+    ? compileJinjaFile(file, report, syntax)
+    : compileTemplate(file, report, { files })
   if (compiled) return compiled
   const [first] = diagnostics
   if (!first) throw new InputError([{ code: 'template', message: `cannot read the template ${path}` }])

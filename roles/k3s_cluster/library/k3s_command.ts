@@ -24,6 +24,7 @@ type Args = z.output<typeof args>
 const asCommand = ({ argv, installation: { binary, data_dir, port } }: Args) => ({
   argv: k3sWords({ binary, dataDir: data_dir, port }, argv),
   stdin_add_newline: true,
+  strip_empty_ends: true,
   expand_argument_vars: false,
 })
 

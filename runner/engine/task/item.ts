@@ -1,6 +1,7 @@
 import { InputError } from '../../errors.js'
 import { type Compiled, EvaluationError, type Scope } from '../../expression/compiled.js'
-import { isJinja, mayBeAnsible } from '../../expression/language.js'
+import { isJinja, suitsAnsible } from '../../expression/language.js'
+import { asAnsibleReturns } from '../../modules/kit/ansible-result.js'
 import { withHomes } from '../../modules/kit/homes.js'
 import { withHostPaths } from '../../modules/kit/host-paths.js'
 import { type AnyModule, type ApplyHost, HostError, ModuleFailure } from '../../modules/kit/module.js'
@@ -35,7 +36,7 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
     const host = await openHost(context, scope, effective, background !== undefined)
     const homes = effective.delegate === undefined ? context.host.homes : new Map()
     const { file } = context.task.span
-    const placed = mayBeAnsible(file) ? await withHostPaths(action.module, values, host) : values
+    const placed = suitsAnsible(file) ? await withHostPaths(action.module, values, host) : values
     const args = validateFor(action, await withHomes(placed, host, homes), isJinja(file))
     const found = await planModule(action.module, args, host, context.controllerFor(scope))
     const direct = context.run.appliers.for(effective.checkMode, context.task)
@@ -111,7 +112,9 @@ function moduleAttempt(
       message,
       summary,
       differences,
-      result: fields,
+      result: isJinja(context.task.span.file)
+        ? asAnsibleReturns(module, fields, effective.diff ? differences : undefined)
+        : fields,
       applied: isApplied,
       wrote: isApplied ? namesWrittenBy(module, planned) : undefined,
       predicted: changed && applier === undefined,

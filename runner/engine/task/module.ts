@@ -105,7 +105,7 @@ export async function applyOrPredict(
       : { ...same, status: 'ok' }
   }
   const { summary, differences = [] } = change
-  checkRequirements(change.requires ?? [], applier ? [] : earlier)
+  checkRequirements(change.requires ?? [], applier ? [] : earlier, fields)
   if (!applier) {
     checkRequirements(await findMissing(module, planned.args, host, change, earlier), earlier)
     return predict(planned, earlier)
@@ -153,13 +153,19 @@ function predict({ change, fields }: Planned, earlier: readonly PlannedChange[])
  * What is required and absent must come from an earlier task that check mode only predicted. A task that may bring
  * anything (`*`) leaves it unknown; where no task brings it, applying would fail, and so it fails here.
  */
-function checkRequirements(requires: readonly Resource[], earlier: readonly PlannedChange[]): void {
+function checkRequirements(
+  requires: readonly Resource[],
+  earlier: readonly PlannedChange[],
+  { path, dest, state }: ResultFields = {},
+): void {
+  // Playbooks read `state` of a failed `file` task to learn that a path is missing.
+  const found = state === 'absent' && path !== undefined ? { path, dest, state } : {}
   for (const resource of requires) {
     if (earlier.some((change) => change.provides.includes(resource))) continue
     const opaque = earlier.findLast((change) => change.provides.includes('*'))
     if (opaque) throw new UnknownError(opaque.task)
     const reason = reasonFor(resource)
-    throw new ModuleFailure(reason, { missing: resource, ...wordsOfAnsible(resource, reason) })
+    throw new ModuleFailure(reason, { ...found, missing: resource, ...wordsOfAnsible(resource, reason) })
   }
 }
 

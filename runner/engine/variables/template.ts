@@ -6,9 +6,10 @@ import { beforeImpure } from '../../expression/purity.js'
 const timeOf = (date: Date): string => date.toISOString().replace('T', ' ').replace(/Z$/, '000')
 
 /** What Ansible's templates can name of themselves, by the path of the file. */
-const variables: Readonly<Record<string, (path: string) => unknown>> = {
+const variables: Readonly<Record<string, (path: string, dest: string | undefined) => unknown>> = {
   template_path: (path) => path.replace(/^.*\/templates\//, ''),
   template_fullpath: (path) => path,
+  template_destpath: (_, dest) => dest ?? null,
   template_host: () => hostname(),
   template_uid: (path) => statSync(path).uid,
   template_mtime: (path) => timeOf(statSync(path).mtime),
@@ -16,17 +17,19 @@ const variables: Readonly<Record<string, (path: string) => unknown>> = {
 }
 
 /** A scope in which a template sees its own names, where no variable has them. */
-export function withTemplateNames(scope: Scope, path: string): Scope {
+export function withTemplateNames(scope: Scope, path: string, dest?: string): Scope {
   return {
     names: () => scope.names(),
     effects: scope.effects,
     functions: scope.functions,
-    ...(scope.withValues && { withValues: (values) => withTemplateNames(scope.withValues!(values), path) }),
+    ...(scope.withValues && {
+      withValues: (values) => withTemplateNames(scope.withValues!(values), path, dest),
+    }),
     lookup(name) {
       const found = scope.lookup(name)
       if (found || !Object.hasOwn(variables, name)) return found
       if (name === 'template_run_date') beforeImpure(scope, 'volatile')
-      return { value: variables[name]!(path) }
+      return { value: variables[name]!(path, dest) }
     },
   }
 }

@@ -10,7 +10,7 @@ import { contextOf } from './context.js'
 import { hasDefault } from './defaults.js'
 import { ansibleConstant, factNameOf, isPlainFact } from './facts.js'
 import { findJinja } from './find.js'
-import { JinjaSyntaxError } from './parse/delimiters.js'
+import { type Delimiters, JinjaSyntaxError } from './parse/delimiters.js'
 import type { Expression, Statement } from './parse/nodes.js'
 import { hasFunction, missingFunction } from './run/call.js'
 import { readCondition, readTemplate, type Template } from './run/template.js'
@@ -40,10 +40,20 @@ export function compileJinjaExpression(
   return Object.assign(compiled, { evaluate: (scope: Scope) => truth(evaluate(scope)) })
 }
 
-/** A template file. */
-export function compileJinjaFile(file: SourceFile, report: Report): Compiled | undefined {
+/** A template file. As in Jinja, its own line endings do not count. */
+export function compileJinjaFile(
+  file: SourceFile,
+  report: Report,
+  syntax: Partial<Delimiters> = {},
+): Compiled | undefined {
   const { text } = file
-  const compiled = compile(text, { file, start: 0, end: text.length }, report, () => readTemplate(text))
+  const compiled = compile(
+    text,
+    { file, start: 0, end: text.length },
+    report,
+    () => readTemplate(text.replace(/\r\n?/g, '\n'), syntax),
+    Object.keys(syntax).length > 0,
+  )
   if (!compiled) return undefined
   const { evaluate } = compiled
   return Object.assign(compiled, { evaluate: (scope: Scope) => toText(evaluate(scope) ?? '') })
@@ -57,11 +67,12 @@ function compile(
   span: Span,
   report: Report,
   read: () => Template<readonly Statement[] | Expression>,
+  isCertainlyJinja = false,
 ): Compiled | undefined {
   const locate = locator(text, span)
   const fail = (message: string, at: number, hint?: string): undefined =>
     report({ code: 'template', message, span: locate(at, at + 1), hint }) as undefined
-  if (text.includes('<%'))
+  if (!isCertainlyJinja && text.includes('<%'))
     return fail(
       'Jinja and <% %> cannot be used in the same text',
       text.indexOf('<%'),

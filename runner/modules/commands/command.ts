@@ -4,6 +4,7 @@ import { defineModule, ModuleFailure } from '../kit/module.js'
 import { bool, reveal, secretText, text } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { joinExpandedWords, joinWords, splitShellWords, WordsError } from '../kit/shell-words.js'
+import { withoutEffect } from '../kit/without-effect.js'
 import {
   enterChdir,
   guardArgs,
@@ -12,6 +13,7 @@ import {
   probeGuards,
   programShown,
   runCommand,
+  stripArg,
   textLocale,
 } from './creates-removes.js'
 
@@ -27,6 +29,8 @@ const args = z
       .default(true)
       .describe('Replace `$NAME` with the variable of the environment, and `~` with the home directory.'),
     ...guardArgs,
+    strip_empty_ends: stripArg,
+    ...withoutEffect('executable'),
   })
   .superRefine((value, context) => {
     if ((value.cmd === undefined) === (value.argv === undefined))
@@ -112,7 +116,8 @@ export const command = defineModule({
 /** A program that the shell could not start has changed nothing. The exit code is that of the system's error, as in Ansible. */
 function notStarted(error: unknown, program: string): ModuleFailure | undefined {
   if (!(error instanceof ModuleFailure) || typeof error.fields.stderr !== 'string') return undefined
-  const { rc, stderr } = error.fields
+  const { rc } = error.fields
+  const stderr = error.fields.stderr.trimEnd()
   const said = ['not found', 'No such file or directory', 'Permission denied']
   const why = said.find(
     (one) => stderr.endsWith(`${program}: ${one}`) || stderr.endsWith(`${program}: cannot execute: ${one}`),

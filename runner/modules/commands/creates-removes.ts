@@ -20,11 +20,15 @@ export const guardArgs = {
   stdin_add_newline: bool.default(true).describe('Add a newline to the end of `stdin`.'),
 }
 
+export const stripArg = bool
+  .default(true)
+  .describe('Remove the line breaks at the end of `stdout` and `stderr`.')
+
 /** `enter_chdir`: goes to `$chdir`, if there is one. */
 export const enterChdir = `${expandPath}enter_chdir() {
   [ -n "$chdir" ] || return 0
   fs_expand "$chdir"
-  CDPATH='' cd -- "$fs_path" || return 1
+  CDPATH='' cd -P -- "$fs_path" || return 1
 }
 `
 
@@ -44,6 +48,7 @@ interface GuardArgs {
   readonly chdir?: string | undefined
   readonly creates?: string | undefined
   readonly removes?: string | undefined
+  readonly strip_empty_ends?: boolean
 }
 
 /** Why there is nothing to run, where `creates` or `removes` says so. */
@@ -165,7 +170,7 @@ export async function runCommand(
 ): Promise<ResultFields> {
   const start = Date.now()
   const completed = await host.run(script)
-  const fields = { cmd, ...outputFields(completed), ...timing(start, Date.now()) }
+  const fields = { cmd, ...outputFields(completed, args.strip_empty_ends), ...timing(start, Date.now()) }
   if (completed.code === 0) return { ...fields, msg: '' }
   const where = args.chdir === undefined ? {} : { chdir: args.chdir }
   const msg = 'non-zero return code'

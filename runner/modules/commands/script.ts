@@ -1,10 +1,10 @@
 import { basename } from 'node:path'
 import { z } from 'zod'
+import { decryptArg, decrypting } from '../files/lib/content.js'
 import { type Controller, defineModule } from '../kit/module.js'
 import { program, reveal, text } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { joinWords, splitShellWords, WordsError } from '../kit/shell-words.js'
-import { always } from '../kit/without-effect.js'
 import {
   enterChdir,
   guardArgs,
@@ -22,7 +22,7 @@ const args = z
     ),
     executable: program.optional().describe('Interpreter. Default: the one in the first line of the script.'),
     ...guardArgs,
-    decrypt: always(true, 'files of the controller are always decrypted'),
+    decrypt: decryptArg,
   })
   .superRefine((value, context) => {
     try {
@@ -83,7 +83,7 @@ export const runScript = defineModule({
   canDetach: true,
   async prepare(args: Args, controller: Controller): Promise<Args> {
     const [file = ''] = splitShellWords(args.cmd)
-    return { ...args, program: await controller.readFile(controller.find('files', file)) }
+    return { ...args, program: await decrypting(controller, args).readFile(controller.find('files', file)) }
   },
   canOverlap: true,
   probe: (host, args: Args) => probeGuards(host, args),

@@ -12,6 +12,7 @@ import {
   probeGuards,
   programShown,
   runCommand,
+  stripArg,
   textLocale,
 } from './creates-removes.js'
 
@@ -21,6 +22,7 @@ const args = z.strictObject({
     .describe('Commands for the shell.'),
   executable: program.default('/bin/sh').describe('Name or path of the shell.'),
   ...guardArgs,
+  strip_empty_ends: stripArg,
 })
 
 type Args = z.output<typeof args>

@@ -1,20 +1,28 @@
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { z } from 'zod'
+import { singleDiff } from '../kit/ansible-result.js'
 import { expressionOf } from '../kit/expressions.js'
 import { ifRemote } from '../kit/host-paths.js'
-import { type Change, type Controller, defineModule, ModuleFailure, type ProbeHost } from '../kit/module.js'
+import {
+  type Change,
+  type Controller,
+  defineModule,
+  ModuleFailure,
+  type ProbeHost,
+  type ResultFields,
+} from '../kit/module.js'
 import { attributes, bool, path, text } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
-import { always } from '../kit/without-effect.js'
 import { checkRegExp } from './edit/edit.js'
 import { applyFile } from './lib/apply.js'
 import { attributesOf, onlyMode } from './lib/attributes.js'
-import { contentOf } from './lib/content.js'
+import { contentOf, decryptArg, decrypting } from './lib/content.js'
 import { expandHome, findPath } from './lib/fragments.js'
 import { missingOwners } from './lib/missing-owners.js'
 import { type FileChanges, planFile } from './lib/plan.js'
 import { type FileAnswer, probeFile, shownBytes } from './lib/probe.js'
+import { ansibleChecksum, checksumAlgorithm, keepingSums, reportedSums } from './lib/reported-sums.js'
 import { fileFields } from './lib/result.js'
 import { needsPolicyContext } from './lib/selinux-context.js'
 import { Reader } from './lib/state.js'
@@ -39,7 +47,8 @@ const args = z
       .describe('Keep a copy of the previous file in the same directory, with the time in its name.'),
     validate: validateArg,
     ...attributes,
-    decrypt: always(true, 'files of the controller are always decrypted'),
+    decrypt: decryptArg,
+    checksum_algorithm: checksumAlgorithm,
   })
   .superRefine((value, context) => {
     checkRegExp(value.regexp, 'regexp', context)
@@ -59,6 +68,7 @@ type Args = z.output<typeof args> & {
 
 interface State {
   readonly answer: FileAnswer
+  readonly sums: ResultFields
   /** undefined: the folder is not there. */
   readonly pieces: readonly Piece[] | undefined
 }
@@ -104,13 +114,16 @@ export const assemble = defineModule({
   args: args as z.ZodType<Args>,
   sourceOnHost: ({ remote_src = true }) => ifRemote(remote_src),
   canPrefetch: true,
-  prepare: (args, controller) => prepare(args, controller),
+  ansibleDiff: singleDiff,
+  prepare: (args, controller) => prepare(args, decrypting(controller, args)),
+  ansibleDefaults: ansibleChecksum,
   async probe(host, args: Args): Promise<State> {
     const [answer, pieces] = await Promise.all([
       probeFile(host, { path: args.dest, contentLimit: shownBytes, policy: needsPolicyContext(args) }),
       args.pieces ?? probePieces(host, args.src),
     ])
-    return { answer, pieces }
+    const sums = await reportedSums(args.checksum_algorithm, contentOf(together(args, pieces ?? [])))
+    return { answer, pieces, sums }
   },
   diff(args, { answer, pieces }): Change<FileChanges> | undefined {
     const { backup } = args
@@ -133,11 +146,11 @@ export const assemble = defineModule({
         }
   },
   findMissing: (host, args) => missingOwners(host, args),
-  apply(host, args, { data, requires }) {
+  async apply(host, args, { data, requires }) {
     if (requires?.includes(`file:${args.src}`)) throw new ModuleFailure(`${args.src} does not exist`)
-    return applyFile(host, data)
+    return keepingSums(args, await applyFile(host, data))
   },
-  result: (args, { answer }) => ({ src: args.src, ...fileFields(answer.path, answer.file) }),
+  result: (args, { answer, sums }) => ({ src: args.src, ...fileFields(answer.path, answer.file), ...sums }),
 })
 
 async function prepare(args: Args, controller: Controller): Promise<Args> {

@@ -1,23 +1,32 @@
 import { stat as statLocal } from 'node:fs/promises'
 import { basename } from 'node:path'
-import { z } from 'zod'
+import type { z } from 'zod'
 import { Secret } from '../../secrets/secret.js'
 import { ifRemote } from '../kit/host-paths.js'
-import { type Change, type Controller, defineModule, ModuleFailure } from '../kit/module.js'
-import { attributes, bool, mode, modeOrPreserve, path, reveal } from '../kit/schema.js'
-import { always } from '../kit/without-effect.js'
+import {
+  type ApplyHost,
+  type Change,
+  type Controller,
+  defineModule,
+  ModuleFailure,
+  type ResultFields,
+} from '../kit/module.js'
+import { reveal } from '../kit/schema.js'
 import { jsonText } from './edit/json.js'
 import { applyFile } from './lib/apply.js'
 import { attributesAfter, attributesOf, onlyMode } from './lib/attributes.js'
-import { type Content, contentOf, contentOfFile, largeBytes } from './lib/content.js'
+import { probeChecksum } from './lib/checksum.js'
+import { type Content, contentOf, contentOfFile, decrypting, largeBytes } from './lib/content.js'
 import { missingOwners } from './lib/missing-owners.js'
 import { fileRead, fileWritten } from './lib/other-files.js'
 import { applyPath } from './lib/path-apply.js'
 import { type FileChanges, planFile } from './lib/plan.js'
 import { type FileAnswer, parentOf, probeFile, shownBytes } from './lib/probe.js'
+import { ansibleChecksum, keepingSums, reportedSums } from './lib/reported-sums.js'
 import { fileFields } from './lib/result.js'
 import { needsPolicyContext } from './lib/selinux-context.js'
-import { validateArg, validatorOf } from './lib/validate.js'
+import { validatorOf } from './lib/validate.js'
+import { args } from './tree/copy-args.js'
 import { probeRemote } from './tree/remote-tree.js'
 import {
   applyTree,
@@ -29,69 +38,15 @@ import {
   type WantedTree,
 } from './tree/tree.js'
 
-const args = z
-  .strictObject({
-    src: z
-      .string()
-      .min(1)
-      .optional()
-      .describe(
-        'File or directory to copy, from the controller or, with `remote_src`, from the host. If a directory ends in a ' +
-          'slash, only its contents are copied.',
-      ),
-    content: z
-      .union([
-        z.string(),
-        z.instanceof(Secret),
-        z.number(),
-        z.record(z.string(), z.unknown()),
-        z.array(z.unknown()),
-      ])
-      .optional()
-      .describe('Content of the file, instead of `src`. Mappings and lists are written as JSON.'),
-    dest: path.describe(
-      'Destination path on the host. If it is a directory or ends in a slash, the file keeps its name.',
-    ),
-    ...attributes,
-    mode: modeOrPreserve
-      .optional()
-      .describe('File mode, octal or symbolic. `preserve`: the mode of the source file.'),
-    directory_mode: mode.optional().describe('Mode of the directories that the task creates.'),
-    backup: bool
-      .default(false)
-      .describe('Keep a copy of the previous file in the same directory, with the time in its name.'),
-    force: bool
-      .default(true)
-      .describe('Replace existing files that differ. If false, only missing files are written.'),
-    follow: bool
-      .default(false)
-      .describe('If the destination is a symbolic link, write to its target instead of replacing the link.'),
-    remote_src: bool
-      .default(false)
-      .describe('`src` is a path on the host. Modes and symbolic links of a directory are kept.'),
-    validate: validateArg,
-    decrypt: always(true, 'files of the controller are always decrypted'),
-  })
-  .superRefine((value, context) => {
-    const issue = (message: string, at: string) => context.addIssue({ code: 'custom', message, path: [at] })
-    if ((value.src === undefined) === (value.content === undefined))
-      context.addIssue({ code: 'custom', message: 'set either src or content' })
-    if (value.src?.includes('\0')) issue('a path cannot contain a NUL byte', 'src')
-    if (value.remote_src && value.src !== undefined && !/^(\/|~\/)/.test(value.src))
-      issue('with remote_src it must be an absolute path', 'src')
-    if (value.mode === 'preserve' && value.src === undefined) issue('mode: preserve needs src', 'mode')
-    if (value.content !== undefined && value.dest.endsWith('/'))
-      issue('with content, dest must be a file name, not a directory', 'dest')
-  })
-
 type Args = z.output<typeof args> & {
   /** Added by `prepare`. */
   readonly wanted?: Content
   readonly tree?: WantedTree
+  readonly sums?: ResultFields
 }
 
 type State =
-  | { readonly kind: 'file'; readonly answer: FileAnswer }
+  | { readonly kind: 'file'; readonly answer: FileAnswer; readonly sums?: ResultFields | undefined }
   | { readonly kind: 'tree'; readonly wanted: WantedTree; readonly tree: TreeState }
 type Changes = FileChanges | { readonly kind: 'tree'; readonly work: TreeChanges }
 
@@ -112,7 +67,11 @@ export const copy = defineModule({
   args: args as z.ZodType<Args>,
   sourceOnHost: ({ remote_src }) => ifRemote(remote_src),
   canPrefetch: true,
-  prepare: (args, controller) => prepareCopy(args, controller),
+  ansibleDefaults: ansibleChecksum,
+  async prepare(given, controller) {
+    const args = await prepareCopy(given, decrypting(controller, given))
+    return args.wanted ? { ...args, sums: await reportedSums(algorithmOf(args), args.wanted) } : args
+  },
   async probe(host, args: Args): Promise<State> {
     if (args.tree)
       return {
@@ -136,11 +95,23 @@ export const copy = defineModule({
       policy,
       large,
     }
-    // A final slash means what is in a folder.
-    if (from !== undefined) return probeRemote(host, { ...question, base: from.endsWith('/') ? '' : base })
-    return { kind: 'file', answer: await probeFile(host, question) }
+    if (from === undefined) return { kind: 'file', answer: await probeFile(host, question), sums: args.sums }
+    const [source, checksum] = await Promise.all([
+      // A final slash means what is in a folder.
+      probeRemote(host, { ...question, base: from.endsWith('/') ? '' : base }, args.local_follow ?? false),
+      algorithmOf(args) === 'sha1' ? probeChecksum(host, { path: from, follow: true }, 'sha1') : '',
+    ])
+    return source.kind === 'file' && checksum !== '' ? { ...source, sums: { checksum } } : source
   },
   diff(args, state): Change<Changes> | undefined {
+    const found = state.kind === 'file' ? state.sums?.checksum : undefined
+    if (args.checksum !== undefined && state.kind === 'tree')
+      throw new ModuleFailure(`checksum is for one file, but ${args.src} is a directory`)
+    if (args.checksum !== undefined && found !== undefined && found !== args.checksum.toLowerCase())
+      throw new ModuleFailure(`the SHA-1 of the source is ${found}, not ${args.checksum}`, {
+        checksum: found,
+        expected_checksum: args.checksum,
+      })
     if (state.kind === 'file') return planCopy(args, state.answer)
     const change = planTree(args, state.wanted, state.tree)
     return change && { ...change, data: { kind: 'tree', work: change.data } }
@@ -149,24 +120,32 @@ export const copy = defineModule({
   filesWritten: ({ data }) => (data.kind === 'tree' ? undefined : fileWritten(data)),
   findMissing: (host, args) => missingOwners(host, args),
   async apply(host, args, { data }) {
-    if (data.kind === 'write' && data.spec.parents && !data.spec.before.parent) {
-      const { set } = attributesAfter(
-        { ...attributesOf(args), mode: args.directory_mode },
-        data.spec.before,
-        true,
-      )
-      await applyPath(host, { kind: 'directory', path: parentOf(data.spec.path), set, hasParent: false })
-      return applyFile(host, { ...data, spec: { ...data.spec, parents: false } })
-    }
-    return data.kind === 'tree' ? applyTree(host, data.work) : applyFile(host, data)
+    if (data.kind === 'tree') return applyTree(host, data.work)
+    return keepingSums({ checksum_algorithm: algorithmOf(args) }, await applyOne(host, args, data))
   },
-  result(_args, state) {
-    if (state.kind === 'tree') return { dest: state.tree.root, path: state.tree.root, state: 'directory' }
-    return fileFields(state.answer.path, state.answer.file)
+  result(args, state) {
+    const src = args.src === undefined ? {} : { src: args.src }
+    if (state.kind === 'tree')
+      return { ...src, dest: state.tree.root, path: state.tree.root, state: 'directory' }
+    return { ...src, ...fileFields(state.answer.path, state.answer.file), ...state.sums }
   },
 })
 
-async function prepareCopy(args: Args, controller: Controller): Promise<Args> {
+const algorithmOf = (args: Args): string => (args.checksum === undefined ? args.checksum_algorithm : 'sha1')
+
+async function applyOne(host: ApplyHost, args: Args, data: FileChanges): Promise<ResultFields> {
+  if (data.kind !== 'write' || !data.spec.parents || data.spec.before.parent) return applyFile(host, data)
+  const { set } = attributesAfter(
+    { ...attributesOf(args), mode: args.directory_mode },
+    data.spec.before,
+    true,
+  )
+  await applyPath(host, { kind: 'directory', path: parentOf(data.spec.path), set, hasParent: false })
+  return applyFile(host, { ...data, spec: { ...data.spec, parents: false } })
+}
+
+async function prepareCopy(given: Args, controller: Controller): Promise<Args> {
+  const args = given.content !== undefined && given.mode === 'preserve' ? { ...given, mode: '0600' } : given
   if (args.content !== undefined) {
     const { content } = args
     if (content instanceof Secret || typeof content === 'string')
@@ -177,7 +156,10 @@ async function prepareCopy(args: Args, controller: Controller): Promise<Args> {
   const found = controller.find('files', args.src!)
   const local = await statLocal(found)
   if (local.isDirectory())
-    return { ...args, tree: await readTree(controller, found, args.src!.endsWith('/')) }
+    return {
+      ...args,
+      tree: await readTree(controller, found, args.src!.endsWith('/'), args.local_follow ?? true),
+    }
   const preserved = (local.mode & 0o7777).toString(8).padStart(4, '0')
   const mode = args.mode === 'preserve' ? { mode: preserved } : {}
   return { ...args, ...mode, wanted: await contentOfFile(controller, found) }

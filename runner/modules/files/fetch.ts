@@ -1,18 +1,22 @@
+import { createReadStream } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { z } from 'zod'
-import { type Change, defineModule, ModuleFailure } from '../kit/module.js'
+import { type Change, defineModule, ModuleFailure, type ResultFields } from '../kit/module.js'
 import { bool, localPath, path } from '../kit/schema.js'
 import { type Brought, bring, sumOf } from './lib/bring.js'
 import { type FileAnswer, probeFile } from './lib/probe.js'
+import { ansibleChecksum, ansibleSums, checksumAlgorithm } from './lib/reported-sums.js'
 
 const args = z.strictObject({
   src: path.describe('File on the host.'),
   dest: localPath.describe(
     'Directory on the controller. The file is saved as `DEST/HOST/SRC`. With `flat`, the path of the file itself, or ' +
-      'of its directory if it ends in a slash. Relative paths start in the current directory.',
+      'of its directory if it ends in a slash. Relative paths start in the current directory; in playbooks ' +
+      'with Jinja, in the directory of the playbook.',
   ),
   flat: bool.default(false),
-  fail_on_missing: bool.default(true).describe('Fail if the file does not exist.'),
+  fail_on_missing: bool.default(true).describe('Fail if the file does not exist, or is a directory.'),
+  checksum_algorithm: checksumAlgorithm,
   validate_checksum: bool
     .default(true)
     .describe('Accepted for compatibility: transfers are always verified.'),
@@ -28,6 +32,7 @@ interface State {
   readonly root: string
   /** Hex; undefined where the controller has no such file. */
   readonly local: string | undefined
+  readonly sums: ResultFields
 }
 
 /** Brings a file of the host to the controller. */
@@ -43,10 +48,16 @@ export const fetch = defineModule({
     ],
   },
   args,
+  ansibleDefaults: ansibleChecksum,
+  prepare: async (args, { outputDirectory }) =>
+    outputDirectory === undefined || /^(?:\/|~\/)/.test(args.dest)
+      ? args
+      : { ...args, dest: `${outputDirectory}/${args.dest}` },
   async probe(host, args: Args): Promise<State> {
     const { root, target } = placeOf(args, host.name)
     const answer = await probeFile(host, { path: args.src, follow: true })
-    return { answer, root, target, local: await sumOf(target) }
+    const local = await sumOf(target)
+    return { answer, root, target, local, sums: local === undefined ? {} : await sumsOf(args, target, local) }
   },
   diff(args, { answer, target, root, local }): Change<Brought> | undefined {
     const { file } = answer
@@ -58,6 +69,7 @@ export const fetch = defineModule({
         data: { target, root, sha256: '', size: 0 },
       }
     }
+    if (file.kind === 'directory' && !args.fail_on_missing) return undefined
     if (file.kind !== 'file') throw new ModuleFailure(`${answer.path} is a ${file.kind}, not a file`)
     if (file.sha256 === local) return undefined
     return {
@@ -75,15 +87,20 @@ export const fetch = defineModule({
   async apply(host, args, { data }) {
     if (data.sha256 === '') throw new ModuleFailure(`${args.src} does not exist`)
     await bring(host, args.src, data)
-    return { dest: data.target, checksum: data.sha256, remote_checksum: data.sha256 }
+    const sums = await sumsOf(args, data.target, data.sha256!)
+    return { dest: data.target, ...sums, remote_checksum: sums.checksum }
   },
-  result: (args, { target, answer, local }) => ({
+  result: (args, { target, answer, sums }) => ({
     src: args.src,
     dest: target,
-    ...(local === undefined ? {} : { checksum: local }),
+    ...sums,
+    ...(answer.file.kind === 'directory' ? { msg: 'it is a directory on the host' } : {}),
     ...(answer.file.kind === 'absent' ? { msg: 'the file is not on the host' } : {}),
   }),
 })
+
+const sumsOf = async (args: Args, target: string, sha256: string): Promise<ResultFields> =>
+  args.checksum_algorithm === 'sha256' ? { checksum: sha256 } : ansibleSums(createReadStream(target))
 
 /** @throws ModuleFailure for names that would lead out of the destination */
 function placeOf({ dest, src, flat }: Args, host: string): { root: string; target: string } {

@@ -1,12 +1,23 @@
 import { z } from 'zod'
+import type { Difference } from '../../events.js'
 import { defineModule } from '../kit/module.js'
 import { attributes, bool, path, text } from '../kit/schema.js'
 import { missingOwners } from './lib/missing-owners.js'
 import { directoryWritten, fileRead } from './lib/other-files.js'
 import { applyPath, type PathChanges } from './lib/path-apply.js'
-import { type PathState, planPath, probeFilePath } from './lib/path-plan.js'
 import { fileFields } from './lib/result.js'
 import { needsPolicyContext } from './lib/selinux-context.js'
+import { planPath } from './path/plan.js'
+import { type PathSpec, type PathState, probeFilePath } from './path/probe.js'
+import { isDate, localTime } from './path/times.js'
+
+const time = (format: string) =>
+  text
+    .optional()
+    .describe(
+      `\`now\`, \`preserve\`, or a date of the host’s time zone in \`${format}\`. Default: \`now\` with \`touch\`, otherwise \`preserve\`.`,
+    )
+const timeFormat = text.default('%Y%m%d%H%M.%S').describe('Format of the date, as for `strptime`.')
 
 const args = z
   .strictObject({
@@ -33,31 +44,48 @@ const args = z
         'Create a symbolic link even if its target does not exist, and replace an existing file or empty directory with ' +
           'a link.',
       ),
-    follow: bool.default(true).describe('Apply owner and mode to the target of a symbolic link.'),
-    modification_time: z
-      .enum(['now', 'preserve'])
+    follow: bool
       .optional()
-      .describe('`now` updates the timestamp. Default: `now` with `touch`, otherwise `preserve`.'),
-    access_time: z
-      .enum(['now', 'preserve'])
-      .optional()
-      .describe('`now` updates the timestamp. Default: `now` with `touch`, otherwise `preserve`.'),
+      .describe(
+        'Apply owner and mode to the target of a symbolic link. Default: true for `path` itself, false for the links ' +
+          'that `recurse` finds.',
+      ),
+    modification_time: time('modification_time_format'),
+    modification_time_format: timeFormat,
+    access_time: time('access_time_format'),
+    access_time_format: timeFormat,
   })
   .superRefine((value, context) => {
     const issue = (message: string, at: string) => context.addIssue({ code: 'custom', message, path: [at] })
     const places = [value.path, value.dest, value.name].filter((v) => v !== undefined)
     if (places.length !== 1) context.addIssue({ code: 'custom', message: 'path is required' })
     const isLink = value.state === 'link' || value.state === 'hard'
-    if (isLink && value.src === undefined) issue('a link needs src', 'src')
-    if (!isLink && value.src !== undefined) issue('can only be used with state: link or hard', 'src')
-    if (value.recurse && value.state !== 'directory') issue('needs state: directory', 'recurse')
+    if (!isLink && value.state !== undefined && value.src !== undefined)
+      issue('can only be used with state: link or hard', 'src')
+    if (value.recurse && (value.state ?? 'directory') !== 'directory')
+      issue('needs state: directory', 'recurse')
+    for (const name of ['access_time', 'modification_time'] as const) {
+      const format = value[`${name}_format`]
+      if (isDate(value[name]) && !localTime(value[name], format))
+        issue(`must be now, preserve, or a date in the format ${format}`, name)
+    }
     if (value.recurse && needsPolicyContext(value)) issue('cannot be _default with recurse', 'recurse')
     if (value.state === 'absent' && /^\/+$/.test(places[0] ?? '')) issue('/ cannot be removed', 'path')
   })
 
 type Args = z.output<typeof args>
 
-const specOf = (args: Args) => ({ ...args, path: (args.path ?? args.dest ?? args.name)! })
+const dateOf = (given: string | undefined, format: string) =>
+  isDate(given) ? localTime(given, format) : given
+
+const specOf = (args: Args): PathSpec => ({
+  ...args,
+  path: (args.path ?? args.dest ?? args.name)!,
+  follow: args.follow ?? true,
+  followsBelow: args.follow === true,
+  access_time: dateOf(args.access_time, args.access_time_format),
+  modification_time: dateOf(args.modification_time, args.modification_time_format),
+})
 
 /** Folders, links, owners and modes. */
 export const file = defineModule({
@@ -71,7 +99,7 @@ export const file = defineModule({
     ],
   },
   args,
-  sourceOnHost: () => 'text',
+  sourceOnHost: ({ state }) => (state === 'hard' ? 'path' : 'text'),
   canPrefetch: true,
   probe: (host, args: Args): Promise<PathState> => probeFilePath(host, specOf(args)),
   diff: (args, state) => planPath(specOf(args), state),
@@ -85,7 +113,17 @@ export const file = defineModule({
   },
   result(args, state) {
     const isLink = args.state === 'link' || args.state === 'hard'
-    const file = args.follow && !isLink ? state.followed : state.file
+    const file = args.follow !== false && !isLink ? state.followed : state.file
     return { ...fileFields(state.path, file), ...(isLink && { src: args.src }) }
   },
+  ansibleDiff: (differences, { path }) => ({
+    before: { path, ...propertiesOf(differences, 'before') },
+    after: { path, ...propertiesOf(differences, 'after') },
+  }),
 })
+
+/** Lines such as `mode 0644` and `link to a` as fields. */
+function propertiesOf(differences: readonly Difference[], side: 'before' | 'after'): Record<string, string> {
+  const lines = differences.map((each) => each[side].replace(/^(?:hard )?link to /, 'src ')).join('')
+  return Object.fromEntries([...lines.matchAll(/^(\w+) (.*)$/gm)].map(([, name, value]) => [name, value]))
+}

@@ -24,7 +24,7 @@ import { probeFile } from './lib/probe.js'
 import { fileFields } from './lib/result.js'
 import { needsPolicyContext } from './lib/selinux-context.js'
 import { validateArg, validatorOf } from './lib/validate.js'
-import { webGet } from './lib/web-get.js'
+import { readUrl, webGet } from './lib/web-get.js'
 
 const web = text.refine((v) => /^(https?|ftp|file):\/\/\S+$/.test(v) && URL.canParse(v), 'must be a URL')
 
@@ -106,13 +106,6 @@ type Args = z.output<typeof args>
 function sumUrl(checksum: string | undefined): string | undefined {
   return checksum?.includes('://') ? parted(checksum).value : undefined
 }
-
-const sumsScript = shellScript(
-  'fetch-checksums',
-  'probe',
-  ['url', 'timeout', ...webVars],
-  `${webGet}web_get - || { printf '%s\\n' "could not fetch $url" >&2; exit 1; }`,
-)
 
 // What the server says of the file, without the file. Some refuse such a question, and answer the real one.
 const headScript = shellScript(
@@ -228,7 +221,7 @@ async function wantedSum(host: ProbeHost, args: Args): Promise<Checksum | undefi
 async function sumsOf(host: ProbeHost, { via }: Args, spec: Download): Promise<string> {
   if (via === 'controller') return readText((await downloadHere(spec, host.store)).stream())
   const { url, timeout } = spec
-  const script = sumsScript({ url, timeout: `${Math.ceil(timeout)}`, ...webOptions(spec) })
+  const script = readUrl({ url, timeout: `${Math.ceil(timeout)}`, ...webOptions(spec) })
   return (await host.query(script)).stdout.toString('utf8')
 }
 

@@ -26,7 +26,11 @@ import { fileFields } from './lib/result.js'
 const args = z
   .strictObject({
     ...editArgs,
-    line: secretText.optional().describe('The line to insert or, with `state: absent`, to remove.'),
+    line: secretText
+      .optional()
+      .describe(
+        'The line to insert or, with `state: absent`, to remove. Several lines are inserted together.',
+      ),
     regexp: text
       .optional()
       .describe(
@@ -48,8 +52,6 @@ const args = z
     checkRegExp(value.regexp, 'regexp', context)
     if (value.state === 'present' && value.line === undefined)
       issue('is required with state: present', 'line')
-    if (value.line !== undefined && /[\n\r]/.test(reveal(value.line)))
-      issue('must be one line; for several lines, use blockinfile', 'line')
     if (value.regexp !== undefined && value.search_string !== undefined)
       issue('cannot be used together with regexp', 'search_string')
     if (
@@ -132,18 +134,26 @@ function without(args: Args, lines: readonly string[]): string[] {
   return lines.filter((line) => !matches(line))
 }
 
-/** Ansible's rules: the match is replaced; else an equal line suffices; else it is inserted at its place. */
+/**
+ * Ansible's rules: the match is replaced; else an equal line suffices; else it is inserted at its place. Unlike Ansible, which
+ * adds several lines again in every run, it finds those that are there.
+ */
 function withLine(args: Args, lines: readonly string[]): readonly string[] {
   const wanted = reveal(args.line!)
   const matches = matcherOf(args)
   const at =
     matches === undefined ? -1 : args.firstmatch ? lines.findIndex(matches) : lines.findLastIndex(matches)
-  if (at >= 0)
-    return lines.with(
-      at,
+  const standsAt = (own: readonly string[], start: number) =>
+    own.every((line, i) => line === lines[start + i])
+  if (at >= 0) {
+    const own = linesOf(
       args.backrefs ? expandMatch(wanted, expressionOf(args.regexp!).exec(lines[at]!)!) : wanted,
     )
-  if (args.backrefs || lines.includes(wanted)) return lines
-  const place = placeFor(args, lines, args.firstmatch)
-  return place === undefined ? [...lines, wanted] : lines.toSpliced(place, 0, wanted)
+    return own.some((_, i) => standsAt(own, at - i)) ? lines : lines.toSpliced(at, 1, ...own)
+  }
+  const own = linesOf(wanted)
+  if (args.backrefs || lines.some((_, start) => standsAt(own, start))) return lines
+  return lines.toSpliced(placeFor(args, lines, args.firstmatch) ?? lines.length, 0, ...wanted.split(/\r?\n/))
 }
+
+const linesOf = (text: string): string[] => text.replace(/\r?\n$/, '').split(/\r?\n/)

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { singleDiff } from '../kit/ansible-result.js'
 import { expressionOf } from '../kit/expressions.js'
 import { reveal, secretText, text } from '../kit/schema.js'
 import { editsSharedFile } from '../kit/shared-file.js'
@@ -57,6 +58,7 @@ export const replace = editsSharedFile({
   args,
   aliases: { destfile: 'path' },
   canPrefetch: true,
+  ansibleDiff: singleDiff,
   probe: (host, args: Args) => probeEdit(host, args),
   diff(args, answer) {
     if (answer.file.kind === 'absent') return missingFile(answer.path, `replace in ${answer.path}`)
@@ -103,7 +105,7 @@ function replaced(args: Args, body: string): { text: string; count: number } {
       0,
       found.findIndex((part) => typeof part === 'number'),
     )
-    return expandMatch(wanted, Object.assign(match as RegExpMatchArray, { groups }), true)
+    return expandMatch(wanted, Object.assign(match as RegExpMatchArray, { groups }))
   })
   return { text, count }
 }

@@ -1,8 +1,9 @@
 import { stat as statLocal } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { z } from 'zod'
-import { type Controller, defineModule } from '../kit/module.js'
-import { attributes, bool, localPath, modeOrPreserve, path } from '../kit/schema.js'
+import { type Controller, defineModule, type ResultFields } from '../kit/module.js'
+import { attributes, bool, localPath, modeOrPreserve, name, path, text } from '../kit/schema.js'
+import { encodeAs, encodingArg } from './edit/encoding.js'
 import { applyFile } from './lib/apply.js'
 import { attributesOf } from './lib/attributes.js'
 import { type Content, contentOf } from './lib/content.js'
@@ -10,9 +11,33 @@ import { missingOwners } from './lib/missing-owners.js'
 import { fileRead, fileWritten } from './lib/other-files.js'
 import { planFile } from './lib/plan.js'
 import { probeFile, shownBytes } from './lib/probe.js'
+import { ansibleChecksum, checksumAlgorithm, keepingSums, reportedSums } from './lib/reported-sums.js'
 import { fileFields } from './lib/result.js'
 import { needsPolicyContext } from './lib/selinux-context.js'
 import { validateArg, validatorOf } from './lib/validate.js'
+
+const delimiter = (what: string, usual: string) =>
+  name.optional().describe(`Jinja: text that ${what}. Default: \`${usual}\`.`)
+
+const syntax = {
+  block_start_string: delimiter('begins a statement', '{%'),
+  block_end_string: delimiter('ends a statement', '%}'),
+  variable_start_string: delimiter('begins an expression', '{{'),
+  variable_end_string: delimiter('ends an expression', '}}'),
+  comment_start_string: delimiter('begins a comment', '{#'),
+  comment_end_string: delimiter('ends a comment', '#}'),
+  trim_blocks: bool
+    .optional()
+    .describe('Jinja: remove the first line break after a statement. Default: true.'),
+  lstrip_blocks: bool
+    .optional()
+    .describe('Jinja: remove the indentation before a statement. Default: false.'),
+  newline_sequence: text
+    .transform((v) => v.replace('\\r', '\r').replace('\\n', '\n'))
+    .refine((v) => /^(?:\r\n?|\n)$/.test(v), 'must be \\n, \\r or \\r\\n')
+    .optional()
+    .describe('Jinja: what the lines of the template end with in the file. Default: `\\n`.'),
+}
 
 const args = z.strictObject({
   src: localPath.describe('Template on the controller, in `templates/` of the role or next to the playbook.'),
@@ -34,11 +59,15 @@ const args = z.strictObject({
     .default(false)
     .describe('If the destination is a symbolic link, write to its target instead of replacing the link.'),
   validate: validateArg,
+  checksum_algorithm: checksumAlgorithm,
+  output_encoding: encodingArg,
+  ...syntax,
 })
 
 type Args = z.output<typeof args> & {
   /** Added by `prepare`. */
   readonly wanted?: Content
+  readonly sums?: ResultFields
 }
 
 /** Renders a template to a file of a host. */
@@ -53,13 +82,16 @@ export const template = defineModule({
     ],
   },
   args: args as z.ZodType<Args>,
+  ansibleDefaults: ansibleChecksum,
   canPrefetch: true,
   async prepare(args: Args, controller: Controller): Promise<Args> {
     const found = controller.find('templates', args.src)
-    const wanted = contentOf(controller.render(found))
-    if (args.mode !== 'preserve') return { ...args, wanted }
+    const rendered = controller.render(found, { syntax: syntaxOf(args), dest: args.dest })
+    const wanted = contentOf(encodeAs(rendered, args.output_encoding))
+    const sums = await reportedSums(args.checksum_algorithm, wanted)
+    if (args.mode !== 'preserve') return { ...args, wanted, sums }
     const bits = (await statLocal(found)).mode & 0o7777
-    return { ...args, wanted, mode: bits.toString(8).padStart(4, '0') }
+    return { ...args, wanted, sums, mode: bits.toString(8).padStart(4, '0') }
   },
   probe(host, args: Args) {
     const base = basename(args.src).replace(/\.ejs$/, '')
@@ -79,13 +111,39 @@ export const template = defineModule({
     const { backup, force, follow } = args
     const validate = validatorOf(args.validate)
     return planFile(
-      { attributes: attributesOf(args), content: args.wanted!, backup, force, follow, validate },
+      {
+        attributes: attributesOf(args),
+        content: args.wanted!,
+        backup,
+        force,
+        follow,
+        validate,
+        parents: args.dest.endsWith('/'),
+      },
       state,
     )
   },
   filesRead: fileRead,
   filesWritten: ({ data }) => fileWritten(data),
   findMissing: (host, args) => missingOwners(host, args),
-  apply: (host, _args, { data }) => applyFile(host, data),
-  result: (_args, state) => fileFields(state.path, state.file),
+  apply: async (host, args, { data }) => keepingSums(args, await applyFile(host, data)),
+  result: (args, state) => ({ src: args.src, ...fileFields(state.path, state.file), ...args.sums }),
 })
+
+/** The options of Jinja that the task sets. */
+function syntaxOf(args: Args): Record<string, string | boolean> {
+  const given = {
+    block_start_string: args.block_start_string,
+    block_end_string: args.block_end_string,
+    variable_start_string: args.variable_start_string,
+    variable_end_string: args.variable_end_string,
+    comment_start_string: args.comment_start_string,
+    comment_end_string: args.comment_end_string,
+    trim_blocks: args.trim_blocks,
+    lstrip_blocks: args.lstrip_blocks,
+    newline_sequence: args.newline_sequence,
+  }
+  return Object.fromEntries(
+    Object.entries(given).flatMap(([key, value]) => (value === undefined ? [] : [[key, value]])),
+  )
+}

@@ -37,6 +37,13 @@ export interface ApplyHost extends ProbeHost {
   cleanUp(script: Script): Promise<void>
 }
 
+export interface RenderOptions {
+  /** Options of Jinja by their names. A template with any of them is in Jinja. */
+  readonly syntax?: Readonly<Record<string, string | boolean>>
+  /** What the template sees as `template_destpath`. */
+  readonly dest?: string
+}
+
 /** What a module may use on the controller, before a host is asked. */
 export interface Controller {
   /** Find a file as Ansible does: the role's `files/` or `templates/`, the role, then the playbook's folder. */
@@ -45,8 +52,12 @@ export interface Controller {
   stream(path: string): Readable
   /** Size in bytes and SHA-256 (hex) of a file; computed once a run for the same file. */
   digest(path: string): Promise<{ size: number; sha256: string }>
-  /** Render an EJS file of the controller with the task's variables. */
-  render(path: string): string
+  /** Where relative paths of files that are written on the controller start; by default in the current directory. */
+  readonly outputDirectory?: string | undefined
+  /** Reads files as they are stored, also those that ansible-vault encrypted. */
+  readonly encrypted?: Pick<Controller, 'readFile' | 'stream' | 'digest'>
+  /** Render a template of the controller with the task's variables. */
+  render(path: string, options?: RenderOptions): string
 }
 
 /**
@@ -153,6 +164,10 @@ export interface Module<A = unknown, S = unknown, C = unknown> {
   apply(host: ApplyHost, args: A, change: Change<C>): Promise<ResultFields>
   /** The result's fields when nothing is applied. */
   result?(args: A, state: S): ResultFields
+  /** Fields of a result that have another meaning in Ansible's tasks. */
+  ansibleFields?(fields: ResultFields): ResultFields
+  /** The field `diff` that Ansible's tasks register in diff mode, if it is not a list of texts before and after. */
+  ansibleDiff?(differences: readonly Difference[], fields: ResultFields): unknown
 }
 
 /** A module of any types, as the registry and the engine hold it. */

@@ -21,9 +21,9 @@ function linesOf(text: string): string[] {
 }
 
 /** `rc`, `stdout`, `stderr` and their lines. */
-export function outputFields(completed: Completed) {
-  const stdout = outputText(completed.stdout)
-  const stderr = outputText(completed.stderr)
+export function outputFields(completed: Completed, strips = true) {
+  const stdout = strips ? outputText(completed.stdout) : completed.stdout.toString('utf8')
+  const stderr = strips ? outputText(completed.stderr) : completed.stderr.toString('utf8')
   return {
     rc: completed.code,
     stdout,

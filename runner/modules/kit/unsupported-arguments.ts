@@ -10,13 +10,11 @@ const fetching: Unsupported = {
   decompress: 'use `unarchive`',
   use_netrc: 'use `url_username` and `url_password`',
 }
-const jinja = 'not supported by the template languages'
 const above = 'variables are always placed above the jobs'
 const chroot = 'use `command`'
 const noRsync = 'rsync is not used'
 const sysv = 'only systemd and OpenRC are supported'
 const solaris = 'Solaris only'
-const ids = 'set the ID itself'
 const implicit = 'omit `login_user` and `login_password`: root logs in over the socket'
 const libpq: Unsupported = { connect_params: 'set variables of libpq, such as PGAPPNAME, in `environment`' }
 const cluster: Unsupported = Object.fromEntries(
@@ -34,14 +32,7 @@ export const unsupportedArguments: Readonly<Record<string, Unsupported>> = {
   apt_repository: { codename: 'for PPAs only; write the whole line' },
   assemble: writes,
   blockinfile: { ...writes, encoding: 'text is UTF-8; other bytes are kept' },
-  command: {
-    strip_empty_ends: 'trailing newlines are always removed from `stdout`',
-  },
-  copy: {
-    ...writes,
-    local_follow: 'links on the controller are always followed',
-    checksum: 'transfers are always verified',
-  },
+  copy: writes,
   cron: { insertafter: above, insertbefore: above },
   deb822_repository: {
     date_max_future: 'use `copy` for the file in sources.list.d',
@@ -55,17 +46,7 @@ export const unsupportedArguments: Readonly<Record<string, Unsupported>> = {
     download_only: 'use `command: dnf download`',
     download_dir: 'use `command: dnf download`',
   },
-  file: {
-    ...writes,
-    modification_time_format: 'use `command: touch`',
-    access_time_format: 'use `command: touch`',
-  },
-  find: {
-    mode: "filter the result: `files | selectattr('mode', 'equalto', '0644')`",
-    exact_mode: "filter the result: `files | selectattr('mode', 'equalto', '0644')`",
-    read_whole_file: 'use `command: grep -z`',
-    encoding: 'files are searched as bytes',
-  },
+  file: writes,
   get_url: {
     ...writes,
     ...fetching,
@@ -79,7 +60,6 @@ export const unsupportedArguments: Readonly<Record<string, Unsupported>> = {
     separate_git_dir: 'use `command: git init --separate-git-dir`',
     track_submodules: 'submodules are at the commits that the repository names',
   },
-  group: { gid_min: ids, gid_max: ids },
   helm: {
     ...cluster,
     post_renderer: 'use `command: helm upgrade`',
@@ -147,22 +127,9 @@ export const unsupportedArguments: Readonly<Record<string, Unsupported>> = {
     existing_only: noRsync,
     link_dest: noRsync,
   },
-  template: {
-    ...writes,
-    block_start_string: jinja,
-    block_end_string: jinja,
-    variable_start_string: jinja,
-    variable_end_string: jinja,
-    comment_start_string: jinja,
-    comment_end_string: jinja,
-    trim_blocks: jinja,
-    lstrip_blocks: jinja,
-    newline_sequence: 'line endings of the template are kept',
-    output_encoding: 'output is always UTF-8',
-  },
+  template: writes,
   unarchive: {
     ...writes,
-    keep_newer: 'files are compared by content',
     seuser: 'use `file` with `recurse`',
     serole: 'use `file` with `recurse`',
     setype: 'use `file` with `recurse`',
@@ -171,14 +138,10 @@ export const unsupportedArguments: Readonly<Record<string, Unsupported>> = {
   uri: {
     ...writes,
     ...fetching,
-    src: 'use `body`, or `command: curl -T` for large files',
-    remote_src: 'use `body`, or `command: curl -T` for large files',
     unix_socket: 'use `command: curl --unix-socket`',
   },
   user: {
     seuser: 'use `command: semanage login`',
-    uid_min: ids,
-    uid_max: ids,
     hidden: 'macOS only',
     login_class: 'BSD only',
     profile: solaris,

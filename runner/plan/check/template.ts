@@ -15,6 +15,8 @@ export function templateOf(
   const { module, argumentNames, parts } = task.action
   const src = module.name === 'template' ? parts[argumentNames.indexOf('src')]?.constant?.value : undefined
   if (typeof src !== 'string' || src.startsWith('~')) return undefined
+  // With other delimiters, it is read when the task runs.
+  if (argumentNames.some((name) => name.endsWith('_string'))) return undefined
   const path = searchFolders('templates', task, playbookDir)
     .map((dir) => resolve(dir, src))
     .find((candidate) => files.isFile(candidate))

@@ -198,3 +198,26 @@
   expect: { runs: [1, 5] }
   verify: test "$(readlink out/l) $(readlink out/self) $(stat -c %a out)" = 'absent . 750' && rm out/self
   second_run: skip
+- name: without local_follow links stay links
+  files: { d/f: x }
+  setup: ln -s f "$CONTROLLER/d/l"
+  args: { src: d/, dest: $DIR/out/, local_follow: false }
+  expect: { runs: [1, 4] }
+  verify: test "$(readlink out/l)" = f
+- name: with local_follow links of the host are copied as what they lead to
+  setup: mkdir d e; echo x > e/f; ln -s ../e d/l
+  args: { src: $DIR/d/, dest: $DIR/out, remote_src: true, local_follow: true }
+  expect: { runs: [1, 3] }
+  verify: test ! -L out/l && test "$(cat out/l/f)" = x
+- name: the SHA-1 of a source on the host is checked and returned
+  setup: printf abc > f
+  args: { src: $DIR/f, dest: $DIR/g, remote_src: true, checksum: a9993e364706816aba3e25717850c26c9cd0d89d }
+  expect: { runs: [2, 3], result: { checksum: a9993e364706816aba3e25717850c26c9cd0d89d } }
+- name: a source with another SHA-1 is not copied
+  files: { f: other }
+  args: { src: f, dest: $DIR/g, checksum: a9993e364706816aba3e25717850c26c9cd0d89d }
+  expect: { error: the SHA-1 of the source }
+  verify: test ! -e g
+- name: content with the mode preserve is private
+  args: { content: x, dest: $DIR/g, mode: preserve }
+  expect: { result: { mode: "0600" } }

@@ -18,3 +18,6 @@
 - name: nothing there
   args: { src: $DIR/f, dest: $CONTROLLER/to, fail_on_missing: false }
   expect: { change: none, result: { msg: the file is not on the host } }
+- name: a directory is left out like what is missing
+  args: { src: $DIR, dest: $CONTROLLER/to, fail_on_missing: false }
+  expect: { change: none }

@@ -156,3 +156,46 @@
   expect: { change: [touch $DIR/f] }
   verify: test "$(stat -c %Y f)" != 1000 && test "$(stat -c %X f)" = 1000
   second_run: changed
+- name: recurse without state, which leaves what links lead to
+  setup: mkdir d; touch d/f out; chmod 644 out; ln -s ../out d/l
+  args: { path: $DIR/d, recurse: true, mode: "0700" }
+  expect: {}
+  verify: test "$(stat -c %a d/f) $(stat -c %a out)" = '700 644'
+- name: recurse with follow also changes what links lead to
+  setup: mkdir d out; touch out/f; ln -s ../out d/l; ln -s none d/dangling
+  args: { path: $DIR/d, recurse: true, follow: true, mode: "0700" }
+  expect: {}
+  verify: test "$(stat -c %a out/f)" = 700
+- name: a link without src keeps its target
+  setup: touch f; ln -s f l
+  args: { path: $DIR/l, state: link, mode: "0600" }
+  expect: {}
+  verify: test "$(readlink l) $(stat -c %a f)" = 'f 600'
+- name: a new link without src
+  args: { path: $DIR/l, state: link }
+  expect: { error: src is required }
+- name: src without state changes a link
+  setup: touch f g; ln -s f l
+  args: { path: $DIR/l, src: g }
+  expect: { change: [link $DIR/l → g] }
+- name: a hard link into a directory
+  setup: touch f; mkdir d
+  args: { path: $DIR/d, src: $DIR/f, state: hard }
+  expect: { runs: [2, 3] }
+  verify: test "$(stat -c %h d/f)" = 2
+- name: a date as the time of a new file
+  args: { path: $DIR/f, state: touch, modification_time: "202003041516.17", access_time: preserve }
+  expect: { runs: [2, 4] }
+  verify: test "$(date -r f '+%F %T')" = '2020-03-04 15:16:17'
+- name: a date in another format, for all in a directory
+  setup: mkdir d; touch d/f
+  args: { path: $DIR/d, recurse: true, modification_time: 4.3.2020, modification_time_format: "%d.%m.%Y" }
+  expect: { change: [touch $DIR/d], runs: [2, 3] }
+  verify: test "$(date -r d/f +%F)" = 2020-03-04
+- name: a date that does not exist
+  args: { path: $DIR/f, state: touch, modification_time: "202013041516.17" }
+  expect: { error: a date in the format }
+- name: a touched file that cannot get its owner is removed again
+  args: { path: $DIR/f, state: touch, owner: no-such-user }
+  expect: { error: no-such-user }
+  verify: test ! -e f

@@ -111,3 +111,15 @@
   setup: printf '#permitrootlogin no\n' > f
   args: { path: $DIR/f, regexp: '(?i)^#?(?P<key>PermitRootLogin)\b', line: PermitRootLogin yes }
   expect: { change: [change $DIR/f], after: "PermitRootLogin yes\n" }
+- name: several lines are added once
+  setup: printf 'a\nb\n' > f
+  args: { path: $DIR/f, line: "b\nc", insertbefore: ^a }
+  expect: { after: "b\nc\na\nb\n" }
+- name: several lines replace a match once
+  setup: printf 'a=0\nz\n' > f
+  args: { path: $DIR/f, regexp: ^a=, line: "# why\na=1\nb=2\n" }
+  expect: { after: "# why\na=1\nb=2\nz\n" }
+- name: backrefs expand escapes too
+  setup: printf 'a 1\n' > f
+  args: { path: $DIR/f, regexp: '^a (\d)', line: 'a\t\1', backrefs: true }
+  expect: { after: "a\t1\n" }

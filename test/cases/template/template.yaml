@@ -7,3 +7,12 @@
   setup: printf 'a\n' > t
   args: { src: t, dest: $DIR/t }
   expect: { change: [change $DIR/t], before: "a\n", after: "a\nb\n" }
+- name: in another encoding, into a new directory
+  files: { t: "€é" }
+  args: { src: t, dest: $DIR/new/, output_encoding: windows-1252 }
+  expect: { runs: [1, 3] }
+  verify: test "$(od -An -tx1 new/t | tr -d ' ')" = 80e9
+- name: a character that the encoding lacks
+  files: { t: "€" }
+  args: { src: t, dest: $DIR/t, output_encoding: latin-1 }
+  expect: { error: latin-1 lacks }

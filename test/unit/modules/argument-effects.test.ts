@@ -9,13 +9,14 @@ import { findModule, modules } from '../../support/library.js'
 const harmless: Readonly<Record<string, string>> = {
   'files are always replaced atomically': 'unsafe_writes get_url.tmp_dest',
   'only the value that describes tsplay is accepted':
-    'decrypt postgresql_user.encrypted stat.get_mime stat.get_attributes openssh_keypair.private_key_format ' +
+    'postgresql_user.encrypted stat.get_attributes openssh_keypair.private_key_format ' +
     'synchronize.owner synchronize.group synchronize.archive synchronize.recursive synchronize.dirs synchronize.links synchronize.times',
   'selects or installs a library or program with the same result':
     'apt.force_apt_get apt.auto_install_module_deps apt_repository.install_python_apt dnf.install_repoquery dnf.use_backend ' +
     'hostname.use openssh_keypair.backend openssl_dhparam.select_crypto_backend',
   'tunes rsync and its connection, which are not used':
     'compress partial delay_updates rsync_path rsync_timeout private_key dest_port set_remote_user use_ssh_args verify_host ssh_connection_multiplexing',
+  'no shell is used, and Ansible ignores it too': 'command.executable',
   'affects only speed': 'unarchive.io_buffer_size iptables.numeric',
   'is always done': 'force_basic_auth fetch.validate_checksum uri.force persist_config helm.replace',
   'values are always quoted': 'trust_input mysql_user.column_case_sensitive',

@@ -8,6 +8,7 @@ export interface Delimiters {
   readonly block_end_string: string
   readonly comment_start_string: string
   readonly comment_end_string: string
+  readonly newline_sequence: string
   /** Whether `\n` in a string is a line break: in template files and conditions, but not in strings of YAML. */
   readonly hasEscapes: boolean
 }
@@ -22,6 +23,7 @@ export const ansibleDelimiters: Delimiters = {
   block_end_string: '%}',
   comment_start_string: '{#',
   comment_end_string: '#}',
+  newline_sequence: '\n',
   hasEscapes: true,
 }
 
@@ -45,7 +47,13 @@ export function delimitersOf(source: string, given: Delimiters): { delimiters: D
       throw new JinjaSyntaxError(`'${name}' is not an option of a #jinja2: header`, source.indexOf(name, 8))
     if (typeof given[name as keyof Delimiters] === 'boolean')
       return [name, /^(?:true|yes|on|1)$/i.test(value)]
-    return [name, value.replace(/^(['"])(.*)\1$/, '$2')]
+    return [
+      name,
+      value
+        .replace(/^(['"])(.*)\1$/, '$2')
+        .replace('\\r', '\r')
+        .replace('\\n', '\n'),
+    ]
   })
   return { delimiters: { ...given, ...Object.fromEntries(own) }, start: header[0].length }
 }

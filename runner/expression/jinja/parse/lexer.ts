@@ -80,7 +80,13 @@ class Lexer {
     if (sign === '-') value = value.trimEnd()
     else if (sign === '' && before !== 'print' && this.delimiters.lstrip_blocks)
       value = this.withoutIndentation(value)
-    if (value !== '') this.tokens.push({ type: 'text', value, at: this.at })
+    this.pushLines(value, this.at)
+  }
+
+  private pushLines(text: string, at: number): void {
+    const { newline_sequence: ending } = this.delimiters
+    if (text !== '')
+      this.tokens.push({ type: 'text', value: ending === '\n' ? text : text.replaceAll('\n', ending), at })
   }
 
   /** The text without the blanks in front of a tag that is the first on its line. */
@@ -113,7 +119,7 @@ class Lexer {
     let value = this.source.slice(begin.lastIndex, last.index)
     if (first[1] === '-') value = value.trimStart()
     if (last[1] === '-') value = value.trimEnd()
-    if (value !== '') this.tokens.push({ type: 'text', value, at: begin.lastIndex })
+    this.pushLines(value, begin.lastIndex)
     this.endTag('statement', finish.lastIndex, last[2]!)
     return true
   }

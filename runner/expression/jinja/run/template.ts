@@ -1,5 +1,5 @@
 import { omit } from '../../omit.js'
-import { ansibleDelimiters, type Delimiters } from '../parse/delimiters.js'
+import { ansibleDelimiters, type Delimiters, delimitersOf } from '../parse/delimiters.js'
 import type { Expression, Statement } from '../parse/nodes.js'
 import { parseExpression, parseTemplate } from '../parse/template-parser.js'
 import { defined, Float, fail, isMapping, Members } from '../values/values.js'
@@ -22,7 +22,9 @@ export function readTemplate(
   source: string,
   options: Partial<Delimiters> = {},
 ): Template<readonly Statement[]> {
-  const tree = parseTemplate(source.replace(/\n$/, ''), { ...ansibleDelimiters, ...options })
+  const given = { ...ansibleDelimiters, ...options }
+  const tree = parseTemplate(source.replace(/\n$/, ''), given)
+  const ending = delimitersOf(source, given).delimiters.newline_sequence
   const print = makeBody(tree)
   const wanted = newlinesAtEnd(source)
   return {
@@ -30,7 +32,7 @@ export function readTemplate(
     render(context) {
       const value = toData(joined(print, new Frame(context)))
       if (typeof value !== 'string' || wanted === 0) return value
-      return value + '\n'.repeat(Math.max(0, wanted - newlinesAtEnd(value)))
+      return value + ending.repeat(Math.max(0, wanted - newlinesAtEnd(value.replaceAll(ending, '\n'))))
     },
   }
 }

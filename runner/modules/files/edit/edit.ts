@@ -168,12 +168,12 @@ export function placeFor(args: EditArgs, lines: readonly string[], firstMatch = 
   return insertafter === undefined ? at : at + 1
 }
 
-/** Python's `Match.expand`: `\\1`, `\\g<1>`, `\\g<name>`; with `escapes`, `\\n` and `\\t` too. */
-export function expandMatch(template: string, match: RegExpMatchArray, escapes = false): string {
+/** Python's `Match.expand`: `\\1`, `\\g<1>`, `\\g<name>`, `\\n` and `\\t`. */
+export function expandMatch(template: string, match: RegExpMatchArray): string {
   return template.replace(
     /\\(?:(\d{1,2})|g<(\w+)>|([nt\\]))/g,
-    (all, digits?: string, name?: string, char?: string) => {
-      if (char !== undefined) return escapes ? ({ n: '\n', t: '\t' }[char] ?? '\\') : all
+    (_, digits?: string, name?: string, char?: string) => {
+      if (char !== undefined) return { n: '\n', t: '\t' }[char] ?? '\\'
       const key = digits ?? name!
       return (/^\d+$/.test(key) ? match[Number(key)] : match.groups?.[key]) ?? ''
     },

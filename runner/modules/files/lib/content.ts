@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { Readable } from 'node:stream'
 import { Secret } from '../../../secrets/secret.js'
 import type { Controller } from '../../kit/module.js'
+import { bool } from '../../kit/schema.js'
 import { encodeText } from './text-bytes.js'
 
 /** Content up to this many bytes travels inside the script that writes it; more, or binary, on a channel of its own. */
@@ -50,3 +51,10 @@ export function isInline(content: Content): content is Content & { bytes: Buffer
 export function textOf(bytes: Buffer): string | undefined {
   return bytes.includes(0) ? undefined : bytes.toString('utf8')
 }
+
+/** The argument of modules that send files of the controller. */
+export const decryptArg = bool.default(true).describe('Decrypt files of the controller that are in a vault.')
+
+/** The controller as `decrypt` says. */
+export const decrypting = (controller: Controller, { decrypt }: { readonly decrypt: boolean }): Controller =>
+  decrypt ? controller : { ...controller, ...controller.encrypted }

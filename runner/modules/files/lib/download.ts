@@ -110,3 +110,6 @@ export function checkUnredirected(
         'unredirected_headers',
       )
 }
+
+/** A URL for messages and results: without its user and password. */
+export const shownUrl = (url: string): string => url.replace(/:\/\/[^/]*@/, '://***@')

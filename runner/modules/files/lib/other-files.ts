@@ -1,5 +1,5 @@
+import type { PathState } from '../path/probe.js'
 import type { PathChanges } from './path-apply.js'
-import type { PathState } from './path-plan.js'
 import type { FileChanges } from './plan.js'
 import { type FileAnswer, parentOf } from './probe.js'
 import type { FileState } from './state.js'

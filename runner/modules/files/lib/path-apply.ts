@@ -1,5 +1,6 @@
 import { type ApplyHost, ModuleFailure, type ResultFields } from '../../kit/module.js'
 import { mustRun } from '../../kit/outcome.js'
+import { yesNo } from '../../kit/script.js'
 import { applyFile } from './apply.js'
 import type { SetAttributes } from './attributes.js'
 import { makeDirectory, makeLink, removePath, setBelow, setTimes, touchPath } from './path-scripts.js'
@@ -16,9 +17,16 @@ export type PathChanges = { readonly path: string } & (
       readonly owner: string
       readonly group: string
       readonly label: string
+      readonly links: '-L' | '-P'
     }
   | { readonly kind: 'touch'; readonly set: SetAttributes; readonly times: string }
-  | { readonly kind: 'times'; readonly times: string }
+  | {
+      readonly kind: 'times'
+      readonly atime: string
+      readonly mtime: string
+      readonly follow: boolean
+      readonly recurse: boolean
+    }
   | { readonly kind: 'sequence'; readonly first: PathChanges; readonly second: PathChanges }
   | {
       readonly kind: 'link'
@@ -48,9 +56,12 @@ export async function applyPath(host: ApplyHost, work: PathChanges): Promise<Res
       await applyPath(host, work.second)
       return fields
     }
-    case 'times':
-      await mustRun(host, setTimes({ path, times: work.times }), `touch ${path}`)
+    case 'times': {
+      const values = { path, atime: work.atime, mtime: work.mtime }
+      const flags = { follow: yesNo(work.follow), recurse: yesNo(work.recurse) }
+      await mustRun(host, setTimes({ ...values, ...flags }), `touch ${path}`)
       return {}
+    }
     case 'attributes':
       return applyFile(host, work)
     case 'link': {
@@ -76,12 +87,20 @@ export async function applyPath(host: ApplyHost, work: PathChanges): Promise<Res
   }
 }
 
-const belowValues = ({ path, modes, owner, group, label }: Extract<PathChanges, { kind: 'below' }>) => ({
+const belowValues = ({
   path,
   modes,
   owner,
   group,
   label,
+  links,
+}: Extract<PathChanges, { kind: 'below' }>) => ({
+  path,
+  modes,
+  owner,
+  group,
+  label,
+  links,
 })
 
 async function stateAfter(

@@ -28,10 +28,11 @@ fi
 if [ "$recurse" = content ] && [ -d "$path" ] && [ ! -L "$path" ] && [ -n "$(ls -A -- "$path")" ]; then
   echo 'not empty'
 fi
-if [ "$recurse" = yes ] && [ -d "$path" ]; then
-  below='%f %u %g %U %G'
-  if [ "$fs_selinux" = yes ]; then below="$below %C"; fi
-  below=$(find "$path/" -exec stat -c "$below" -- {} +) || exit 1
+if [ "$recurse" != no ] && [ "$recurse" != content ] && [ -d "$path" ]; then
+  format='%f %u %g %U %G'
+  if [ "$fs_selinux" = yes ]; then format="$format %C"; fi
+  below=$(find "$path/" -exec stat -c "$format" -- {} + &&
+    if [ "$recurse" = links ]; then find -L "$path/" ! -type l -exec stat -L -c "$format" -- {} +; fi) || exit 1
   printf '%s\\n' "$below" | sort -u
 fi`,
 }
@@ -49,7 +50,8 @@ const batch = batchedLook('probe-paths', pathLook)
 
 /**
  * The state of a path, of what it links to and of the source, and the different modes and owners below it. `src` is relative to
- * the directory of the link. With `recurse` as `content`: only whether the directory is empty.
+ * the directory of the link. With `recurse` as `content`: only whether the directory is empty; as `links`: also
+ * what links below it lead to.
  */
 export const probePath: typeof lookAtPath = (values) => ({ ...lookAtPath(values), batch })
 
@@ -91,22 +93,26 @@ fs_state "$fs_path" yes no`,
 )
 
 /**
- * Owner, group, mode and context of everything below a folder. Symbolic links keep their mode and are not followed. `modes` holds
- * lines of `d` or `f`, the old mode and the new: chmod programs do not agree about symbolic ones.
+ * Owner, group, mode and context of everything below a folder. Symbolic links keep their mode, and are followed if `links` is
+ * `-L`. `modes` holds lines of `d` or `f`, the old mode and the new: chmod programs do not agree about symbolic ones.
  */
 export const setBelow = shellScript(
   'set-below',
   'apply',
-  ['path', 'modes', 'owner', 'group', 'label'],
+  ['path', 'modes', 'owner', 'group', 'label', 'links'],
   `${files}${setContext}
 fs_expand "$path"
 path=$fs_path
 if [ -n "$owner" ]; then find "$path/" -exec chown -h -- "$owner" {} + || exit 1; fi
 if [ -n "$group" ]; then find "$path/" -exec chgrp -h -- "$group" {} + || exit 1; fi
+if [ "$links" = -L ]; then
+  if [ -n "$owner" ]; then find -L "$path/" ! -type l -exec chown -- "$owner" {} + || exit 1; fi
+  if [ -n "$group" ]; then find -L "$path/" ! -type l -exec chgrp -- "$group" {} + || exit 1; fi
+fi
 printf '%s\\n' "$modes" | while read -r kind old new; do
   case $kind in
-    d) find "$path/" -type d -perm "$old" -exec chmod -- "$new" {} + || exit 1 ;;
-    f) find "$path/" ! -type d ! -type l -perm "$old" -exec chmod -- "$new" {} + || exit 1 ;;
+    d) find "$links" "$path/" -type d -perm "$old" -exec chmod -- "$new" {} + || exit 1 ;;
+    f) find "$links" "$path/" ! -type d ! -type l -perm "$old" -exec chmod -- "$new" {} + || exit 1 ;;
   esac
 done || exit 1
 fs_relabel -h -R -- "$path/" || exit 1
@@ -141,11 +147,13 @@ else
   umask 077
   set -C
   : >"$path" || exit 1
+  trap 'rm -f -- "$path"' EXIT
   fs_new "$path" "$path" file
 fi
 own "$path"
-chmod -- "$mode" "$path" || exit 1
+if [ -n "$mode" ]; then chmod -- "$mode" "$path" || exit 1; fi
 fs_relabel -- "$path" || exit 1
+trap - EXIT
 fs_state "$path" yes no`,
 )
 
@@ -185,4 +193,19 @@ fs_temp=''
 fs_state "$path" no no`,
 )
 
-export const setTimes = shellScript('set-times', 'apply', ['path', 'times'], 'touch "$times" -- "$path"')
+/** `atime` and `mtime` are `now`, a stamp for `touch -t`, or '' to keep it. */
+export const setTimes = shellScript(
+  'set-times',
+  'apply',
+  ['path', 'atime', 'mtime', 'follow', 'recurse'],
+  `set_time() {
+  case $2 in
+    '') return 0 ;;
+    now) set -- "$1" ;;
+    *) set -- "$1" -t "$2" ;;
+  esac
+  if [ "$recurse" = yes ]; then find "$path/" -depth -exec touch -h "$@" -- {} + || return 1; fi
+  if [ "$follow" = yes ]; then touch "$@" -- "$path"; else touch -h "$@" -- "$path"; fi
+}
+if [ "$atime" = "$mtime" ]; then set_time -c "$atime"; else set_time -cm "$mtime" && set_time -ca "$atime"; fi`,
+)

@@ -1,3 +1,6 @@
+import { shellScript } from '../../kit/script.js'
+import { webVars } from './download.js'
+
 /**
  * `web_proxy`: takes the proxy that the host itself uses, or none where `$use_proxy` is no. sudo hands on none of its
  * variables, so where there is none those of /etc/environment count. wget knows the names in lower case alone, and curl
@@ -34,7 +37,7 @@ export const webProxy = `web_proxy() {
 /**
  * `web_get FILE`: fetches `$url` with curl or wget into the file, `-` for the standard output; its messages go to the
  * standard error. Needs the variables of `webOptions`, and `$timeout` in whole seconds. `web_why TEXT`: the reason out of
- * these messages.
+ * these messages. `web_shown`: the URL without its user and password.
  *
  * URLs and headers may hold passwords, and every user of the host can list the arguments of processes. So curl and GNU wget
  * read both from their standard input or a file without a name. Busybox's wget takes them as arguments only; it has no -T
@@ -97,6 +100,9 @@ EOF
     bare) timeout 3600 wget -q -O "$web_file" "$@" -- "$url" ;;
   esac
 }
+web_shown() {
+  printf '%s' "$url" | sed 's|://[^/]*@|://***@|'
+}
 web_why() {
   web_line=$(printf '%s\\n' "$1" | sed -n 's/^curl: //p' | tail -n 1)
   [ -n "$web_line" ] || web_line=$(printf '%s\\n' "$1" |
@@ -104,3 +110,11 @@ web_why() {
   printf '%s' "$web_line"
 }
 `
+
+/** Prints what a URL has. */
+export const readUrl = shellScript(
+  'read-url',
+  'probe',
+  ['url', 'timeout', ...webVars],
+  `${webGet}web_get - || { printf '%s\\n' "could not fetch $(web_shown)" >&2; exit 1; }`,
+)

@@ -1,6 +1,6 @@
 import type { ProbeHost } from '../../kit/module.js'
 import { ModuleFailure } from '../../kit/module.js'
-import { shellScript } from '../../kit/script.js'
+import { shellScript, yesNo } from '../../kit/script.js'
 import { expandHome, findPath, printState } from '../lib/fragments.js'
 import { type FileAnswer, type FileQuestion, fileProgram, fileValues, readFileAnswer } from '../lib/probe.js'
 import { type FileState, Reader, readState } from '../lib/state.js'
@@ -14,7 +14,7 @@ export type RemoteSource =
 const script = shellScript(
   'probe-remote-source',
   'probe',
-  ['path', 'base', 'follow', 'limit', 'wanted', 'from', 'hash', 'policy', 'large'],
+  ['path', 'base', 'follow', 'limit', 'wanted', 'from', 'hash', 'policy', 'large', 'links'],
   `${expandHome}${findPath}${printState}
 fs_expand "$from"
 fs_policy=$policy
@@ -32,27 +32,32 @@ printf '%s\\n' "\${HOME-}"
 fs_state "\${path:-/}" yes no
 path=$path\${base:+/$base}
 CDPATH='' cd -- "$from" || exit 1
-odd=$(find . -name '*
+if [ "$links" = yes ]; then odd=-L; else odd=-P; fi
+odd=$(find "$odd" . -name '*
 *') || exit 1
 [ -z "$odd" ] || { printf '%s\\n' "a file name with a line break cannot be copied: $odd" >&2; exit 1; }
 case $(readlink -f -- "$path") in
   "$(pwd -P)" | "$(pwd -P)"/*) printf '%s\\n' "a directory cannot be copied into itself: $path" >&2; exit 1 ;;
 esac
-entries=$(find . | sort) || exit 1
-printf '%s\\n' "$entries" | while IFS= read -r entry; do
+if [ "$links" = yes ]; then entries=$(find -L .); else entries=$(find .); fi || exit 1
+printf '%s\\n' "$entries" | sort | while IFS= read -r entry; do
   printf '%s\\n' "$entry"
-  fs_state "$entry" no yes
+  fs_state "$entry" "$links" yes
   if [ "$fs_file" = yes ]; then through=$follow; else through=no; fi
   fs_state "$path/\${entry#.}" "$through" yes
 done`,
 )
 
 /**
- * One round trip. Links below the directory are copied as links, and modes with the files (Ansible's rules).
+ * One round trip. Modes are copied with the files (Ansible's rules).
  * @param question its `from` is the source; its `base` the name that a folder keeps at the destination, '' for what is in it
  */
-export async function probeRemote(host: ProbeHost, question: FileQuestion): Promise<RemoteSource> {
-  const { stdout } = await host.query(script(fileValues(question)))
+export async function probeRemote(
+  host: ProbeHost,
+  question: FileQuestion,
+  followsLinks: boolean,
+): Promise<RemoteSource> {
+  const { stdout } = await host.query(script({ ...fileValues(question), links: yesNo(followsLinks) }))
   const reader = new Reader(stdout)
   if (reader.must('kind of the source') === 'file')
     return { kind: 'file', answer: readFileAnswer(reader, question) }

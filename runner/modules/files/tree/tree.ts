@@ -1,4 +1,4 @@
-import { readdir, readlink, realpath, stat } from 'node:fs/promises'
+import { lstat, readdir, readlink, realpath, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import {
   type ApplyHost,
@@ -16,12 +16,13 @@ import { type Content, contentOfFile } from '../lib/content.js'
 import { expandHome, findPath, printState } from '../lib/fragments.js'
 import { modeAfter, newMode } from '../lib/mode.js'
 import { applyPath, type PathChanges } from '../lib/path-apply.js'
-import { pathDefaults, planPath } from '../lib/path-plan.js'
 import { makeParents } from '../lib/path-scripts.js'
 import { type FileChanges, planFile, type WantedFile } from '../lib/plan.js'
 import { keepContext, plannedContext, setContext } from '../lib/selinux-context.js'
 import { type FileState, Reader, readState } from '../lib/state.js'
 import { validatorOf } from '../lib/validate.js'
+import { planPath } from '../path/plan.js'
+import { pathDefaults } from '../path/probe.js'
 
 /** A directory of the controller or the host. Paths are relative to its place on the host; '.' is that place itself. */
 export interface WantedTree {
@@ -38,7 +39,7 @@ export interface WantedTree {
     /** What is written gets the mode of the source, unless the task says another. */
     readonly keepMode?: boolean
   }[]
-  /** Only of a host: links of the controller stand for what they lead to. */
+  /** Those that are not followed. */
   readonly links: readonly { readonly path: string; readonly target: string }[]
 }
 
@@ -67,6 +68,7 @@ export async function readTree(
   controller: Controller,
   root: string,
   contentsOnly: boolean,
+  followsLinks: boolean,
 ): Promise<WantedTree> {
   const prefix = contentsOnly ? '' : basename(root)
   const folders = [{ path: '.' }, ...(prefix === '' ? [] : [{ path: prefix }])]
@@ -78,9 +80,9 @@ export async function readTree(
       const [local, path] = [join(directory, name), join(relative, name)]
       if (name.includes('\n'))
         throw new ModuleFailure(`a file name with a line break cannot be copied: ${path}`)
-      const found = await stat(local).catch(() => undefined)
+      const found = await (followsLinks ? stat : lstat)(local).catch(() => undefined)
       // A dangling or circular link cannot be followed, so it stays a link.
-      if (!found || (found.isDirectory() && (await isCircular(local, visited))))
+      if (!found || found.isSymbolicLink() || (found.isDirectory() && (await isCircular(local, visited))))
         links.push({ path, target: await readlink(local) })
       else if (found.isDirectory()) {
         folders.push({ path })

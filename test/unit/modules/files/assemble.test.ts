@@ -17,3 +17,10 @@ test('assemble decrypts fragments of the controller', async () => {
   await play(playbook, { dir, args: ['--vault-password-file', join(dir, 'password')] })
   expect(readFileSync(join(dir, 'out'), 'utf8')).toBe('plain\n')
 })
+
+test('with decrypt: false, files stay encrypted and need no password', async () => {
+  const dir = temporaryFolder({ 'parts/a': vault })
+  const tasks = `assemble: { src: parts, dest: ${dir}/one, remote_src: false, decrypt: false }, copy: { src: parts/a, dest: ${dir}/two, decrypt: false }`
+  await play(`- { hosts: all, gather_facts: false, tasks: [${tasks}] }`, { dir })
+  for (const name of ['one', 'two']) expect(readFileSync(join(dir, name), 'utf8')).toBe(vault)
+})

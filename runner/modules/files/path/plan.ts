@@ -1,107 +1,38 @@
-import { type Change, ModuleFailure, type ProbeHost } from '../../kit/module.js'
-import { yesNo } from '../../kit/script.js'
-import { attributesAfter, folderMode, type WantedAttributes } from './attributes.js'
-import { modeAfter } from './mode.js'
-import type { PathChanges } from './path-apply.js'
-import { probePath } from './path-scripts.js'
-import { attributeDifference, providesOf } from './plan.js'
-import { parentOf } from './probe.js'
-import { needsPolicyContext, plannedContext, wholeContext } from './selinux-context.js'
-import { type FileState, Reader, readState } from './state.js'
-
-/** What is asked of a path. */
-export interface PathSpec extends WantedAttributes {
-  readonly path: string
-  readonly state?: 'file' | 'directory' | 'touch' | 'link' | 'hard' | 'absent' | undefined
-  readonly src?: string | undefined
-  readonly recurse: boolean
-  readonly force: boolean
-  readonly follow: boolean
-  readonly modification_time?: 'now' | 'preserve' | undefined
-  readonly access_time?: 'now' | 'preserve' | undefined
-}
-
-/** What is not asked of a path. */
-export const pathDefaults = {
-  recurse: false,
-  force: false,
-  follow: false,
-} as const
-
-/** One kind of mode, owner and context among the files below a folder. */
-interface Below {
-  readonly mode: string
-  readonly isDirectory: boolean
-  readonly isLink: boolean
-  readonly owners: readonly string[]
-  readonly groups: readonly string[]
-  readonly context: string
-}
-
-export interface PathState {
-  readonly path: string
-  readonly file: FileState
-  readonly followed: FileState
-  readonly source?: FileState
-  readonly below: readonly Below[]
-  /** A directory with something in it, where a link is to replace it. */
-  readonly isFull: boolean
-}
-
-/** One round trip, also for a whole tree. */
-export async function probeFilePath(host: ProbeHost, spec: PathSpec): Promise<PathState> {
-  const { path, recurse } = spec
-  // A link that may lead to nothing may lead to what cannot be seen.
-  const src = spec.state === 'link' && spec.force && !setsTarget(spec) ? '' : (spec.src ?? '')
-  const { stdout } = await host.query(
-    probePath({
-      path,
-      src,
-      recurse: spec.state === 'link' && spec.force ? 'content' : yesNo(recurse),
-      policy: yesNo(needsPolicyContext(spec)),
-    }),
-  )
-  const reader = new Reader(stdout)
-  const home = reader.must('home')
-  const full = path === '~' || path.startsWith('~/') ? home + path.slice(1) : path
-  const file = readState(reader)
-  const followed = file.kind === 'link' ? readState(reader) : file
-  const source = src === '' ? {} : { source: readState(reader) }
-  const below: Below[] = []
-  let isFull = false
-  for (let line = reader.line(); line !== undefined && line !== ''; line = reader.line())
-    if (line === 'not empty') isFull = true
-    else below.push(readBelow(line))
-  return { path: full === '/' ? full : full.replace(/\/$/, ''), file, followed, ...source, below, isFull }
-}
-
-function readBelow(line: string): Below {
-  const [raw = '', uid = '', gid = '', owner = '', group = '', context = ''] = line.split(' ')
-  const bits = Number.parseInt(raw, 16)
-  const mode = (bits & 0o7777).toString(8).padStart(4, '0')
-  return {
-    mode,
-    isDirectory: bits >> 12 === 4,
-    isLink: bits >> 12 === 10,
-    owners: [uid, owner],
-    groups: [gid, group],
-    context,
-  }
-}
+import { type Change, ModuleFailure } from '../../kit/module.js'
+import { attributesAfter, folderMode } from '../lib/attributes.js'
+import { modeAfter } from '../lib/mode.js'
+import type { PathChanges } from '../lib/path-apply.js'
+import { attributeDifference, providesOf } from '../lib/plan.js'
+import { parentOf } from '../lib/probe.js'
+import { plannedContext, wholeContext } from '../lib/selinux-context.js'
+import type { FileState } from '../lib/state.js'
+import { type Below, type PathSpec, type PathState, setsTarget } from './probe.js'
+import { planTimes } from './times.js'
 
 /** @throws ModuleFailure where something of another kind stands there */
-export function planPath(spec: PathSpec, state: PathState): Change<PathChanges> | undefined {
-  const { path, followed } = state
+export function planPath(given: PathSpec, state: PathState): Change<PathChanges> | undefined {
+  const spec = completed(given, state)
   const change = planState(spec, state)
-  const times = timesOf(spec)
-  if (times === '' || spec.state === 'touch' || spec.state === 'absent' || followed.kind === 'absent')
-    return change
-  return inSequence(change, { summary: [`touch ${path}`], data: { kind: 'times', path, times } })
+  if (spec.state === 'absent' || change?.data.kind === 'missing') return change
+  return inSequence(change, planTimes(state.path, spec, state.sameTimes ?? {}))
 }
 
-/** The options of `touch` for the timestamps to update. */
-function timesOf({ state, follow, access_time, modification_time }: PathSpec): string {
-  const isNow = (time: string | undefined) => (time === undefined ? state === 'touch' : time === 'now')
+/** Without `state` a path keeps its type, and without `src` a link keeps its target. */
+function completed(spec: PathSpec, { path, file, followed }: PathState): PathSpec {
+  if (spec.state === undefined && spec.recurse) return { ...spec, state: 'directory' }
+  if (spec.state === undefined && spec.src !== undefined) {
+    if (file.kind === 'link') return { ...spec, state: 'link' }
+    throw new ModuleFailure(`${path} is not a link, so src needs state: link or hard`)
+  }
+  if (spec.src !== undefined || (spec.state !== 'link' && spec.state !== 'hard')) return spec
+  const isThere = spec.state === 'link' ? file.kind === 'link' : file.kind === 'file' && file.nlink > 1
+  if (!isThere) throw new ModuleFailure(`src is required to create the link ${path}`)
+  return { ...spec, state: undefined, follow: spec.follow && followed.kind !== 'link' }
+}
+
+/** The options of `touch` for the timestamps that `state: touch` sets to now. */
+function timesOf({ follow, access_time, modification_time }: PathSpec): string {
+  const isNow = (time: string | undefined) => time === undefined || time === 'now'
   const letters = `${isNow(access_time) ? 'a' : ''}${isNow(modification_time) ? 'm' : ''}`
   return letters && `-c${letters === 'am' ? '' : letters}${follow ? '' : 'h'}`
 }
@@ -118,9 +49,6 @@ function inSequence(
     data: { kind: 'sequence', path: first.data.path, first: first.data, second: second.data },
   }
 }
-
-const setsTarget = ({ state, follow, mode, owner, group }: PathSpec): boolean =>
-  state === 'hard' || (follow && (mode ?? owner ?? group) !== undefined)
 
 /** The attributes of the file that a link leads to. */
 function planTarget(spec: PathSpec, state: PathState): Change<PathChanges> | undefined {
@@ -166,7 +94,15 @@ function planDirectory(spec: PathSpec, state: PathState): Change<PathChanges> | 
   return {
     summary: [...(top?.summary ?? []), `owner or mode below ${path}`],
     differences: top?.differences ?? [],
-    data: { kind: 'below', path, modes, owner, group, label: wholeContext(spec) },
+    data: {
+      kind: 'below',
+      path,
+      modes,
+      owner,
+      group,
+      label: wholeContext(spec),
+      links: spec.followsBelow ? '-L' : '-P',
+    },
   }
 }
 
@@ -191,16 +127,18 @@ function modesBelow(mode: string | undefined, all: readonly Below[]): string {
 
 function planTouch(spec: PathSpec, state: PathState): Change<PathChanges> | undefined {
   const { path, followed } = state
-  const preserve = spec.modification_time === 'preserve' && spec.access_time === 'preserve'
+  const times = timesOf(spec)
+  const preserve = times === ''
   const { set, phrases } = attributesAfter(spec, followed)
   if (followed.kind !== 'absent' && preserve && phrases.length === 0) return undefined
-  const times = timesOf(spec)
   const made = followed.kind === 'absent'
+  // Whoever may write a file may touch it, but only its owner may set its mode.
+  const mode = made || phrases.length > 0 ? set.mode : ''
   return {
     summary: [...(made ? [`create ${path}`] : preserve ? [] : [`touch ${path}`]), ...phrases],
     ...(followed.parent ? {} : { requires: [`file:${parentOf(path)}`] }),
     provides: providesOf(path),
-    data: { kind: 'touch', path, set, times },
+    data: { kind: 'touch', path, set: { ...set, mode }, times },
   }
 }
 
@@ -228,14 +166,18 @@ function planLink(spec: PathSpec, kind: 'link' | 'hard', state: PathState): Chan
 
 /** Whatever a link would replace must be given up by `force`, and a directory must be empty (Ansible's rules). */
 function refuseToReplace(
-  { force }: PathSpec,
+  { force, src }: PathSpec,
   kind: 'link' | 'hard',
   { path, file, isFull }: PathState,
 ): void {
   if (file.kind === 'absent' || file.kind === 'link') return
   if (file.kind === 'directory' && kind === 'hard') throw new ModuleFailure(`${path} is a directory`)
   if (!force)
-    throw new ModuleFailure(`${path} is a ${file.kind}`, {}, 'force: true replaces it with the link')
+    throw new ModuleFailure(
+      `${path} is a ${file.kind}`,
+      { dest: path, src },
+      'force: true replaces it with the link',
+    )
   if (isFull) throw new ModuleFailure(`${path} is a directory that is not empty`)
 }
 

@@ -1,0 +1,93 @@
+import { readTime } from '../../../expression/jinja/library/datetime.js'
+import { ValueError } from '../../../expression/jinja/values/values.js'
+import type { Change, ProbeHost } from '../../kit/module.js'
+import { outputLines } from '../../kit/outcome.js'
+import { shellScript, yesNo } from '../../kit/script.js'
+import { expandHome } from '../lib/fragments.js'
+import type { PathChanges } from '../lib/path-apply.js'
+
+/** `now`, `preserve`, or a time of the host's zone as `localTime` gives it. */
+export interface WantedTimes {
+  readonly state?: string | undefined
+  readonly follow: boolean
+  readonly recurse: boolean
+  readonly modification_time?: string | undefined
+  readonly access_time?: string | undefined
+}
+
+/** For each timestamp that is given as a date: whether the path has it already. */
+export interface SameTimes {
+  readonly access_time?: boolean
+  readonly modification_time?: boolean
+}
+
+export const isDate = (time: string | undefined): time is string =>
+  time !== undefined && time !== 'now' && time !== 'preserve'
+
+/** `2026-01-31 14:05:00`; undefined if the text is no date in this format of strptime. */
+export function localTime(text: string, format: string): string | undefined {
+  try {
+    const time = readTime(text, format)
+    if (!time) return undefined
+    // A 13th month is read as one of the next year.
+    const again = (time.member('strftime') as (args: readonly string[]) => string)([format])
+    const digits = (each: string): string => each.replace(/[^1-9]/g, '')
+    return digits(again) === digits(text) ? time.toString().slice(0, 19) : undefined
+  } catch (error) {
+    if (error instanceof ValueError) return undefined
+    throw error
+  }
+}
+
+const compareScript = shellScript(
+  'compare-time',
+  'probe',
+  ['path', 'field', 'wanted', 'follow', 'recurse'],
+  `${expandHome}fs_expand "$path"
+date -d "$wanted" +%s 2>/dev/null || date -j -f '%Y-%m-%d %H:%M:%S' "$wanted" +%s || exit 1
+if [ "$follow" = yes ] && [ -e "$fs_path" ]; then stat -L -c "$field" -- "$fs_path" || exit 1
+elif [ -e "$fs_path" ] || [ -L "$fs_path" ]; then stat -c "$field" -- "$fs_path" || exit 1
+else echo absent
+fi
+[ "$recurse" = yes ] && [ -d "$fs_path" ] || exit 0
+below=$(find "$fs_path/" -exec stat -c "$field" -- {} +) || exit 1
+printf '%s\\n' "$below" | sort -u`,
+)
+
+/** The host is only asked for timestamps that are dates. */
+export async function probeTimes(host: ProbeHost, path: string, times: WantedTimes): Promise<SameTimes> {
+  const isSame = async (wanted: string | undefined, field: string): Promise<boolean> => {
+    if (!isDate(wanted)) return false
+    const values = { path, field, wanted, follow: yesNo(times.follow), recurse: yesNo(times.recurse) }
+    return new Set(outputLines((await host.query(compareScript(values))).stdout)).size === 1
+  }
+  const [access_time, modification_time] = await Promise.all([
+    isSame(times.access_time, '%X'),
+    isSame(times.modification_time, '%Y'),
+  ])
+  return { access_time, modification_time }
+}
+
+/** The timestamps to set, but for those that `state: touch` sets by itself. */
+export function planTimes(
+  path: string,
+  times: WantedTimes,
+  same: SameTimes,
+): Change<PathChanges> | undefined {
+  const due = (name: keyof SameTimes): string => {
+    const time = times[name] ?? 'preserve'
+    return time === 'preserve' || same[name] || (time === 'now' && times.state === 'touch') ? '' : time
+  }
+  const [atime, mtime] = [due('access_time'), due('modification_time')]
+  if (atime === '' && mtime === '') return undefined
+  const after = Object.entries({ atime, mtime }).map(([name, time]) =>
+    time === '' ? '' : `${name} ${time}\n`,
+  )
+  const stamp = (time: string): string => time.replace(/:(\d\d)$/, '.$1').replace(/[-: ]/g, '')
+  const { follow, recurse } = times
+  return {
+    summary: [`touch ${path}`],
+    differences: [{ subject: path, before: '', after: after.join('') }],
+    data: { kind: 'times', path, atime: stamp(atime), mtime: stamp(mtime), follow, recurse },
+  }
+}
