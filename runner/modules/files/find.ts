@@ -1,65 +1,23 @@
-import { z } from 'zod'
 import { matchesGlob } from '../../glob.js'
 import { expressionOf, posixExpression } from '../kit/expressions.js'
 import { defineModule, ModuleFailure, type ProbeHost } from '../kit/module.js'
-import { bool, int, path, text, textList } from '../kit/schema.js'
+import { outputLines } from '../kit/outcome.js'
 import { shellScript } from '../kit/script.js'
 import { joinWords } from '../kit/shell-words.js'
-import { type Algorithm, sumLengths } from './lib/checksum.js'
+import { type Args, args } from './find/args.js'
+import { fetchesContent, hasContent } from './find/content.js'
+import type { Algorithm } from './lib/checksum.js'
 import { flagsOf } from './lib/flags.js'
 import { expandHome, findPath } from './lib/fragments.js'
+import { modeAfter } from './lib/mode.js'
 import { type FileState, kindOf, Reader } from './lib/state.js'
 
-const args = z
-  .strictObject({
-    paths: z
-      .union([z.array(path).min(1), path.transform((v) => [v])])
-      .optional()
-      .describe('Directories to search.'),
-    path: path.optional().describe('A single directory to search.'),
-    patterns: textList
-      .default(['*'])
-      .describe('File names to find: glob patterns, or regular expressions with `use_regex`.'),
-    excludes: textList
-      .default([])
-      .describe('File names to exclude: glob patterns, or regular expressions with `use_regex`.'),
-    use_regex: bool
-      .default(false)
-      .describe('Interpret `patterns` and `excludes` as regular expressions for the beginning of the name.'),
-    file_type: z.enum(['file', 'directory', 'link', 'any']).default('file'),
-    recurse: bool.default(false).describe('Search subdirectories.'),
-    depth: int.optional().describe('Maximum depth with `recurse`.'),
-    follow: bool.default(false).describe('With `recurse`, also search directories that links lead to.'),
-    hidden: bool.default(false).describe('Include files whose names begin with a dot.'),
-    contains: text
-      .optional()
-      .describe(
-        'Find only files with a line whose beginning matches this extended regular expression (`grep -E`).',
-      ),
-    age: text
-      .refine((v) => /^-?\d+[smhdw]?$/.test(v), 'must be a number with s, m, h, d or w')
-      .optional()
-      .describe('Minimum age, such as `30d` or `2h`; a negative value is the maximum age.'),
-    age_stamp: z
-      .enum(['mtime', 'atime', 'ctime'])
-      .default('mtime')
-      .describe('Timestamp to compare with `age`.'),
-    size: text
-      .refine((v) => /^-?\d+[bkmgt]?$/.test(v), 'must be a number with b, k, m, g or t')
-      .optional()
-      .describe('Minimum size, such as `10m`; a negative value is the maximum size.'),
-    limit: int.optional().describe('Maximum number of files to return.'),
-    get_checksum: bool.default(false).describe('Return the checksum of each regular file.'),
-    checksum_algorithm: z
-      .enum(Object.keys(sumLengths) as Algorithm[])
-      .default('sha1')
-      .describe('Checksum algorithm. The host needs its program, such as `sha1sum`.'),
-  })
-  .refine((v) => (v.paths === undefined) !== (v.path === undefined), 'paths is required')
-
-type Args = z.output<typeof args>
-
 const notThere = 'not there: '
+const incomplete = 'find failed'
+
+/** What `find` and `stat` say of an entry that they cannot look at. Some of them quote its path. */
+const unreadable =
+  /^(?:find|stat): (?:can(?:not|'t) statx? )?(['"]?)(.*)\1: (Permission denied|No such file or directory)$/
 
 // A name cannot hold two slashes in a row, so a line of them ends an entry, whatever line breaks the name has.
 const script = shellScript(
@@ -75,7 +33,7 @@ for path; do
   fs_expand "$path"
   path=$fs_path
   [ "$path" = / ] || path=\${path%/}
-  fs_find "$path" || { printf '%s\\n' "${notThere}$at" >&2; continue; }
+  fs_find "$path" && [ -d "$path" ] || { printf '%s\\n' "${notThere}$at" >&2; continue; }
   set -- "$path/" -mindepth 1 -maxdepth "$depth"
   # shellcheck disable=SC2086 # words without wildcards
   if [ -n "$names" ]; then set -- "$@" '(' $names ')'; fi
@@ -84,7 +42,7 @@ for path; do
 %U
 %G
 %n
-//' -- {} + || exit 1
+//' -- {} + || echo '${incomplete}' >&2
 done`,
 )
 
@@ -119,6 +77,7 @@ export const find = defineModule({
   name: 'find',
   doc: {
     summary: 'Find files by name, type, age, size or content',
+    description: 'Directories that are missing or cannot be read are returned as `skipped_paths`.',
     examples: [
       '- name: Find old images\n  find: { paths: /var/lib/images, patterns: "*.tar", age: 30d }\n  register: old',
     ],
@@ -137,32 +96,37 @@ export const find = defineModule({
     const depth = args.recurse ? `${args.depth ?? 100}` : '1'
     const links = args.follow ? '-L' : '-P'
     const { stdout, stderr } = await host.query(
-      script({ paths, depth, links, contains: posixExpression(args.contains ?? ''), names: namesOf(args) }),
+      script({
+        paths,
+        depth,
+        links,
+        contains: fetchesContent(args) ? '' : posixExpression(args.contains ?? ''),
+        names: namesOf(args),
+      }),
     )
-    const printed = stderr.toString().trim().split('\n')
-    const wrong = printed.filter((line) => line !== '' && !line.startsWith(notThere))
-    if (wrong.length > 0) throw new ModuleFailure(`could not search all directories: ${wrong.join('; ')}`)
+    const skipped = skippedOf(stderr, places)
     const reader = new Reader(stdout)
     const now = Number(reader.must('time'))
     const all: Found[] = []
     for (let line = reader.line(); line !== undefined; line = reader.line()) all.push(readFound(line, reader))
-    const files = all.filter((found) => isWanted(args, found, now)).slice(0, args.limit)
-    const sums = args.get_checksum ? await sumsOf(host, args.checksum_algorithm, files) : []
-    return {
-      files,
-      sums,
-      examined: all.length,
-      skipped: printed
-        .filter((line) => line !== '')
-        .map((line) => places[Number(line.slice(notThere.length))]!),
+    let files = all.filter((found) => isWanted(args, found, now))
+    if (fetchesContent(args)) {
+      const has = await Promise.all(
+        files.map(({ kind, path }) => kind === 'file' && hasContent(host, args, path)),
+      )
+      for (const [at, { path }] of files.entries())
+        if (has[at] === undefined) skipped.set(path, `not text in ${args.encoding ?? 'UTF-8'}`)
+      files = files.filter((_, at) => has[at])
     }
+    files = files.slice(0, args.limit)
+    const sums = args.get_checksum ? await sumsOf(host, args.checksum_algorithm, files) : []
+    return { files, sums, examined: all.length, skipped }
   },
   diff: () => undefined,
   apply: async () => ({}),
   result(_args, { files, sums, examined, skipped }) {
-    const skipped_paths = Object.fromEntries(skipped.map((path) => [path, 'not a directory']))
-    const msg =
-      skipped.length > 0 ? 'Not all paths examined, check warnings for details' : 'All paths examined'
+    const skipped_paths = Object.fromEntries(skipped)
+    const msg = skipped.size > 0 ? 'Not all paths examined, check warnings for details' : 'All paths examined'
     return {
       files: files.map((file, at) => fieldsOf(file, sums[at])),
       matched: files.length,
@@ -172,6 +136,23 @@ export const find = defineModule({
     }
   },
 })
+
+/** The paths that were not searched, with the reason. @throws ModuleFailure for any other error */
+function skippedOf(stderr: Buffer, places: readonly string[]): Map<string, string> {
+  const lines = outputLines(stderr)
+  const skipped = new Map<string, string>()
+  const wrong: string[] = []
+  for (const line of lines.filter((each) => each !== incomplete)) {
+    const [, , path, reason] = unreadable.exec(line) ?? []
+    if (line.startsWith(notThere))
+      skipped.set(places[Number(line.slice(notThere.length))]!, 'not a directory')
+    else if (path !== undefined) skipped.set(path.replace('//', '/').replace(/(?<=.)\/$/, ''), reason!)
+    else wrong.push(line)
+  }
+  if (wrong.length > 0 || (lines.includes(incomplete) && !lines.some((line) => unreadable.test(line))))
+    throw new ModuleFailure(`could not search all directories: ${wrong.join('; ') || incomplete}`)
+  return skipped
+}
 
 /** Names without wildcards, for `find` itself: it then reads only these files for `contains`. */
 function namesOf({ patterns, use_regex, contains }: Args): string {
@@ -208,7 +189,14 @@ function isWanted(args: Args, found: Found, now: number): boolean {
       ? expressionOf(pattern === '*' ? '.*' : pattern, 'y').test(base)
       : matchesGlob(pattern, base)
   if (!args.patterns.some(matches) || args.excludes.some(matches)) return false
-  return passes(args.age, now - found[args.age_stamp], ageUnits) && passes(args.size, found.size, sizeUnits)
+  if (!hasMode(args, found.mode) || !passes(args.age, now - found[args.age_stamp], ageUnits)) return false
+  return found.kind !== 'file' || passes(args.size, found.size, sizeUnits)
+}
+
+function hasMode({ mode, exact_mode }: Args, found: string): boolean {
+  if (mode === undefined) return true
+  const wanted = modeAfter(mode, '0000', false)
+  return exact_mode ? wanted === found : (Number.parseInt(wanted, 8) & Number.parseInt(found, 8)) !== 0
 }
 
 const ageUnits = { s: 1, m: 60, h: 3600, d: 86400, w: 604800 }

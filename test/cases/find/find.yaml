@@ -94,3 +94,23 @@
   setup: touch a b c
   args: { path: $DIR, limit: 2 }
   expect: { change: none, result: { matched: 2 } }
+- name: by mode
+  setup: touch a b; chmod 640 a; chmod 644 b
+  args: { path: $DIR, mode: "u=rw,g=r" }
+  expect: { change: none, result: { matched: 1, files: [{ path: $DIR/a }] } }
+- name: by one of several permissions
+  setup: touch a b; chmod 640 a; chmod 604 b
+  args: { path: $DIR, mode: "0006", exact_mode: false }
+  expect: { change: none, result: { matched: 1, files: [{ path: $DIR/b }] } }
+- name: by content that spans lines
+  setup: printf 'x\none\ntwo\n' > a; printf 'one\n' > b
+  args: { path: $DIR, contains: 'one\ntwo', read_whole_file: true }
+  expect: { change: none, runs: [3, 3], result: { matched: 1, files: [{ path: $DIR/a }] } }
+- name: by content in another encoding
+  setup: printf 'J\366rg\n' > a
+  args: { path: $DIR, contains: Jörg, encoding: latin-1 }
+  expect: { change: none, runs: [2, 2], result: { matched: 1 } }
+- name: a file among the paths is skipped
+  setup: touch a
+  args: { paths: [$DIR/a, $DIR] }
+  expect: { change: none, result: { matched: 1, msg: "Not all paths examined, check warnings for details" } }

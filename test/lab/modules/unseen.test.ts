@@ -187,6 +187,24 @@ test.each(asked)('$module $args: what may not be looked at is a failure', async 
   }
 })
 
+test('find returns the directories that it may not read, and searches the others', async () => {
+  await sh('touch /srv/unseen/open')
+  const args = { paths: '/srv/unseen', recurse: true, patterns: 'open' }
+  const { fields } = await runModule(findModule('find')!, args, { host: user } as never, false)
+  expect(fields).toMatchObject({ matched: 1, skipped_paths: { [shut]: 'Permission denied' } })
+})
+
+test('file touches a file of another owner that the user may write', async () => {
+  await sh('touch -t 202001010000 /srv/unseen/shared && chmod 666 /srv/unseen/shared')
+  await runModule(
+    findModule('file')!,
+    { path: '/srv/unseen/shared', state: 'touch' },
+    { host: user } as never,
+    true,
+  )
+  expect(await sh('date -r /srv/unseen/shared +%Y')).not.toBe('2020\n')
+})
+
 /** Ends the connection that the script came by, as a network that goes does, before anything is told. */
 const cutOff = `p=$$
 until [ "$p" -le 1 ] || [ "$(cat "/proc/$p/comm")" = sshd ]; do

@@ -1,0 +1,24 @@
+import { expressionOf } from '../../kit/expressions.js'
+import { ModuleFailure, type ProbeHost } from '../../kit/module.js'
+import { decodeAs } from '../edit/encoding.js'
+import { editBytes, editQuestion, probeFile } from '../lib/probe.js'
+import type { Args } from './args.js'
+
+/** Whether `contains` is beyond `grep`, so that the files are searched on the controller. */
+export const fetchesContent = ({ contains, read_whole_file, encoding }: Args): boolean =>
+  contains !== undefined && (read_whole_file || encoding !== undefined)
+
+/** Whether a file has what `contains` asks for; undefined if it is no text in its encoding. */
+export async function hasContent(host: ProbeHost, args: Args, path: string): Promise<boolean | undefined> {
+  const { file, content } = await probeFile(host, editQuestion(path))
+  if (file.kind !== 'file') return false
+  if (!content) throw new ModuleFailure(`${path} has ${file.size} bytes: the limit is ${editBytes}`)
+  let text: string
+  try {
+    text = decodeAs(content, args.encoding ?? 'utf-8').replace(/\r\n?/g, '\n')
+  } catch {
+    return undefined
+  }
+  if (args.read_whole_file) return expressionOf(args.contains!).test(text)
+  return text.split(/(?<=\n)/).some((line) => expressionOf(args.contains!, 'y').test(line))
+}
