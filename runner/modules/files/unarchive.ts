@@ -1,6 +1,6 @@
 import type { Readable } from 'node:stream'
-import { z } from 'zod'
-import { guardArgs, probeGuards } from '../commands/creates-removes.js'
+import type { z } from 'zod'
+import { probeGuards } from '../commands/creates-removes.js'
 import { ifRemote } from '../kit/host-paths.js'
 import {
   type ApplyHost,
@@ -13,10 +13,10 @@ import {
   Unpredictable,
 } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
-import { bool, mode, owner, path, text, textList } from '../kit/schema.js'
+import { bool } from '../kit/schema.js'
 import { yesNo } from '../kit/script.js'
 import { joinWords } from '../kit/shell-words.js'
-import { always, withoutEffect } from '../kit/without-effect.js'
+import { args, isRemote, isUrl, type Source } from './archive/args.js'
 import {
   checkNames,
   type Entry,
@@ -27,62 +27,15 @@ import {
   readZipListing,
 } from './archive/manifest.js'
 import { extract, listArchive, probeEntries } from './archive/scripts.js'
-import { isKnownOption, isMeant, readOptions, type Selection, selectEntries } from './archive/select.js'
+import { isMeant, readOptions, type Selection, selectEntries } from './archive/select.js'
 import { onlyMode } from './lib/attributes.js'
+import { decrypting } from './lib/content.js'
+import { shownUrl } from './lib/download.js'
 import { missingOwners } from './lib/missing-owners.js'
 import { modeAfter, parentMode } from './lib/mode.js'
 import { probeFile } from './lib/probe.js'
 import { removeUpload, uploadInto, uploadPath } from './lib/upload.js'
 import { writeFile } from './lib/write.js'
-
-const isUrl = (src: string) => /^https?:\/\//.test(src)
-const names = textList
-  .refine((list) => list.every((v) => v !== '' && !/[\n\r]/.test(v)), 'every name must be one line')
-  .default([])
-
-const args = z
-  .strictObject({
-    src: text.describe(
-      'Archive on the controller or, with `remote_src`, on the host or at a URL: tar (also with gzip, xz, bzip2 or zstd) ' +
-        'or zip. Without `creates`, a URL is downloaded in every run, to compare the content; likewise formats other ' +
-        'than tar and tar.gz are transferred from the controller.',
-    ),
-    dest: path.describe('Directory to extract to. It must exist.'),
-    remote_src: bool.default(false).describe('`src` is a file on the host or a URL.'),
-    creates: guardArgs.creates,
-    list_files: bool.default(false).describe('Return the list of extracted files as `files`.'),
-    include: names.describe('Extract only these files and directories; glob patterns are allowed.'),
-    exclude: names.describe('Do not extract these. A pattern such as `*.md` applies to all directories.'),
-    extra_opts: names.describe(
-      'Options for tar: `--strip-components=N`, and those that keep or ignore owners, modes and times.',
-    ),
-    owner: owner.optional(),
-    group: owner.optional(),
-    mode: mode.optional().describe('Mode of all extracted files.'),
-    copy: bool.optional().describe('The opposite of `remote_src`. Use `remote_src` instead.'),
-    validate_certs: bool.default(true).describe('With a URL: verify the TLS certificate of the server.'),
-    decrypt: always(true, 'files of the controller are always decrypted'),
-    ...withoutEffect('io_buffer_size', 'unsafe_writes'),
-  })
-  .superRefine((value, context) => {
-    const issue = (message: string, at: string) => context.addIssue({ code: 'custom', message, path: [at] })
-    if (isRemote(value) && !/^(\/|~\/)/.test(value.src) && !isUrl(value.src))
-      issue('with remote_src it must be an absolute path or a URL', 'src')
-    if (!isRemote(value) && isUrl(value.src))
-      issue('must be true if src is a URL, because the host downloads it', 'remote_src')
-    if (value.include.length > 0 && value.exclude.length > 0)
-      issue('include and exclude cannot be used together', 'exclude')
-    for (const option of value.extra_opts)
-      if (!isKnownOption(option))
-        issue(`the option ${option} is not supported; to skip files, use exclude`, 'extra_opts')
-  })
-
-interface Source {
-  readonly remote_src: boolean
-  readonly copy?: boolean | undefined
-}
-
-const isRemote = ({ remote_src, copy }: Source) => remote_src || copy === false
 
 const isTar = (src: string) => /\.(tar|tar\.gz|tgz)$/i.test(src)
 
@@ -94,11 +47,10 @@ type Args = z.output<typeof args> & {
   readonly local?: { readonly sha256: string; stream(): Readable; readonly manifest: Manifest | undefined }
 }
 
-const selectionOf = ({ include, exclude, extra_opts }: Args): Selection => ({
-  include,
-  exclude,
-  strip: readOptions(extra_opts).strip,
-})
+const selectionOf = ({ include, exclude, extra_opts }: Args): Selection => {
+  const more = readOptions(extra_opts)
+  return { include: [...include, ...more.include], exclude: [...exclude, ...more.exclude], strip: more.strip }
+}
 
 interface State {
   readonly skip?: string
@@ -125,7 +77,7 @@ export const unarchive = defineModule({
   },
   args: args as z.ZodType<Args>,
   sourceOnHost: ({ remote_src, copy }) => ifRemote(bool.safeParse(copy).data === false || remote_src),
-  prepare: (args, controller) => prepare(args, controller),
+  prepare: (args, controller) => prepare(args, decrypting(controller, args)),
   probe: (host, args: Args) => probe(host, args),
   diff(args, state): Change<Manifest | undefined> | undefined {
     if (state.skip !== undefined) return undefined
@@ -133,7 +85,7 @@ export const unarchive = defineModule({
     if (state.manifest && changed.length === 0 && !state.missing?.length) return undefined
     const names = state.manifest?.entries.map((entry) => entry.path) ?? []
     return {
-      summary: [`unpack ${args.src} into ${args.dest}`],
+      summary: [`unpack ${shownUrl(args.src)} into ${args.dest}`],
       differences: [{ subject: args.dest, before: '', after: changed.map((one) => `${one}\n`).join('') }],
       requires: state.missing ?? [],
       provides: [...names.map((name) => `file:${args.dest.replace(/\/$/, '')}/${name}`), '*'],
@@ -142,7 +94,7 @@ export const unarchive = defineModule({
   },
   async findMissing(host, args, { data }) {
     if (data === undefined && args.creates === undefined)
-      throw new Unpredictable(`what ${args.src} would change is only known when it is on the host`)
+      throw new Unpredictable(`what ${shownUrl(args.src)} would change is only known when it is on the host`)
     return missingOwners(host, args)
   },
   async apply(host, args, { data, requires }) {
@@ -151,7 +103,7 @@ export const unarchive = defineModule({
     return unpack(host, args, data)
   },
   result: (args, { manifest, skip }) => ({
-    src: args.src,
+    src: shownUrl(args.src),
     dest: args.dest,
     ...(skip === undefined ? {} : { skipped: true, msg: `not unpacked: ${skip}` }),
     ...(args.list_files ? { files: manifest?.entries.map((entry) => entry.path) ?? [] } : {}),
@@ -253,6 +205,7 @@ async function unpack(host: ApplyHost, args: Args, known: Manifest | undefined):
     await removeUpload(host, src)
     return { ...fields, changed: false }
   }
+  const { include, exclude } = selectionOf(args)
   const values = {
     ...{ src, dest, owner, group, mode },
     parent_mode: mode && parentMode(mode),
@@ -260,11 +213,12 @@ async function unpack(host: ApplyHost, args: Args, known: Manifest | undefined):
     temp: src === args.src ? 'no' : 'yes',
     names: manifest.entries.flatMap(({ raw, path }) => [plainPath(raw), path]).join('\n'),
     top: yesNo(manifest.namesTop ?? false),
-    whole: args.include.length === 0 && args.exclude.length === 0 ? 'yes' : 'no',
+    whole: yesNo(include.length === 0 && exclude.length === 0),
+    keep_newer: yesNo(args.keep_newer),
     options: joinWords(readOptions(args.extra_opts).passed),
   }
-  await mustRun(host, extract(values), `unpack ${args.src} into ${dest}`)
-  return fields
+  const { stdout } = await mustRun(host, extract(values), `unpack ${shownUrl(args.src)} into ${dest}`)
+  return outputText(stdout) === 'kept' ? { ...fields, changed: false } : fields
 }
 
 async function brings(host: ApplyHost, args: Args, manifest: Manifest, src: string): Promise<boolean> {
@@ -281,7 +235,7 @@ async function brings(host: ApplyHost, args: Args, manifest: Manifest, src: stri
 async function lookAt(host: ApplyHost, args: Args, src: string): Promise<Manifest> {
   try {
     const all = await listed(host, src)
-    if (!all) throw new ModuleFailure(`${args.src} was not transferred`)
+    if (!all) throw new ModuleFailure(`${shownUrl(args.src)} was not transferred`)
     checkNames(all)
     return selectEntries(all, selectionOf(args))
   } catch (error) {

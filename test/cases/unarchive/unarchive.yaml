@@ -133,3 +133,17 @@
   args: { src: $DIR/a.tar, dest: $DIR/out, remote_src: true, owner: "65534", group: "65534", mode: "0640" }
   expect: { runs: [2, 3] }
   verify: test "$(stat -c %u:%g:%a out/app out/app/sub | uniq)" = 65534:65534:750
+- name: options with a value as a word of its own, and names among them
+  setup: mkdir -p in/top out; touch in/top/a in/top/b in/top/b.md; tar -cf a.tar -C in top
+  args: { src: $DIR/a.tar, dest: $DIR/out, remote_src: true, extra_opts: [--strip-components, 1, --wildcards, "*/b*", --exclude=*.md] }
+  expect: { runs: [2, 3] }
+  verify: test "$(ls out)" = b
+- name: keep_newer replaces only older files
+  setup: mkdir in out; echo a > in/new; echo a > in/old; touch -t 202001010000 in/*; tar -cf a.tar -C in new old; echo mine > out/new; echo mine > out/old; touch -t 201901010000 out/old
+  args: { src: $DIR/a.tar, dest: $DIR/out, remote_src: true, keep_newer: true }
+  expect: { runs: [2, 3] }
+  verify: test "$(cat out/new) $(cat out/old)" = 'mine a'
+  second_run: skip
+- name: the password in a URL is not shown
+  args: { src: "http://me:secret@127.0.0.1:1/a.tar", dest: $DIR, remote_src: true }
+  expect: { error: "could not fetch http://***@127.0.0.1:1/a.tar" }

@@ -89,11 +89,26 @@ fi | sha256sum`,
 /**
  * Unpacks into a folder of its own within the destination, and moves from there what is meant: whatever fails on the way (the
  * archive, the disk) leaves what was there. `names` are pairs of lines, the name in the archive and the one to be. `whole`: a folder that is not there yet is moved with all that is in it.
+ * Prints `kept` if `keep_newer` has left everything as it was.
  */
 export const extract = shellScript(
   'extract-archive',
   'apply',
-  ['src', 'dest', 'sha', 'temp', 'names', 'top', 'whole', 'options', 'owner', 'group', 'mode', 'parent_mode'],
+  [
+    'src',
+    'dest',
+    'sha',
+    'temp',
+    'names',
+    'top',
+    'whole',
+    'options',
+    'owner',
+    'group',
+    'mode',
+    'parent_mode',
+    'keep_newer',
+  ],
   `${expandHome}${replacePath}${keepContext}${removeStaleTempFiles}${dropTempFiles}${removeParts}${reportDiskFull}${findArchive}stage=''
 trap '[ "$temp" != yes ] || fs_drop "$archive"; fs_drop "$stage"' EXIT
 trap 'exit 143' HUP INT TERM
@@ -136,9 +151,15 @@ attributes_of() {
   chmod -- "00$(stat -c %a -- "$1")" "$2" || return 1
   [ "$(id -u)" -ne 0 ] || chown -- "$(stat -c %u:%g -- "$1")" "$2"
 }
-printf '%s\\n' "$names" | while IFS= read -r from && IFS= read -r to; do
+is_kept() {
+  [ "$keep_newer" = yes ] && { [ -e "$2" ] || [ -L "$2" ]; } || return 1
+  { [ -d "$1" ] && [ -d "$2" ]; } || [ "$(stat -c %Y -- "$2")" -ge "$(stat -c %Y -- "$1")" ]
+}
+wrote=$(printf '%s\\n' "$names" | while IFS= read -r from && IFS= read -r to; do
   [ -e "./$from" ] || [ -L "./$from" ] || continue
   to=$dest/$to
+  if is_kept "./$from" "$to"; then continue; fi
+  printf .
   make_parent "\${to%/*}" || exit 1
   if [ -d "./$from" ] && [ ! -L "./$from" ]; then
     if [ -L "$to" ]; then rm -f -- "$to" || exit 1; fi
@@ -153,7 +174,8 @@ printf '%s\\n' "$names" | while IFS= read -r from && IFS= read -r to; do
     fs_keep "./$from" "$to" file || exit 1
     fs_replace "./$from" "$to" || exit 1
   fi
-done || exit 1
+done) || exit 1
+if [ "$keep_newer" = yes ] && [ -z "$wrote" ]; then echo kept; exit 0; fi
 [ "$top" = yes ] || exit 0
 if [ -n "$owner" ]; then chown -- "$owner" "$dest/." || exit 1; fi
 if [ -n "$group" ]; then chgrp -- "$group" "$dest/." || exit 1; fi

@@ -14,14 +14,25 @@ const plainOptions =
 
 const stripOption = /^--strip(?:-components)?=(\d{1,3})$/
 
-/** Whether an option may be given to tar. */
-export const isKnownOption = (option: string): boolean =>
-  plainOptions.test(option) || stripOption.test(option)
+const withValue = /^--(?:strip(?:-components)?|exclude|add-file)$/
 
-/** What `--strip-components` among the options says, and those that tar itself shall get. */
-export function readOptions(options: readonly string[]): { strip: number; passed: readonly string[] } {
-  const strip = options.map((option) => stripOption.exec(option)?.[1]).findLast((one) => one !== undefined)
-  return { strip: Number(strip ?? 0), passed: options.filter((option) => !stripOption.test(option)) }
+/** What the words of `extra_opts` select, those that tar itself shall get, and those that are not supported. */
+export function readOptions(words: readonly string[]): Selection & { passed: string[]; unknown: string[] } {
+  const found = { strip: 0, include: [] as string[], exclude: [] as string[] }
+  const [passed, unknown] = [[] as string[], [] as string[]]
+  for (let at = 0; at < words.length; at++) {
+    const word = withValue.test(words[at]!) ? `${words[at]}=${words[++at] ?? ''}` : words[at]!
+    const [, strip] = stripOption.exec(word) ?? []
+    const [, excluded] = /^--exclude=(.+)$/.exec(word) ?? []
+    const [, member] = /^(?:--add-file=|(?!-))(.+)$/.exec(word) ?? []
+    if (strip !== undefined) found.strip = Number(strip)
+    else if (excluded !== undefined) found.exclude.push(excluded)
+    else if (member !== undefined) found.include.push(member)
+    else if (plainOptions.test(word)) passed.push(word)
+    // Names are always patterns.
+    else if (word !== '--wildcards') unknown.push(word)
+  }
+  return { ...found, passed, unknown }
 }
 
 /** A name without the directories that `--strip-components` takes away: for tar, the `.` of `./a` is one of them. */
