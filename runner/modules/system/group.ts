@@ -6,10 +6,13 @@ import { bool, int, owner } from '../kit/schema.js'
 import { shellScript, yesNo } from '../kit/script.js'
 import { joinWords } from '../kit/shell-words.js'
 import { accountPrograms } from './lib/account-files.js'
+import { loginDefaults } from './lib/user-plan.js'
 
 const args = z.strictObject({
   name: owner,
   gid: int.optional(),
+  gid_min: int.optional().describe('Lowest GID for a new group.'),
+  gid_max: int.optional().describe('Highest GID for a new group.'),
   non_unique: bool.default(false).describe('Allow a GID that is already used.'),
   force: bool
     .default(false)
@@ -90,9 +93,17 @@ export const group = defineModule({
   result: (args, { gid }) => ({ name: args.name, state: args.state, gid: args.gid ?? gid ?? null }),
 })
 
-function wordsOf({ name, gid, system, non_unique, force }: Args, verb: keyof typeof programs): string[] {
+function wordsOf(
+  { name, gid, gid_min, gid_max, system, non_unique, force }: Args,
+  verb: keyof typeof programs,
+): string[] {
   const id = gid === undefined ? [] : ['-g', `${gid}`, ...(non_unique ? ['-o'] : [])]
-  const own = { create: [...id, ...(system ? ['-r'] : [])], change: id, remove: force ? ['-f'] : [] }
+  const range = loginDefaults({ GID_MIN: gid_min, GID_MAX: gid_max })
+  const own = {
+    create: [...id, ...range, ...(system ? ['-r'] : [])],
+    change: id,
+    remove: force ? ['-f'] : [],
+  }
   return [programs[verb], ...own[verb], '--', name]
 }
 

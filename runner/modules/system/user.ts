@@ -1,7 +1,7 @@
 import { Secret } from '../../secrets/secret.js'
 import { findPath } from '../files/lib/fragments.js'
 import { missingAccounts, takenIds } from '../files/lib/missing-owners.js'
-import { defineModule, ModuleFailure } from '../kit/module.js'
+import { defineModule, ModuleFailure, type ResultFields } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
 import { reveal } from '../kit/schema.js'
 import { shellScript, yesNo } from '../kit/script.js'
@@ -16,9 +16,14 @@ const printAccount = `${findPath}${showKey}if [ "$local" = no ] && command -v ge
 else
   found=$(awk -F: -v name="$name" '$1 == name' /etc/passwd) || exit 1
 fi
-[ -n "$found" ] || exit 0
+if [ -z "$found" ]; then
+  if getent group -- "$name" >/dev/null 2>&1; then printf '\\nhas group\\n'; fi
+  exit 0
+fi
 printf '%s\\n' "$found"
-id -gn -- "$name" && id -Gn -- "$name" || exit 1
+# For a group without a name, id prints the number and fails.
+gids=$(id -G -- "$name") || exit 1
+printf '%s\\n%s:%s\\n' "$(id -gn -- "$name" 2>/dev/null)" "$(id -Gn -- "$name" 2>/dev/null)" "$gids"
 home=\${home:-$(printf '%s' "$found" | cut -d: -f6)}
 if [ -d "$home" ]; then echo home; else echo 'no home'; fi
 [ -n "$key_file" ] || exit 0
@@ -26,6 +31,8 @@ case $key_file in /*) ;; *) key_file=\${home%/}/$key_file ;; esac
 if fs_find "$key_file"; then
   printf '%s\\n' "$key_file"
   show_key "$key_file"
+elif fs_find "$key_file.pub"; then
+  printf '%s\\n' "$key_file"
 fi`
 
 // The hash does not leave the host: it is compared there.
@@ -97,6 +104,7 @@ export const user = defineModule({
   args: userArgs,
   aliases: { user: 'name', createhome: 'create_home' },
   canPrefetch: true,
+  ansibleFields: ({ gid }) => (gid === undefined ? {} : { group: gid }),
   async probe(host, args: UserArgs): Promise<UserState> {
     const { name, state } = args
     const asks = state === 'present' && shadowKeys.some((key) => args[key] !== undefined)
@@ -116,6 +124,7 @@ export const user = defineModule({
       samePassword: same === 'same',
       shadow,
       hasHome: lines[3] === 'home',
+      hasOwnGroup: lines[0] === '' && lines[1] === 'has group',
       key: readKey(lines),
     }
   },
@@ -148,10 +157,20 @@ export const user = defineModule({
     }
     const { stdout } = await mustRun(host, applyScript(values), doing)
     const lines = outputText(stdout).split('\n')
-    return { ...readAccount(lines), ...readKey(lines) }
+    return { ...accountFields(readAccount(lines)), ...readKey(lines) }
   },
-  result: (args, { account, key }) => ({ name: args.name, state: args.state, ...account, ...key }),
+  result: (args, { account, key }) => ({
+    name: args.name,
+    state: args.state,
+    ...accountFields(account),
+    ...key,
+  }),
 })
+
+function accountFields(account: Account | undefined): ResultFields {
+  const { groupNames: _, ...fields } = account ?? {}
+  return fields
+}
 
 /** '' where no key is asked for. */
 const keyFileOf = ({ state, generate_ssh_key, ssh_key_file, ssh_key_type }: UserArgs) =>
@@ -178,17 +197,20 @@ function readShadow(line: string): Shadow | undefined {
 }
 
 function readAccount(lines: readonly string[]): Account | undefined {
-  const [entry = '', group = '', groups = ''] = lines
+  const [entry = '', group = '', all = ''] = lines
   if (entry === '') return undefined
-  const [, , uid, , comment = '', home = '', shell = ''] = entry.split(':')
+  const [, , uid, gid, comment = '', home = '', shell = ''] = entry.split(':')
   if (uid === undefined) throw new ModuleFailure(`getent printed ${JSON.stringify(entry)}`)
+  const [names = [], gids = []] = all.split(':').map((list) => list.split(' '))
   return {
     uid: Number(uid),
+    gid: Number(gid),
     comment,
     home,
     shell,
     group,
-    groups: groups.split(' ').filter((other) => other !== group),
+    groups: names.filter((other) => other !== group),
+    groupNames: new Map(gids.length === names.length ? gids.map((gid, at) => [gid, names[at]!]) : []),
   }
 }
 

@@ -59,3 +59,8 @@
   needs: root
   args: { name: case-none, state: absent }
   expect: { change: none }
+- name: a GID in a range
+  needs: systemd
+  cleanup: groupdel case-g
+  args: { name: case-g, gid_min: 4430, gid_max: 4439 }
+  expect: { result: { gid: 4430 } }

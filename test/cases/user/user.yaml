@@ -175,3 +175,27 @@
   cleanup: 'userdel -r case-u 2>/dev/null || :'
   args: { name: case-u, generate_ssh_key: true, ssh_key_file: keys/one }
   expect: { change: none, result: { ssh_key_file: /home/case-u/keys/one } }
+- name: a primary group without a name
+  needs: systemd
+  setup: useradd -M -N case-u; sed -i 's/^\(case-u:x:[0-9]*\):[0-9]*/\1:4499/' /etc/passwd
+  cleanup: userdel case-u
+  args: { name: case-u, group: 4499, comment: new }
+  expect: { result: { comment: new, group: "4499" } }
+- name: a group has the name of a new user, whose UID is in a range
+  needs: systemd
+  setup: groupadd case-u
+  cleanup: 'userdel case-u; groupdel case-u || :'
+  args: { name: case-u, create_home: false, uid_min: 4410, uid_max: 4419 }
+  expect: { result: { uid: 4410 } }
+- name: groups by their IDs, and the primary one among them
+  needs: systemd
+  setup: groupadd -g 4420 case-g; useradd -M -G case-g case-u
+  cleanup: userdel case-u; groupdel case-g
+  args: { name: case-u, groups: [4420, case-u] }
+  expect: { change: none }
+- name: a public key without its private key stays
+  needs: systemd
+  setup: useradd -m case-u; echo mine > /home/case-u/one.pub
+  cleanup: 'userdel -r case-u 2>/dev/null || :'
+  args: { name: case-u, generate_ssh_key: true, ssh_key_file: one }
+  expect: { change: none }

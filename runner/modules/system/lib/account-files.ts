@@ -72,6 +72,7 @@ acc_read() {
     case $1 in
       -M) acc_home=no ;;
       -m) acc_home=yes ;;
+      -N) ;;
       -r) acc_system=yes ;;
       -o | -f) eval "acc_\${1#-}=yes" ;;
       -L | -U) acc_lock=$1 ;;

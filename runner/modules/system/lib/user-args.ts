@@ -15,11 +15,13 @@ import {
 const plain = name.refine((v) => !v.includes(':'), 'must have no colon')
 
 /** As crypt(3) makes it; the password itself is no hash, and would be readable in /etc/shadow. */
-const isHash = (value: string) => /^(!{0,2}\$[0-9a-z]+\$[^:]+|!{1,2}|\*)$/.test(value)
+const isHash = (value: string) => /^(!{0,2}\$[0-9a-z]+\$[^:]+|[!*]+)$/.test(value)
 
 export const userArgs = z.strictObject({
   name: owner,
   uid: int.optional(),
+  uid_min: int.optional().describe('Lowest UID for a new user.'),
+  uid_max: int.optional().describe('Highest UID for a new user.'),
   group: owner.optional().describe('Primary group.'),
   groups: nameList.optional().describe('Supplementary groups.'),
   append: bool.default(false).describe('Add the user to `groups` without removing it from others.'),

@@ -3,11 +3,14 @@ import type { UserArgs } from './user-args.js'
 
 export interface Account {
   readonly uid: number
+  readonly gid: number
   readonly comment: string
   readonly home: string
   readonly shell: string
   readonly group: string
   readonly groups: readonly string[]
+  /** Of all its groups, by their IDs. */
+  readonly groupNames?: ReadonlyMap<string, string>
 }
 
 /** What /etc/shadow has of an account, beside its password. */
@@ -28,6 +31,8 @@ export interface UserState {
   readonly samePassword: boolean
   /** The home that the account has, or is to have, is there. */
   readonly hasHome: boolean
+  /** There is no account yet, but a group of its name. */
+  readonly hasOwnGroup?: boolean
   /** The key that is asked for; undefined where none is, or none is there. */
   readonly key?: UserKey | undefined
 }
@@ -57,7 +62,7 @@ interface Step {
 /** What an account lacks of what is asked for. */
 export function planUser(
   args: UserArgs,
-  { account, samePassword, shadow, hasHome, key }: UserState,
+  { account, samePassword, shadow, hasHome, hasOwnGroup, key }: UserState,
 ): Change<Changes> | undefined {
   const { name } = args
   if (args.state === 'absent') {
@@ -92,7 +97,8 @@ export function planUser(
   const more = [
     ...(args.system ? ['-r'] : []),
     ...(args.skeleton ? ['-k', args.skeleton] : []),
-    ...(args.umask ? ['-K', `UMASK=${args.umask}`] : []),
+    ...(hasOwnGroup && args.group === undefined ? ['-N'] : []),
+    ...loginDefaults({ UMASK: args.umask, UID_MIN: args.uid_min, UID_MAX: args.uid_max }),
   ]
   const words = [['useradd', home, ...more, ...flags, '--', name], ...aging]
   const data = { words, setsPassword: args.password !== undefined, makesKey }
@@ -106,6 +112,10 @@ export function planUser(
     data,
   }
 }
+
+/** Options of useradd and groupadd that replace settings of /etc/login.defs. */
+export const loginDefaults = (settings: Readonly<Record<string, string | number | undefined>>): string[] =>
+  Object.entries(settings).flatMap(([name, value]) => (value === undefined ? [] : ['-K', `${name}=${value}`]))
 
 /** As in Ansible, an account that is there gets the home that it lacks; but not one that is to have none. */
 function missingHome(args: UserArgs, account: Account, hasHome: boolean): string {
@@ -122,7 +132,7 @@ function limitsOf(
 ): Step[] {
   const steps: Step[] = []
   const day = expires === undefined || expires < 0 ? '' : `${Math.floor(expires / 86_400)}`
-  if (expires !== undefined && day !== (shadow?.expires ?? '')) {
+  if (expires !== undefined && day !== (account ? shadow?.expires : '')) {
     const date = day === '' ? '' : new Date(Number(day) * 86_400_000).toISOString().slice(0, 10)
     steps.push({ phrase: `${name} expires ${date || 'never'}`, words: ['-e', date] })
   }
@@ -164,7 +174,8 @@ function optionsOf(args: UserArgs, account: Account | undefined): Step[] {
   }
   add('uid', '-u', args.uid, account?.uid)
   if (args.non_unique && options.length > 0) options.push({ phrase: 'as another has', words: ['-o'] })
-  add('group', '-g', args.group, account?.group)
+  const named = (group: string): string => account?.groupNames?.get(group) ?? group
+  add('group', '-g', args.group && named(args.group), account?.group)
   add('shell', '-s', args.shell, account?.shell)
   add('home', '-d', args.home, account?.home)
   if (account && args.move_home && options.some(({ words }) => words[0] === '-d'))
@@ -172,8 +183,9 @@ function optionsOf(args: UserArgs, account: Account | undefined): Step[] {
   add('comment', '-c', args.comment, account?.comment)
   const now = account?.groups ?? []
   if (args.groups === undefined) return options
-  const wanted = args.append ? [...new Set([...now, ...args.groups])] : args.groups
-  const same = wanted.length === now.length && wanted.every((one) => now.includes(one))
+  const wanted = [...new Set([...(args.append ? now : []), ...args.groups.map(named)])]
+  const others = wanted.filter((one) => one !== account?.group)
+  const same = others.length === now.length && others.every((one) => now.includes(one))
   if (!same) add('groups', '-G', wanted.join(','), now.join(','))
   return options
 }
