@@ -1,9 +1,12 @@
 import { posix } from 'node:path'
 import { z } from 'zod'
-import { defineModule } from '../kit/module.js'
+import { defineModule, type ProbeHost, type ResultFields } from '../kit/module.js'
+import { outputText } from '../kit/outcome.js'
 import { bool, path } from '../kit/schema.js'
+import { shellScript } from '../kit/script.js'
 import { type Algorithm, probeChecksum, sumLengths } from './lib/checksum.js'
 import { flagsOf } from './lib/flags.js'
+import { expandHome } from './lib/fragments.js'
 import { probeFile } from './lib/probe.js'
 import type { FileState } from './lib/state.js'
 
@@ -20,8 +23,7 @@ const args = z.strictObject({
     .describe('Checksum algorithm. The host needs its program, such as `md5sum`.'),
   get_mime: bool
     .default(false)
-    .refine((v) => !v, 'is not supported')
-    .describe('Must be false: tsplay does not detect MIME types.'),
+    .describe('Return `mimetype` and `charset`; `unknown` if the host lacks the program `file`.'),
   get_attributes: bool
     .default(false)
     .refine((v) => !v, 'is not supported')
@@ -29,6 +31,20 @@ const args = z.strictObject({
 })
 
 type Args = z.output<typeof args>
+
+const mimeScript = shellScript(
+  'probe-mime-type',
+  'probe',
+  ['path'],
+  `${expandHome}fs_expand "$path"
+if command -v file >/dev/null 2>&1; then file -b --mime-type --mime-encoding -- "$fs_path"; fi`,
+)
+
+async function mimeOf(host: ProbeHost, path: string): Promise<ResultFields> {
+  const printed = outputText((await host.query(mimeScript({ path }))).stdout)
+  const [, mimetype = 'unknown', charset = 'unknown'] = /^(\S+); charset=(\S+)$/.exec(printed) ?? []
+  return { mimetype, charset }
+}
 
 /** Tells what stands at a path. */
 export const stat = defineModule({
@@ -60,22 +76,25 @@ export const stat = defineModule({
     const { path, follow, get_checksum, checksum_algorithm: algorithm } = args
     const ifReadable = get_checksum === 'if readable'
     const usual = algorithm === 'sha256' && !ifReadable
-    const [answer, other] = await Promise.all([
+    const [answer, other, mime] = await Promise.all([
       probeFile(host, { path, follow, hash: get_checksum && usual }),
       get_checksum && !usual ? probeChecksum(host, { path, follow, ifReadable }, algorithm) : '',
+      args.get_mime ? mimeOf(host, path) : {},
     ])
-    return { ...answer, checksum: other || undefined, user: host.user }
+    return { ...answer, mime, checksum: other || undefined, user: host.user }
   },
   diff: () => undefined,
   apply: async () => ({}),
   // With `follow`, a remaining link is dangling.
-  result: ({ follow }, { path, file, checksum, user }) => ({
-    stat: follow && file.kind === 'link' ? { exists: false } : fieldsOf(path, file, checksum, user),
+  result: ({ follow }, { path, file, checksum, user, mime }) => ({
+    stat:
+      file.kind === 'absent' || (follow && file.kind === 'link')
+        ? { exists: false }
+        : { ...fieldsOf(path, file, checksum, user), ...mime },
   }),
 })
 
 function fieldsOf(path: string, file: FileState, other: string | undefined, user: string) {
-  if (file.kind === 'absent') return { exists: false }
   const bits = Number.parseInt(file.mode, 8)
   const { mode, size, uid, gid, mtime, atime, ctime, nlink, inode, sha256, target, kind } = file
   const checksum = other ?? sha256

@@ -1,4 +1,5 @@
 import { basename } from 'node:path'
+import type { z } from 'zod'
 import { type GuardState, probeGuards } from '../commands/creates-removes.js'
 import { applyFile } from '../files/lib/apply.js'
 import { attributesOf } from '../files/lib/attributes.js'
@@ -7,6 +8,7 @@ import { type FileChanges, planFile } from '../files/lib/plan.js'
 import { probeFile, shownBytes } from '../files/lib/probe.js'
 import { needsPolicyContext } from '../files/lib/selinux-context.js'
 import { webProxy } from '../files/lib/web-get.js'
+import { ifRemote } from '../kit/host-paths.js'
 import type { Change, ProbeHost } from '../kit/module.js'
 import { defineModule } from '../kit/module.js'
 import { shellScript } from '../kit/script.js'
@@ -17,6 +19,8 @@ import { configOf } from './uri/request.js'
 // What is secret stands in curl's configuration, on its standard input: no list of processes shows it.
 const body = `${webProxy}command -v curl >/dev/null 2>&1 || { echo 'curl is not installed on this host' >&2; exit 1; }
 web_proxy
+# The content of a file of the controller is the standard input of this script.
+exec 3<&0
 printf '%s' "$config" | curl -sS -K - -w '\\n%{http_code}\\t%{content_type}\\t%{url_effective}\\t%{num_redirects}\\t%{redirect_url}\\t%{size_header}\\t%{time_total}'`
 const readScript = shellScript('uri-read', 'probe', ['config', 'use_proxy'], body)
 const sendScript = shellScript('uri-send', 'apply', ['config', 'use_proxy'], body)
@@ -35,13 +39,18 @@ export const uri = defineModule({
       '- name: Send a notification\n  uri: { url: https://hooks.example/done, method: POST, body_format: json, body: { cluster: a } }',
     ],
   },
-  args,
+  args: args as z.ZodType<Args>,
   canOverlap: true,
+  sourceOnHost: ({ remote_src }) => ifRemote(remote_src),
+  prepare: async (args: Args, controller): Promise<Args> =>
+    args.src === undefined || args.remote_src
+      ? args
+      : { ...args, sent: await controller.readFile(controller.find('files', args.src)) },
   async probe(host, args: Args): Promise<State> {
     const { skip } = await probeGuards(host, args)
     if (skip !== undefined) return { skip }
     if (!reads(args)) return {}
-    const answer = answerOf(args, await host.run(readScript(valuesOf(args), timeLimit(args))))
+    const answer = answerOf(args, await host.run(readScript(valuesOf(args), useOf(args))))
     return args.dest === undefined ? { answer } : { answer, work: await planBody(host, args, answer) }
   },
   diff(args, { skip, answer, work }): Change<FileChanges | undefined> | undefined {
@@ -51,7 +60,7 @@ export const uri = defineModule({
   },
   async apply(host, args, { data }) {
     if (data) return { ...(await applyFile(host, data)) }
-    const answer = answerOf(args, await host.run(sendScript(valuesOf(args), timeLimit(args))))
+    const answer = answerOf(args, await host.run(sendScript(valuesOf(args), useOf(args))))
     const work = args.dest === undefined ? undefined : await planBody(host, args, answer)
     return { ...answer.fields, ...(work ? await applyFile(host, work.data) : {}) }
   },
@@ -87,6 +96,6 @@ async function planBody(
   return planFile({ attributes: attributesOf(args), content }, await probeFile(host, question))
 }
 
-const timeLimit = ({ timeout }: Args) => ({ timeoutMs: (timeout + 10) * 1000 })
+const useOf = ({ timeout, sent }: Args) => ({ timeoutMs: (timeout + 10) * 1000, stdin: sent })
 
 const valuesOf = (args: Args) => ({ config: configOf(args), use_proxy: args.use_proxy ? 'yes' : 'no' })

@@ -171,7 +171,7 @@ export const waitFor = defineModule({
   async apply(host, args, { data: drain }) {
     const start = Date.now()
     const completed = await host.run(scriptFor(args, args.timeout, args.delay, drain))
-    const elapsed = Math.round((Date.now() - start) / 1000)
+    const elapsed = Math.floor((Date.now() - start) / 1000)
     const fields = { elapsed, ...resultOf(args) }
     if (completed.code !== 0) throw new ModuleFailure(outputText(completed.stderr), fields)
     const { met, line } = readAnswer(completed.stdout)
@@ -197,4 +197,9 @@ function matchOf({ search_regex = '' }: Args, line: string) {
   return { match_groups: match?.slice(1) ?? [], match_groupdict: { ...match?.groups } }
 }
 
-const resultOf = ({ state, port, path }: Args) => ({ state, port: port ?? null, path: path ?? null })
+const resultOf = ({ state, port, path, search_regex }: Args) => ({
+  state,
+  port: port ?? null,
+  path: path ?? null,
+  search_regex: search_regex ?? null,
+})

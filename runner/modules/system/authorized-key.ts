@@ -1,22 +1,32 @@
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
 import { splitLines } from '../files/edit/lines.js'
+import { shownUrl, webOptions } from '../files/lib/download.js'
 import { findPath } from '../files/lib/fragments.js'
 import { inheritAttributes, takePlace } from '../files/lib/replace-file.js'
 import { Reader } from '../files/lib/state.js'
 import { dropTempFiles, reportDiskFull } from '../files/lib/temp-files.js'
 import { decodeText, encodeText } from '../files/lib/text-bytes.js'
-import { type Change, ModuleFailure } from '../kit/module.js'
+import { readUrl } from '../files/lib/web-get.js'
+import { type Change, ModuleFailure, type ProbeHost } from '../kit/module.js'
 import { mustRun } from '../kit/outcome.js'
 import { bool, name, owner, path, text } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { editsSharedFile } from '../kit/shared-file.js'
 import { keyId, mergeKeys } from './lib/authorized-keys.js'
 
+const isUrl = (key: string): boolean => /^https?:\/\/\S+\n?$/.test(key)
+
+function areKeys(text: string): boolean {
+  const lines = text.split('\n').filter((line) => line.trim() !== '' && !line.trim().startsWith('#'))
+  return lines.length > 0 && lines.every((line) => keyId(line) !== undefined)
+}
+
 const args = z
   .strictObject({
     user: owner.describe('User whose authorized_keys file is changed.'),
-    key: text.describe('Public keys, one per line.'),
+    key: text.describe('Public keys, one per line, or a URL from which the host fetches them.'),
+    validate_certs: bool.default(true).describe('With a URL: verify the TLS certificate of the server.'),
     state: z.enum(['present', 'absent']).default('present'),
     exclusive: bool.default(false).describe('Remove all other keys.'),
     key_options: name
@@ -31,9 +41,7 @@ const args = z
     manage_dir: bool.default(true).describe('Create the directory with mode 0700 if it does not exist.'),
   })
   .superRefine(({ key }, context) => {
-    const lines = key.split('\n').filter((line) => line.trim() !== '' && !line.trim().startsWith('#'))
-    const bad = lines.find((line) => keyId(line) === undefined)
-    if (lines.length === 0 || bad !== undefined)
+    if (!isUrl(key) && !areKeys(key))
       context.addIssue({ code: 'custom', message: 'is not a public key of OpenSSH', path: ['key'] })
   })
 
@@ -103,6 +111,8 @@ fs_take "$temp" "./$base" "$expect" no || exit $?`,
 )
 
 interface State {
+  /** The wanted keys. */
+  readonly key: string
   readonly file: string
   /** undefined: no such user. */
   readonly lines: readonly string[] | undefined
@@ -130,18 +140,21 @@ export const authorizedKey = editsSharedFile({
   args,
   canPrefetch: true,
   async probe(host, args: Args): Promise<State> {
-    const { stdout } = await host.query(probeScript({ user: args.user, path: args.path ?? '' }))
+    const [{ stdout }, key] = await Promise.all([
+      host.query(probeScript({ user: args.user, path: args.path ?? '' })),
+      keysOf(host, args),
+    ])
     const reader = new Reader(stdout)
     const head = reader.must('state of the file')
-    if (head === 'nobody') return { file: '', lines: undefined, sum: '' }
+    if (head === 'nobody') return { key, file: '', lines: undefined, sum: '' }
     const file = reader.must('path')
-    if (head === 'absent') return { file, lines: [], sum: 'absent' }
+    if (head === 'absent') return { key, file, lines: [], sum: 'absent' }
     reader.must('mode')
     const bytes = reader.rest()
     const { lines } = splitLines(decodeText(bytes))
-    return { file, lines, sum: createHash('sha256').update(bytes).digest('hex') }
+    return { key, file, lines, sum: createHash('sha256').update(bytes).digest('hex') }
   },
-  diff(args, { file, lines, sum }): Change<Changes> | undefined {
+  diff(args, { key, file, lines, sum }): Change<Changes> | undefined {
     const verb = args.state === 'absent' ? 'remove' : 'add'
     if (lines === undefined)
       return args.state === 'absent'
@@ -151,7 +164,7 @@ export const authorizedKey = editsSharedFile({
             requires: [`user:${args.user}`],
             data: { body: '', sum },
           }
-    const after = mergeKeys(args, lines)
+    const after = mergeKeys({ ...args, key }, lines)
     const body = (all: readonly string[]) => all.map((line) => `${line}\n`).join('')
     if (body(after) === body(lines)) return undefined
     return {
@@ -175,3 +188,14 @@ export const authorizedKey = editsSharedFile({
   },
   result: (args, { file }) => ({ user: args.user, keyfile: file, state: args.state }),
 })
+
+/** @throws ModuleFailure for an answer without keys: with `exclusive`, it would lock the user out */
+async function keysOf(host: ProbeHost, { key, validate_certs: validateCerts }: Args): Promise<string> {
+  if (!isUrl(key)) return key
+  const url = key.trim()
+  const web = webOptions({ url, sha256: '', headers: {}, validateCerts })
+  const { stdout } = await host.query(readUrl({ url, timeout: '10', ...web }))
+  const keys = stdout.toString('utf8').replaceAll('\r', '')
+  if (areKeys(keys)) return keys
+  throw new ModuleFailure(`${shownUrl(url)} did not answer with public keys of OpenSSH`)
+}

@@ -5,6 +5,7 @@ import { linesOfAnswer, planEdit } from '../files/edit/edit.js'
 import { applyFile } from '../files/lib/apply.js'
 import { probeFile } from '../files/lib/probe.js'
 import { fileFields } from '../files/lib/result.js'
+import { singleDiff } from '../kit/ansible-result.js'
 import { bool, name, path } from '../kit/schema.js'
 import { editsSharedFile } from '../kit/shared-file.js'
 
@@ -21,7 +22,7 @@ const args = z
     path: path
       .default('~/.ssh/known_hosts')
       .describe('Path of the known_hosts file. Its directory must exist.'),
-    hash_host: bool.default(false).describe('Hash the host name of a new entry.'),
+    hash_host: bool.default(false).describe('Hash the host name.'),
     state: z.enum(['present', 'absent']).default('present'),
   })
   .superRefine(({ state, key, name }, context) => {
@@ -50,6 +51,7 @@ export const knownHosts = editsSharedFile({
   args,
   aliases: { host: 'name' },
   canPrefetch: true,
+  ansibleDiff: singleDiff,
   probe: (host, args: Args) => probeFile(host, { path: args.path, follow: true, contentLimit: 1024 * 1024 }),
   diff(args, answer) {
     if (answer.file.kind === 'absent' && args.state === 'absent') return undefined
@@ -81,7 +83,10 @@ function linesAfter(args: Args, lines: readonly string[]): readonly string[] {
     if (args.state === 'absent') return !entry.key.equals(wanted.key)
     // A host may have any number of revoked keys and authorities.
     if ((entry.revoked || entry.authority) && !entry.key.equals(wanted.key)) return true
-    const same = !found && entry.key.equals(wanted.key)
+    const isPlain = !/^\s*(?:@\S+\s+)?\|1\|/.test(line)
+    // A line with several names cannot be hashed.
+    const needsHash = args.hash_host && isPlain && !/^\s*(?:@\S+\s+)?\S*[,*?]/.test(line)
+    const same = !found && !needsHash && entry.key.equals(wanted.key)
     found ||= same
     return same
   })

@@ -19,3 +19,8 @@
   args: { name: h, key: "@cert-authority h ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0AAAA", path: $DIR/k, hash_host: true }
   expect: {}
   verify: grep -q '^h ssh' k && grep -q '^@cert-authority |1|' k
+- name: a name in plain text is hashed
+  setup: echo 'h ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyZ' > k
+  args: { name: h, key: h ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyZ, path: $DIR/k, hash_host: true }
+  expect: { change: [change $DIR/k] }
+  verify: test "$(cut -c 1-3 k)" = '|1|'

@@ -48,3 +48,13 @@
   setup: mkdir d; touch f; ln -s ../f d/l
   args: { path: $DIR/d/l }
   expect: { change: none, result: { stat: { islnk: true, lnk_target: ../f, lnk_source: $DIR/f } } }
+- name: the MIME type, which is unknown without the program file
+  shells: [busybox]
+  setup: echo text > f
+  args: { path: $DIR/f, get_mime: true }
+  expect: { change: none, runs: [2, 2], result: { stat: { mimetype: unknown } } }
+- name: the MIME type
+  shells: [dash]
+  setup: echo text > f
+  args: { path: $DIR/f, get_mime: true }
+  expect: { change: none, runs: [2, 2], result: { stat: { mimetype: text/plain, charset: us-ascii } } }

@@ -5,6 +5,7 @@ import {
   attributes,
   bool,
   int,
+  localPath,
   name,
   path,
   seconds,
@@ -28,6 +29,10 @@ export const args = z
     body: withoutNul(
       z.union([secretText, z.record(z.string(), z.unknown()), z.array(z.unknown())]),
     ).optional(),
+    src: localPath
+      .optional()
+      .describe('File to send as the body: of the controller or, with `remote_src`, of the host.'),
+    remote_src: bool.default(false).describe('`src` is a path on the host.'),
     body_format: z
       .enum(['raw', 'json', 'form-urlencoded'])
       .default('raw')
@@ -71,6 +76,9 @@ export const args = z
   })
   .superRefine((value, context) => {
     const issue = (message: string, at: string) => context.addIssue({ code: 'custom', message, path: [at] })
+    if (value.src !== undefined && value.body !== undefined) issue('cannot be used together with body', 'src')
+    if (value.src !== undefined && value.remote_src && !value.src.startsWith('/'))
+      issue('with remote_src it must be an absolute path', 'src')
     if (value.follow_redirects !== 'none') checkUnredirected(value, issue)
     for (const [name, other] of [
       ['url_username', 'user'],
@@ -84,7 +92,10 @@ export const args = z
 
 const isPair = (part: unknown) => Array.isArray(part) && part.length === 2
 
-export type Args = z.output<typeof args>
+export type Args = z.output<typeof args> & {
+  /** Added by `prepare`: the content of `src` on the controller. */
+  readonly sent?: Buffer
+}
 
 /** Methods that change nothing on a server. */
 export const reads = ({ method }: Args) => method === 'GET' || method === 'HEAD' || method === 'OPTIONS'

@@ -9,6 +9,7 @@ const limit = 2 * 1024 * 1024
 export function configOf(args: Args): string | Secret {
   const { headers, url_username: user = args.user, url_password: password = args.password } = args
   const sent = bodyOf(args)
+  const hasBody = sent !== undefined || args.src !== undefined
   const type = { json: 'application/json', 'form-urlencoded': 'application/x-www-form-urlencoded', raw: '' }[
     args.body_format
   ]
@@ -16,7 +17,7 @@ export function configOf(args: Args): string | Secret {
   const options: [string, string | Secret][] = [
     ['url', args.url],
     // curl makes POST and GET of what it sends by itself, and then follows a redirect as browsers do.
-    ...(args.method === (sent === undefined ? 'GET' : 'POST') || args.method === 'HEAD'
+    ...(args.method === (hasBody ? 'POST' : 'GET') || args.method === 'HEAD'
       ? []
       : ([['request', args.method]] as [string, string][])),
     ['max-time', `${args.timeout}`],
@@ -26,15 +27,14 @@ export function configOf(args: Args): string | Secret {
       'header',
       `${key}: ${reveal(value)}`,
     ]),
-    ...(type !== '' && !hasType && sent !== undefined
-      ? [['header', `Content-Type: ${type}`] as [string, string]]
-      : []),
+    ...(type !== '' && !hasType && hasBody ? [['header', `Content-Type: ${type}`] as [string, string]] : []),
     ...(user === undefined
       ? []
       : [['user', `${reveal(user)}:${reveal(password ?? '')}`] as [string, string]]),
     ...(sent === undefined ? [] : [['data-raw', reveal(sent)] as [string, string]]),
     ...(
       [
+        ['data-binary', args.src && `@${args.remote_src ? args.src : '/dev/fd/3'}`],
         ['cacert', args.ca_path],
         ['cert', args.client_cert],
         ['key', args.client_key],

@@ -5,12 +5,15 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { uri } from '../../../../runner/modules/network/uri.js'
+import { authorizedKey } from '../../../../runner/modules/system/authorized-key.js'
 import { Secret } from '../../../../runner/secrets/secret.js'
 import { localController, runModule } from '../../../support/cases.js'
 import { localHost } from '../../../support/local-host.js'
+import { temporaryFolder } from '../../../support/playbook.js'
 
 const seen: string[] = []
 let base: string
+const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyZ'
 
 const textOf = async (request: IncomingMessage) => {
   let text = ''
@@ -23,6 +26,7 @@ const server = createServer(async (request, response) => {
   seen.push(
     `${method} ${url} ${headers.authorization ?? ''} ${headers['x-a'] ?? ''} ${await textOf(request)}`,
   )
+  if (url === '/keys') return response.end(`${key}\r\n`)
   if (url === '/moved') return response.writeHead(302, { location: '/json' }).end()
   if (url === '/json')
     return response
@@ -130,4 +134,24 @@ test('the body goes to a file, once, as it is', async () => {
   expect(readFileSync(join(dir, 'json'), 'utf8')).toBe('{"a":[1]}')
   expect((await ask(args)).change).toBeUndefined()
   rmSync(dir, { recursive: true })
+})
+
+test.each([false, true])('src is sent as the body, with remote_src %s', async (remote_src) => {
+  const src = join(temporaryFolder({ body: 'a\0b\n' }), 'body')
+  await ask({ url: `${base}/json`, method: 'PUT', src, remote_src })
+  expect(seen.at(-1)).toBe('PUT /json   a\0b\n')
+})
+
+test('authorized_key takes keys from a URL, and nothing else that it answers', async () => {
+  const path = join(temporaryFolder(), 'keys')
+  const authorize = (url: string) =>
+    runModule(
+      authorizedKey,
+      { user: 'root', path, key: url, exclusive: true },
+      { host: localHost(['dash']) } as never,
+      true,
+    )
+  await authorize(`${base}/keys`)
+  await expect(authorize(`${base}/json`)).rejects.toThrow('did not answer with public keys')
+  expect(readFileSync(path, 'utf8')).toBe(`${key}\n`)
 })
