@@ -11,7 +11,7 @@ import { keyVars, makeKey, showKey } from './lib/ssh-keys.js'
 import { type UserArgs, userArgs } from './lib/user-args.js'
 import { type Account, planUser, type Shadow, type UserKey, type UserState } from './lib/user-plan.js'
 
-const printAccount = `${findPath}${showKey}if [ "$local" = no ] && command -v getent >/dev/null 2>&1; then
+const printAccount = `${showKey}if [ "$local" = no ] && command -v getent >/dev/null 2>&1; then
   found=$(getent passwd -- "$name") || [ $? -eq 2 ] || exit 1
 else
   found=$(awk -F: -v name="$name" '$1 == name' /etc/passwd) || exit 1
@@ -40,7 +40,7 @@ const probeScript = shellScript(
   'probe-user',
   'probe',
   ['name', 'local', 'password', 'shadow', 'home', 'key_file'],
-  `if [ -n "$password" ] || [ "$shadow" = yes ]; then
+  `${findPath}if [ -n "$password" ] || [ "$shadow" = yes ]; then
   [ -r /etc/shadow ] || { echo 'permission denied: /etc/shadow' >&2; exit 1; }
   now=$(awk -F: -v name="$name" '$1 == name { print $2 }' /etc/shadow) || exit 1
   if [ -z "$password" ] || [ "$now" = "$password" ]; then echo same; else echo other; fi
@@ -59,7 +59,7 @@ const applyScript = shellScript(
   'apply-user',
   'apply',
   ['words', 'name', 'local', 'password', 'home', 'skeleton', 'mask', 'key_file', 'makes_key', ...keyVars],
-  `${accountPrograms}${makeKey}eval "$words" >&2 || exit 1
+  `${accountPrograms}${findPath}${makeKey}eval "$words" >&2 || exit 1
 if [ -n "$password" ]; then printf '%s:%s\\n' "$name" "$password" | chpasswd -e >&2 || exit 1; fi
 # useradd makes the home of a new user; this is for one that has none.
 if [ -n "$home" ] && [ ! -e "$home" ]; then
@@ -71,7 +71,7 @@ if [ -n "$home" ] && [ ! -e "$home" ]; then
   [ -n "$mask" ] || mask=$(awk '$1 == "UMASK" { print $2 }' /etc/login.defs 2>/dev/null)
   chmod -- "\${mode:-$(printf '%o' "$((0777 & ~0\${mask:-022}))")}" "$home" || exit 1
 fi
-if [ "$makes_key" = yes ]; then
+if [ "$makes_key" != no ]; then
   if command -v getent >/dev/null 2>&1; then key_home=$(getent passwd -- "$name")
   else key_home=$(awk -F: -v name="$name" '$1 == name' /etc/passwd)
   fi
@@ -83,9 +83,12 @@ if [ "$makes_key" = yes ]; then
     [ -d "$key_home" ] || { printf '%s\\n' "$name has no home directory for an SSH key: $key_home" >&2; exit 1; }
     (umask 077 && mkdir -p -- "$key_dir") && chown -- "$owner" "$key_dir" || exit 1
   fi
-  rm -f -- "$key_file" "$key_file.pub"
+  if [ "$makes_key" = force ]; then rm -f -- "$key_file" "$key_file.pub" || exit 1; fi
   [ -n "$key_comment" ] || key_comment="ansible-generated on $(uname -n)"
-  make_key "$key_file" && chown -- "$owner" "$key_file" "$key_file.pub" || exit 1
+  # A new account may get a home that has a key already.
+  if ! fs_find "$key_file" && ! fs_find "$key_file.pub"; then
+    make_key "$key_file" && chown -- "$owner" "$key_file" "$key_file.pub" || exit 1
+  fi
 fi
 ${printAccount}`,
 )
@@ -149,7 +152,7 @@ export const user = defineModule({
       mask: args.umask ?? '',
       key_file: keyFileOf(args),
       local: yesNo(args.local),
-      makes_key: data.makesKey ? 'yes' : 'no',
+      makes_key: data.makesKey && args.force ? 'force' : yesNo(data.makesKey ?? false),
       key_type: args.ssh_key_type,
       key_bits: `${args.ssh_key_bits ?? ''}`,
       key_comment: args.ssh_key_comment ?? '',

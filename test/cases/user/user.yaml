@@ -199,3 +199,10 @@
   cleanup: 'userdel -r case-u 2>/dev/null || :'
   args: { name: case-u, generate_ssh_key: true, ssh_key_file: one }
   expect: { change: none }
+- name: a new account keeps the SSH key in a home that is there
+  needs: systemd
+  setup: mkdir -p /home/case-u/.ssh; echo mine > /home/case-u/.ssh/id_rsa
+  cleanup: userdel case-u; rm -r /home/case-u
+  args: { name: case-u, generate_ssh_key: true }
+  expect: {}
+  verify: test "$(cat /home/case-u/.ssh/id_rsa)" = mine
