@@ -22,7 +22,9 @@ const args = z
     path: path
       .default('~/.ssh/known_hosts')
       .describe('Path of the known_hosts file. Its directory must exist.'),
-    hash_host: bool.default(false).describe('Hash the host name.'),
+    hash_host: bool
+      .optional()
+      .describe('Hash the host name. Default: existing entries keep their form, new ones are not hashed.'),
     state: z.enum(['present', 'absent']).default('present'),
   })
   .superRefine(({ state, key, name }, context) => {
@@ -83,10 +85,7 @@ function linesAfter(args: Args, lines: readonly string[]): readonly string[] {
     if (args.state === 'absent') return !entry.key.equals(wanted.key)
     // A host may have any number of revoked keys and authorities.
     if ((entry.revoked || entry.authority) && !entry.key.equals(wanted.key)) return true
-    const isPlain = !/^\s*(?:@\S+\s+)?\|1\|/.test(line)
-    // A line with several names cannot be hashed.
-    const needsHash = args.hash_host && isPlain && !/^\s*(?:@\S+\s+)?\S*[,*?]/.test(line)
-    const same = !found && !needsHash && entry.key.equals(wanted.key)
+    const same = !found && !needsOtherForm(args, line) && entry.key.equals(wanted.key)
     found ||= same
     return same
   })
@@ -94,6 +93,14 @@ function linesAfter(args: Args, lines: readonly string[]): readonly string[] {
   const words = args.key!.trim().split(/\s+/)
   if (args.hash_host) words[words[0]!.startsWith('@') ? 1 : 0] = hashed(args.name.toLowerCase())
   return [...kept, words.join(' ')]
+}
+
+const namesOf = (line: string): string => /^\s*(?:@\S+\s+)?(\S*)/.exec(line)![1]!
+
+/** Whether `hash_host` asks to hash the name of a line, or to write it out. Several names cannot be hashed. */
+function needsOtherForm({ hash_host, key = '' }: Args, line: string): boolean {
+  if (namesOf(line).startsWith('|')) return hash_host === false && !namesOf(key).startsWith('|')
+  return hash_host === true && !/[,*?]/.test(namesOf(line))
 }
 
 /** As `ssh-keygen -H` writes it. */

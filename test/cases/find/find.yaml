@@ -114,3 +114,7 @@
   setup: touch a
   args: { paths: [$DIR/a, $DIR] }
   expect: { change: none, result: { matched: 1, msg: "Not all paths examined, check warnings for details" } }
+- name: by content, with an expression that grep lacks
+  setup: echo 'Port 80' > a
+  args: { path: $DIR, contains: '(?i)port(?= 80)' }
+  expect: { change: none, runs: [2, 2], result: { matched: 1 } }

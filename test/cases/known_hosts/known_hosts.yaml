@@ -24,3 +24,7 @@
   args: { name: h, key: h ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyZ, path: $DIR/k, hash_host: true }
   expect: { change: [change $DIR/k] }
   verify: test "$(cut -c 1-3 k)" = '|1|'
+- name: a hashed name is written out if hash_host is false
+  setup: echo '|1|YWFhYWFhYWFhYWFhYWFhYWFhYWE=|V7a3tgc613UpJiKi2sSfoZEs3N8= ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyZ' > k
+  args: { name: h, key: h ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyZ, path: $DIR/k, hash_host: false }
+  expect: { after: "h ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyZ\n" }

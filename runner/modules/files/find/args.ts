@@ -27,7 +27,8 @@ export const args = z
     contains: text
       .optional()
       .describe(
-        'Find only files with a line whose beginning matches this extended regular expression (`grep -E`).',
+        'Find only files with a line whose beginning matches this regular expression. For flags and lookarounds, which ' +
+          '`grep -E` lacks, the files are fetched.',
       ),
     read_whole_file: bool
       .default(false)

@@ -6,7 +6,8 @@ import type { Args } from './args.js'
 
 /** Whether `contains` is beyond `grep`, so that the files are searched on the controller. */
 export const fetchesContent = ({ contains, read_whole_file, encoding }: Args): boolean =>
-  contains !== undefined && (read_whole_file || encoding !== undefined)
+  contains !== undefined &&
+  (read_whole_file || encoding !== undefined || /\n|\(\?(?:<?[=!]|[a-z]+\))/.test(contains))
 
 /** Whether a file has what `contains` asks for; undefined if it is no text in its encoding. */
 export async function hasContent(host: ProbeHost, args: Args, path: string): Promise<boolean | undefined> {
