@@ -1,12 +1,13 @@
+import { existsSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { dirname, resolve } from 'node:path'
+import type { RunOptions } from '../../engine/context.js'
 import { type Diagnostic, InputError } from '../../errors.js'
 import { booleanOf } from '../../expression/booleans.js'
-import type { RunOptions } from '../../engine/context.js'
 import type { PlayDefaults } from '../../plan/plays.js'
-import { ignoredInventories, playDefaultsOf } from './ansible-defaults.js'
 import { formatPosition } from '../../source.js'
 import { findConfig, readConfig, type Setting } from './ansible-config.js'
+import { ignoredInventories, playDefaultsOf } from './ansible-defaults.js'
 
 /** What Ansible's own settings say, for the options that the command line leaves out. */
 export interface AnsibleSettings {
@@ -19,6 +20,8 @@ export interface AnsibleSettings {
   readonly port: string | undefined
   readonly rolePaths: readonly string[]
   readonly collectionPaths: readonly string[]
+  /** They name vars plugins whose work tsplay does not do itself. */
+  readonly hasVarsPlugins?: boolean
   readonly warnings: readonly Diagnostic[]
   readonly playDefaults?: PlayDefaults
   /** The names that are skipped in a directory of inventories. */
@@ -46,6 +49,8 @@ const used: Readonly<Record<string, { kind: Kind; option?: string; env?: string 
   'defaults.inventory': { kind: 'sources', option: 'inventory' },
   'defaults.roles_path': { kind: 'paths' },
   'defaults.collections_path': { kind: 'paths' },
+  'defaults.vars_plugins': { kind: 'paths' },
+  'defaults.vars_plugins_enabled': { kind: 'list', env: 'VARS_ENABLED' },
   'defaults.remote_user': { kind: 'text', option: 'user' },
   'defaults.private_key_file': { kind: 'path', option: 'private-key' },
   'defaults.host_key_checking': { kind: 'flag' },
@@ -93,7 +98,9 @@ const oldNames: Readonly<Record<string, string>> = {
 
 /** Sections about speed, Python and the terminal, and such settings of others: a run is the same without them. */
 const sectionsWithoutEffect = new Set(
-  'colors galaxy persistent_connection paramiko_connection accelerate selinux inventory connection'.split(' '),
+  'colors galaxy persistent_connection paramiko_connection accelerate selinux inventory connection'.split(
+    ' ',
+  ),
 )
 const withoutEffect = new Set(
   `action_warnings agnostic_become_prompt allow_world_readable_tmpfiles any_unparsed_is_failed
@@ -108,6 +115,9 @@ const withoutEffect = new Set(
   show_task_path_on_failure stderr_callback stdout_callback strategy_plugins syslog_facility system_warnings transfer_method
   use_persistent_connections usetty verbosity`.split(/\s+/),
 )
+
+/** The user's Ansible reads these itself, when it runs a module or plugin for tsplay. */
+const readByAnsible = /^(?:library|module_utils|(?:filter|test|lookup|inventory)_plugins)$/
 
 /** Reads ansible.cfg and the variables `ANSIBLE_…`, which win over it. @throws InputError for a flag that is none */
 export function readAnsibleSettings(env: NodeJS.ProcessEnv, cwd: string): AnsibleSettings {
@@ -133,7 +143,12 @@ export function readAnsibleSettings(env: NodeJS.ProcessEnv, cwd: string): Ansibl
     const said = env[variableName]
     const setting = found.get(name)
     if (said === undefined && !setting) continue
-    const value = settingValue(kind, said ?? unquoted(setting!.value), { from: said === undefined ? setting!.from : cwd, env }, name)
+    const value = settingValue(
+      kind,
+      said ?? unquoted(setting!.value),
+      { from: said === undefined ? setting!.from : cwd, env },
+      name,
+    )
     if (value === undefined) continue
     values.set(name, value)
     if (option) options[option] = value
@@ -149,11 +164,20 @@ export function readAnsibleSettings(env: NodeJS.ProcessEnv, cwd: string): Ansibl
     port: text('defaults.remote_port'),
     rolePaths: listed('defaults.roles_path') ?? usualFolders('roles'),
     collectionPaths: listed('defaults.collections_path') ?? usualFolders('collections'),
+    hasVarsPlugins:
+      (listed('defaults.vars_plugins') ?? []).some((folder) => existsSync(folder)) ||
+      (listed('defaults.vars_plugins_enabled') ?? []).some(
+        (name) => !/(?:host_group_vars|\bsops)$/.test(name),
+      ),
     warnings,
     origins,
     playDefaults: playDefaultsOf(values),
     ignoredInventories: ignoredInventories(values),
-    shown: { path: file?.path, executable: text('defaults.executable'), managed: text('defaults.ansible_managed') },
+    shown: {
+      path: file?.path,
+      executable: text('defaults.executable'),
+      managed: text('defaults.ansible_managed'),
+    },
   }
 }
 
@@ -170,6 +194,7 @@ const plainName = ({ section, key }: Setting): string => oldNames[`${section}.${
 const isWithoutEffect = ({ section, key }: Setting): boolean =>
   sectionsWithoutEffect.has(section) ||
   withoutEffect.has(key) ||
+  readByAnsible.test(key) ||
   Object.keys(used).some((name) => name.endsWith(`.${key}`))
 
 const unquoted = (text: string): string => text.replace(/^(["'])(.*)\1$/s, '$2')
@@ -177,7 +202,10 @@ const unquoted = (text: string): string => text.replace(/^(["'])(.*)\1$/s, '$2')
 /** `~`, and the variables of the environment that are set. */
 const expanded = (path: string, env: NodeJS.ProcessEnv): string =>
   path
-    .replace(/\$(?:(\w+)|\{(\w+)\})/g, (whole, bare?: string, braced?: string) => env[bare ?? braced!] ?? whole)
+    .replace(
+      /\$(?:(\w+)|\{(\w+)\})/g,
+      (whole, bare?: string, braced?: string) => env[bare ?? braced!] ?? whole,
+    )
     .replace(/^~(?=\/|$)/, homedir())
 
 function settingValue(

@@ -1,10 +1,12 @@
 import { type Diagnostic, didYouMean, type Report } from '../../errors.js'
 import type { SourceFile, Span } from '../../source.js'
+import { booleanOf } from '../booleans.js'
 import { type Compiled, EvaluationError, type Scope, UndefinedValueError } from '../compiled.js'
 import { seal } from '../data.js'
 import { varsName } from '../javascript/names.js'
 import { isJinja } from '../language.js'
 import { type Locate, locator } from '../locate.js'
+import type { JinjaPlugins } from '../plugins.js'
 import { type CertainUses, certainUses } from './certain.js'
 import { contextOf } from './context.js'
 import { hasDefault } from './defaults.js'
@@ -33,11 +35,27 @@ export function compileJinjaExpression(
   { isCondition }: { readonly isCondition: boolean },
 ): Compiled | undefined {
   // Braces around a condition are out of date in Ansible, and people have them.
-  const read = () => (/^\s*\{[{%]/.test(text) ? readTemplate(text) : readCondition(text))
+  const hasBraces = /^\s*\{[{%]/.test(text)
+  const read = () => (hasBraces ? readTemplate(text) : readCondition(text))
   const compiled = compile(text, span, report, read)
   if (!compiled || !isCondition) return compiled
   const { evaluate } = compiled
-  return Object.assign(compiled, { evaluate: (scope: Scope) => truth(evaluate(scope)) })
+  const holds = hasBraces ? (value: unknown) => truthOfTemplate(value, span) : truth
+  return Object.assign(compiled, { evaluate: (scope: Scope) => holds(evaluate(scope)) })
+}
+
+/** Ansible evaluates the text that a template gives as the condition. Here text is data: it may come from a host. */
+function truthOfTemplate(value: unknown, span: Span): boolean {
+  if (Array.isArray(value) && value.some((item) => typeof item === 'string' || item === false))
+    return value.every((item) => truthOfTemplate(item, span))
+  if (typeof value !== 'string' || value.trim() === '') return typeof value !== 'string' && truth(value)
+  const flag = booleanOf(value.trim())
+  if (flag !== undefined) return flag
+  throw new EvaluationError(
+    'this condition gives text, which is never evaluated as a condition',
+    span,
+    "write the condition without {{ }}: name == 'x'",
+  )
 }
 
 /** A template file. As in Jinja, its own line endings do not count. */
@@ -95,7 +113,7 @@ function compile(
         throw explained(error, scope, piece ? locate(piece.start, piece.end) : span, place)
       }
     }
-    const problems = missingFunctions(functions, locate)
+    const problems: Compiled['problems'] = (plugins) => missingFunctions(functions, locate, plugins)
     return { names: variableNames(names.keys()), span, place, problems, evaluate }
   } catch (error) {
     if (error instanceof RangeError) return fail(tooDeep, 0)
@@ -106,12 +124,12 @@ function compile(
 
 const noUses: CertainUses = { names: new Map(), functions: new Map() }
 
-/** Filters and tests that tsplay does not have: an error if the value is used. */
-function missingFunctions(functions: CertainUses['functions'], locate: Locate): Diagnostic[] {
+/** Filters and tests that neither tsplay nor the user's Ansible has: an error if the value is used. */
+function missingFunctions(functions: CertainUses['functions'], locate: Locate, plugins: JinjaPlugins | undefined): Diagnostic[] {
   return [...functions].flatMap(([use, at]) => {
     const [kind, name] = use.split(' ') as ['filter' | 'test', string]
-    if (hasFunction(kind, name)) return []
-    const { message, hint } = missingFunction(kind, name)
+    if (hasFunction(kind, name, plugins)) return []
+    const { message, hint } = missingFunction(kind, name, plugins)
     return [{ code: 'template', message, span: locate(at, at + name.length), hint }]
   })
 }
@@ -120,6 +138,7 @@ function missingFunctions(functions: CertainUses['functions'], locate: Locate): 
 const isProvided = (name: string): boolean =>
   name === varsName ||
   hasDefault(name) ||
+  name === 'ansible_playbook_python' ||
   /^template_(?:host|path|fullpath|destpath|uid|mtime|run_date)$/.test(name) ||
   ansibleConstant(name) !== undefined
 
@@ -152,6 +171,7 @@ function explained(
   place: (name: string) => Span | undefined,
 ): unknown {
   if (error instanceof UndefinedError) {
+    if (error.undefinedValue.cause) return error.undefinedValue.cause
     const { name, isVariable } = error.undefinedValue
     const cause = /^ansible_/.test(name) ? missingFacts(scope) : undefined
     if (cause) return new UndefinedValueError(`${error.message}: ${cause.message}`, span, cause.hint)

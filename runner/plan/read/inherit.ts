@@ -1,9 +1,7 @@
 import type { Diagnostic } from '../../errors.js'
 import { isJinja } from '../../expression/index.js'
 import type { MappingNode, Node } from '../../syntax/node.js'
-import { asMapping } from '../../syntax/read.js'
-import type { Keywords, ModuleDefaults } from '../plays.js'
-import { lookUpModule } from './action-names.js'
+import type { Keywords } from '../plays.js'
 import {
   type ParseContext,
   type Reader,
@@ -13,6 +11,7 @@ import {
   type StaticContext,
 } from './context.js'
 import { inheritable } from './keywords.js'
+import { readModuleDefaults } from './module-defaults.js'
 import { staticText } from './static-text.js'
 import { expectText, isTemplate } from './structure.js'
 
@@ -52,29 +51,6 @@ export function inheritKeywords(
   }
   // Most tasks have none of their own: they share what is around them.
   return Object.keys(own).length > 0 ? { ...outer, ...own } : outer
-}
-
-/** `module_defaults: { copy: { mode: '0600' } }`, over those of what is around. */
-function readModuleDefaults(node: Node, outer: ModuleDefaults, reader: Reader): ModuleDefaults {
-  const defaults = new Map(outer)
-  for (const { key, keySpan, value } of asMapping(node, "'module_defaults'", reader.report)?.entries ?? []) {
-    const name = lookUpModule(key, reader.library)?.module.name
-    const args = asMapping(value, `the defaults of '${key}'`, reader.report)
-    if (!name)
-      reader.report({
-        code: 'unknown-module',
-        message: `'${key}' is not a module`,
-        span: keySpan,
-        hint: 'groups of modules are not supported',
-      })
-    else if (args) {
-      const others = (defaults.get(name) ?? []).filter(
-        (old) => !args.entries.some((entry) => entry.key === old.key),
-      )
-      defaults.set(name, [...args.entries, ...others])
-    }
-  }
-  return defaults
 }
 
 /** `tags: a, b` or a list. */

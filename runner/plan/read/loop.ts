@@ -11,7 +11,7 @@ import { checkKeys, isPluginLoop, nodeOf, variableName } from './structure.js'
 /** The list that a task loops over: `loop`, or one of Ansible's `with_…`. */
 export function readLoop(task: MappingNode, context: ParseContext, reader: Reader): Compiled | undefined {
   const isSource = ({ key, value }: MappingEntry) =>
-    isLoop(key) && (supported.task.has(key) || isPluginLoop(key, value))
+    isLoop(key) && (supported.task.has(key) || isPluginLoop(key, value, reader))
   const first = task.entries.find(isSource)
   const second = first && task.entries.find((entry) => entry !== first && isSource(entry))
   if (second)
@@ -40,7 +40,9 @@ export function readLoop(task: MappingNode, context: ParseContext, reader: Reade
 function candidatesOf(node: Node, reader: Reader): Pick<Compiled, 'evaluate'> {
   if (node.kind === 'mapping') {
     const entries = node.entries.map(({ key, value }) => [key, candidatesOf(value, reader)] as const)
-    return { evaluate: (scope) => Object.fromEntries(entries.map(([key, each]) => [key, each.evaluate(scope)])) }
+    return {
+      evaluate: (scope) => Object.fromEntries(entries.map(([key, each]) => [key, each.evaluate(scope)])),
+    }
   }
   if (node.kind === 'sequence') {
     const items = node.items.map((item) => candidatesOf(item, reader))

@@ -1,3 +1,4 @@
+import { UndefinedValueError } from '../../compiled.js'
 import { checkOptions } from '../library/define.js'
 import { formatTime } from '../library/time.js'
 import { toText } from '../values/text.js'
@@ -11,9 +12,9 @@ import {
   toNumber,
   truth,
   Undefined,
+  UndefinedError,
   ValueError,
 } from '../values/values.js'
-import { shortName } from './call.js'
 import type { Frame } from './frame.js'
 
 const maxRange = 1_000_000
@@ -65,12 +66,12 @@ function now(positional: readonly unknown[], named: Readonly<Record<string, unkn
 function lookupFunction(frame: Frame, isQuery: boolean): Callable {
   return ([plugin, ...terms], { wantlist = false, errors = 'strict', ...options }) => {
     const name = toText(plugin)
-    const find = frame.context.lookup?.(shortName(name))
-    if (!find) return fail(`unknown lookup ${name}`)
+    const find = frame.context.lookup?.(name)
+    if (!find) throw new ValueError(`unknown lookup ${name}`, frame.context.plugins?.()?.remedy(name))
     if (!['strict', 'warn', 'ignore'].includes(toText(errors)))
       fail('lookup: errors must be one of strict, warn, ignore')
     // Outside of `attempt`: an unsupported option must not become an empty result.
-    checkOptions(`the lookup ${name}`, options, find.options)
+    if (find.options) checkOptions(`the lookup ${name}`, options, find.options)
     const items = attempt(() => find.run(terms, options), errors !== 'strict')
     if (!items && errors === 'warn')
       frame.context.warn?.(`the lookup ${name} failed; errors='strict' shows why`)
@@ -85,7 +86,8 @@ function attempt<T>(run: () => T, ignoresErrors: boolean): T | undefined {
   try {
     return run()
   } catch (error) {
-    if (ignoresErrors && error instanceof ValueError) return undefined
+    const isOfLookup = [ValueError, UndefinedError, UndefinedValueError].some((kind) => error instanceof kind)
+    if (ignoresErrors && isOfLookup) return undefined
     throw error
   }
 }

@@ -1,0 +1,49 @@
+import { moduleNames } from '../../modules/library.js'
+import type { MappingEntry, Node } from '../../syntax/node.js'
+import { asMapping } from '../../syntax/read.js'
+import type { ModuleDefaults } from '../plays.js'
+import { argumentNames } from './action-arguments.js'
+import { lookUpModule } from './action-names.js'
+import type { Reader } from './context.js'
+
+const isGroup = ({ key }: MappingEntry): boolean => key.startsWith('group/')
+
+/** `module_defaults: { copy: { mode: '0600' } }`, over those of what is around. The defaults of a module win over its group's. */
+export function readModuleDefaults(node: Node, outer: ModuleDefaults, reader: Reader): ModuleDefaults {
+  const defaults = new Map(outer)
+  const entries = asMapping(node, "'module_defaults'", reader.report)?.entries ?? []
+  for (const entry of [...entries.filter(isGroup), ...entries.filter((each) => !isGroup(each))]) {
+    const args = asMapping(entry.value, `the defaults of '${entry.key}'`, reader.report)?.entries ?? []
+    for (const [name, own] of (isGroup(entry) ? ofGroup : ofModule)(entry, args, reader)) {
+      const others = (defaults.get(name) ?? []).filter((old) => !own.some(({ key }) => key === old.key))
+      defaults.set(name, [...own, ...others])
+    }
+  }
+  return defaults
+}
+
+type Arguments = readonly MappingEntry[]
+
+function ofModule({ key, keySpan }: MappingEntry, args: Arguments, reader: Reader): [string, Arguments][] {
+  const name = lookUpModule(key, reader.library)?.module.name ?? reader.python.modules.nameOf(key)
+  if (!name) reader.report({ code: 'unknown-module', message: `'${key}' is not a module`, span: keySpan })
+  return name ? [[name, args]] : []
+}
+
+/** `group/community.postgresql.postgresql` has the native modules whose names begin with its last word. */
+function ofGroup({ key, keySpan }: MappingEntry, args: Arguments, reader: Reader): [string, Arguments][] {
+  const prefix = key.replace(/^.*[./]/, '')
+  const members = moduleNames(reader.library)
+    .filter((name) => name === prefix || name.startsWith(`${prefix}_`))
+    .map((name) => ({ name, known: argumentNames(lookUpModule(name, reader.library)!) }))
+  if (members.length === 0)
+    reader.report({
+      code: 'unknown-module',
+      message: `'${key}' is not a group of tsplay's own modules`,
+      span: keySpan,
+      hint: 'set the defaults for each module',
+    })
+  // An argument that no member takes goes to all, so that their tasks do not ignore it.
+  const isForeign = (name: string): boolean => !members.some(({ known }) => known?.has(name))
+  return members.map(({ name, known }) => [name, args.filter((arg) => known?.has(arg.key) || isForeign(arg.key))])
+}
