@@ -30,3 +30,13 @@ export function languageOfCondition(condition: string): 'javascript' | 'jinja' |
   if (javascriptOnly.test(code)) return 'javascript'
   return jinjaOnly.test(code) ? 'jinja' : undefined
 }
+
+const withoutOwnTemplates = new WeakMap<SourceFile, boolean>()
+
+/** Whether a file may have been written for Ansible: it is in Jinja, or has no templates that show its language. */
+export function mayBeAnsible(file: SourceFile): boolean {
+  if (isJinja(file)) return true
+  const may = withoutOwnTemplates.get(file) ?? languageIn(file.text) !== 'javascript'
+  withoutOwnTemplates.set(file, may)
+  return may
+}

@@ -1,5 +1,5 @@
 import type { Scope } from '../../expression/compiled.js'
-import { suitsAnsible } from '../../expression/language.js'
+import { mayBeAnsible } from '../../expression/language.js'
 import type { ApplyHost } from '../../modules/kit/module.js'
 import type { Task } from '../../plan/plays.js'
 import type { Target } from '../../transport/transport.js'
@@ -42,7 +42,7 @@ export async function openHost(
     taskOf: overlaps ? host.name : undefined,
     environment: environmentOf(task.keywords, scope),
     directory:
-      target.connection === 'local' && suitsAnsible(task.span.file) ? batch.play.playbookDir : undefined,
+      target.connection === 'local' && mayBeAnsible(task.span.file) ? batch.play.playbookDir : undefined,
     timeoutMs: effective.timeoutMs,
     signal: context.kill,
     stop: context.stop,

@@ -1,6 +1,6 @@
 import { InputError } from '../../errors.js'
 import { type Compiled, EvaluationError, type Scope } from '../../expression/compiled.js'
-import { isJinja, suitsAnsible } from '../../expression/language.js'
+import { isJinja, mayBeAnsible } from '../../expression/language.js'
 import { asAnsibleReturns } from '../../modules/kit/ansible-result.js'
 import { withHomes } from '../../modules/kit/homes.js'
 import { withHostPaths } from '../../modules/kit/host-paths.js'
@@ -40,7 +40,7 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
     const host = await openHost(context, scope, effective, background !== undefined)
     const homes = effective.delegate === undefined ? context.host.homes : new Map()
     const { file } = context.task.span
-    const placed = suitsAnsible(file) ? await withHostPaths(action.module, values, host) : values
+    const placed = mayBeAnsible(file) ? await withHostPaths(action.module, values, host) : values
     const args = validateFor(action, await withHomes(placed, host, homes), isJinja(file))
     const found = await planModule(action.module, args, host, context.controllerFor(scope))
     const direct = context.run.appliers.for(effective.checkMode, context.task)

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { didYouMean } from '../../errors.js'
 import type { Compiled } from '../../expression/index.js'
-import { isJinja, suitsAnsible } from '../../expression/language.js'
+import { isJinja, mayBeAnsible } from '../../expression/language.js'
 import type { ControlModule } from '../../modules/control/control.js'
 import { asAnsibleTakes } from '../../modules/kit/convert.js'
 import { withSamplePaths } from '../../modules/kit/host-paths.js'
@@ -79,7 +79,7 @@ function checkConstants(
   for (const [name, value] of values) if (!value.constant) dynamic.add(name)
   const constants = values.filter(([name]) => !dynamic.has(name))
   const written = Object.fromEntries(constants.map(([key, value]) => [key, value.constant?.value]))
-  const given = suitsAnsible(entry.keySpan.file) ? withSamplePaths(found.module, written) : written
+  const given = mayBeAnsible(entry.keySpan.file) ? withSamplePaths(found.module, written) : written
   const isAnsible = isJinja(entry.keySpan.file)
   const first = judge(found.module.args, given)
   const verdict =
