@@ -1,7 +1,7 @@
 import { Secret } from '../../secrets/secret.js'
 import { findPath } from '../files/lib/fragments.js'
 import { missingAccounts, takenIds } from '../files/lib/missing-owners.js'
-import { defineModule, ModuleFailure } from '../kit/module.js'
+import { defineModule, ModuleFailure, type ResultFields } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
 import { reveal } from '../kit/schema.js'
 import { shellScript, yesNo } from '../kit/script.js'
@@ -11,14 +11,19 @@ import { keyVars, makeKey, showKey } from './lib/ssh-keys.js'
 import { type UserArgs, userArgs } from './lib/user-args.js'
 import { type Account, planUser, type Shadow, type UserKey, type UserState } from './lib/user-plan.js'
 
-const printAccount = `${findPath}${showKey}if [ "$local" = no ] && command -v getent >/dev/null 2>&1; then
+const printAccount = `${showKey}if [ "$local" = no ] && command -v getent >/dev/null 2>&1; then
   found=$(getent passwd -- "$name") || [ $? -eq 2 ] || exit 1
 else
   found=$(awk -F: -v name="$name" '$1 == name' /etc/passwd) || exit 1
 fi
-[ -n "$found" ] || exit 0
+if [ -z "$found" ]; then
+  if getent group -- "$name" >/dev/null 2>&1; then printf '\\nhas group\\n'; fi
+  exit 0
+fi
 printf '%s\\n' "$found"
-id -gn -- "$name" && id -Gn -- "$name" || exit 1
+# For a group without a name, id prints the number and fails.
+gids=$(id -G -- "$name") || exit 1
+printf '%s\\n%s:%s\\n' "$(id -gn -- "$name" 2>/dev/null)" "$(id -Gn -- "$name" 2>/dev/null)" "$gids"
 home=\${home:-$(printf '%s' "$found" | cut -d: -f6)}
 if [ -d "$home" ]; then echo home; else echo 'no home'; fi
 [ -n "$key_file" ] || exit 0
@@ -26,6 +31,8 @@ case $key_file in /*) ;; *) key_file=\${home%/}/$key_file ;; esac
 if fs_find "$key_file"; then
   printf '%s\\n' "$key_file"
   show_key "$key_file"
+elif fs_find "$key_file.pub"; then
+  printf '%s\\n' "$key_file"
 fi`
 
 // The hash does not leave the host: it is compared there.
@@ -33,7 +40,7 @@ const probeScript = shellScript(
   'probe-user',
   'probe',
   ['name', 'local', 'password', 'shadow', 'home', 'key_file'],
-  `if [ -n "$password" ] || [ "$shadow" = yes ]; then
+  `${findPath}if [ -n "$password" ] || [ "$shadow" = yes ]; then
   [ -r /etc/shadow ] || { echo 'permission denied: /etc/shadow' >&2; exit 1; }
   now=$(awk -F: -v name="$name" '$1 == name { print $2 }' /etc/shadow) || exit 1
   if [ -z "$password" ] || [ "$now" = "$password" ]; then echo same; else echo other; fi
@@ -52,7 +59,7 @@ const applyScript = shellScript(
   'apply-user',
   'apply',
   ['words', 'name', 'local', 'password', 'home', 'skeleton', 'mask', 'key_file', 'makes_key', ...keyVars],
-  `${accountPrograms}${makeKey}eval "$words" >&2 || exit 1
+  `${accountPrograms}${findPath}${makeKey}eval "$words" >&2 || exit 1
 if [ -n "$password" ]; then printf '%s:%s\\n' "$name" "$password" | chpasswd -e >&2 || exit 1; fi
 # useradd makes the home of a new user; this is for one that has none.
 if [ -n "$home" ] && [ ! -e "$home" ]; then
@@ -64,7 +71,7 @@ if [ -n "$home" ] && [ ! -e "$home" ]; then
   [ -n "$mask" ] || mask=$(awk '$1 == "UMASK" { print $2 }' /etc/login.defs 2>/dev/null)
   chmod -- "\${mode:-$(printf '%o' "$((0777 & ~0\${mask:-022}))")}" "$home" || exit 1
 fi
-if [ "$makes_key" = yes ]; then
+if [ "$makes_key" != no ]; then
   if command -v getent >/dev/null 2>&1; then key_home=$(getent passwd -- "$name")
   else key_home=$(awk -F: -v name="$name" '$1 == name' /etc/passwd)
   fi
@@ -76,9 +83,12 @@ if [ "$makes_key" = yes ]; then
     [ -d "$key_home" ] || { printf '%s\\n' "$name has no home directory for an SSH key: $key_home" >&2; exit 1; }
     (umask 077 && mkdir -p -- "$key_dir") && chown -- "$owner" "$key_dir" || exit 1
   fi
-  rm -f -- "$key_file" "$key_file.pub"
+  if [ "$makes_key" = force ]; then rm -f -- "$key_file" "$key_file.pub" || exit 1; fi
   [ -n "$key_comment" ] || key_comment="ansible-generated on $(uname -n)"
-  make_key "$key_file" && chown -- "$owner" "$key_file" "$key_file.pub" || exit 1
+  # A new account may get a home that has a key already.
+  if ! fs_find "$key_file" && ! fs_find "$key_file.pub"; then
+    make_key "$key_file" && chown -- "$owner" "$key_file" "$key_file.pub" || exit 1
+  fi
 fi
 ${printAccount}`,
 )
@@ -97,6 +107,7 @@ export const user = defineModule({
   args: userArgs,
   aliases: { user: 'name', createhome: 'create_home' },
   canPrefetch: true,
+  ansibleFields: ({ gid }) => (gid === undefined ? {} : { group: gid }),
   async probe(host, args: UserArgs): Promise<UserState> {
     const { name, state } = args
     const asks = state === 'present' && shadowKeys.some((key) => args[key] !== undefined)
@@ -116,6 +127,7 @@ export const user = defineModule({
       samePassword: same === 'same',
       shadow,
       hasHome: lines[3] === 'home',
+      hasOwnGroup: lines[0] === '' && lines[1] === 'has group',
       key: readKey(lines),
     }
   },
@@ -140,7 +152,7 @@ export const user = defineModule({
       mask: args.umask ?? '',
       key_file: keyFileOf(args),
       local: yesNo(args.local),
-      makes_key: data.makesKey ? 'yes' : 'no',
+      makes_key: data.makesKey && args.force ? 'force' : yesNo(data.makesKey ?? false),
       key_type: args.ssh_key_type,
       key_bits: `${args.ssh_key_bits ?? ''}`,
       key_comment: args.ssh_key_comment ?? '',
@@ -148,10 +160,20 @@ export const user = defineModule({
     }
     const { stdout } = await mustRun(host, applyScript(values), doing)
     const lines = outputText(stdout).split('\n')
-    return { ...readAccount(lines), ...readKey(lines) }
+    return { ...accountFields(readAccount(lines)), ...readKey(lines) }
   },
-  result: (args, { account, key }) => ({ name: args.name, state: args.state, ...account, ...key }),
+  result: (args, { account, key }) => ({
+    name: args.name,
+    state: args.state,
+    ...accountFields(account),
+    ...key,
+  }),
 })
+
+function accountFields(account: Account | undefined): ResultFields {
+  const { groupNames: _, ...fields } = account ?? {}
+  return fields
+}
 
 /** '' where no key is asked for. */
 const keyFileOf = ({ state, generate_ssh_key, ssh_key_file, ssh_key_type }: UserArgs) =>
@@ -178,17 +200,20 @@ function readShadow(line: string): Shadow | undefined {
 }
 
 function readAccount(lines: readonly string[]): Account | undefined {
-  const [entry = '', group = '', groups = ''] = lines
+  const [entry = '', group = '', all = ''] = lines
   if (entry === '') return undefined
-  const [, , uid, , comment = '', home = '', shell = ''] = entry.split(':')
+  const [, , uid, gid, comment = '', home = '', shell = ''] = entry.split(':')
   if (uid === undefined) throw new ModuleFailure(`getent printed ${JSON.stringify(entry)}`)
+  const [names = [], gids = []] = all.split(':').map((list) => list.split(' '))
   return {
     uid: Number(uid),
+    gid: Number(gid),
     comment,
     home,
     shell,
     group,
-    groups: groups.split(' ').filter((other) => other !== group),
+    groups: names.filter((other) => other !== group),
+    groupNames: new Map(gids.length === names.length ? gids.map((gid, at) => [gid, names[at]!]) : []),
   }
 }
 
