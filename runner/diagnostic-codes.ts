@@ -141,10 +141,10 @@ export const diagnosticCodes = {
   },
   pattern: {
     meaning:
-      'No host matches `hosts` of a play, or `--limit`. If this is the only kind of error, the exit code is 6.',
+      'No host matches `hosts` of a play, or `--limit`. If this is the only kind of error, the exit code is 6. In a playbook of Ansible it is a warning if another play has hosts.',
     solution:
       '`tsplay inventory -i INVENTORY --graph` shows all groups and hosts. See [patterns](inventory.md).',
-    files: { 'site.yaml': '- hosts: web,db\n  tasks:\n    - ping:\n' },
+    files: { 'site.yaml': '- hosts: db\n  tasks:\n    - ping:\n' },
     prints: 'site.yaml:1:10: error: no host or group is called db [pattern]',
   },
   option: {

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { onTestFinished } from 'vitest'
@@ -7,6 +7,7 @@ import { runApp } from '../../runner/app/run.js'
 import { parseOptions } from '../../runner/cli/parse-options.js'
 import { InputError, Interrupted } from '../../runner/errors.js'
 import type { HostStats, HostTaskResult, RunEvent } from '../../runner/events.js'
+import { readAnsibleSettings } from '../../runner/app/options/ansible-settings.js'
 import { filesOfRun } from './shipped-files.js'
 
 /** What a run did, as its events tell; errors and warnings in files are in `stderr` alone. */
@@ -45,6 +46,7 @@ export async function play(
   options: {
     args?: readonly string[]
     files?: Readonly<Record<string, string>>
+    /** 0: no inventory. */
     hosts?: number
     dir?: string
     /** What the person at the terminal answers, in turn, or Ctrl-C, null for nothing, or what a function gives; without it there is no terminal. */
@@ -63,7 +65,8 @@ export async function play(
     mkdirSync(dirname(join(dir, name)), { recursive: true })
     writeFileSync(join(dir, name), text)
   }
-  const args = ['-i', join(dir, 'inventory.yaml'), ...(options.args ?? []), 'play.yaml']
+  const inventory = options.hosts === 0 ? [] : ['-i', join(dir, 'inventory.yaml')]
+  const args = [...inventory, ...(options.args ?? []), 'play.yaml']
   return runInFolder(dir, args, options)
 }
 
@@ -78,7 +81,8 @@ async function runInFolder(
   let stderr = ''
   let exitCode: number
   try {
-    exitCode = await runApp(parseOptions([...args, '--output', 'jsonl']), {
+    const settings = existsSync(join(dir, 'ansible.cfg')) ? readAnsibleSettings({}, dir) : undefined
+    exitCode = await runApp(parseOptions([...args, '--output', 'jsonl'], settings), {
       stdout: {
         write: (text) => {
           stdout += text

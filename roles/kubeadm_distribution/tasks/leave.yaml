@@ -1,8 +1,6 @@
 - name: Remove the nodes from the cluster
   kubeadm_leave:
-    nodes: >-
-      <%= kube_removal.leave.filter(node => !kube_not_drained.includes(node.name))
-        .map(({ name, addresses, server }) => ({ name, addresses, server })) %>
+    nodes: <%= kube_removal.leave.filter(node => !kube_not_drained.includes(node.name)).map(({ name, addresses, server }) => ({ name, addresses, server })) %>
     kubectl: <%= kubeadm_kubectl %>
     etcd: <%= kubeadm_has_etcd %>
     timeout: <%= k3s_member_timeout %>

@@ -67,10 +67,19 @@ ssh_args = -o ControlMaster=auto
 
   it('names once what is not used', () => {
     const { settings } = settingsOf(
-      '[defaults]\nhash_behaviour = merge\nlibrary = x\nstdout_callback = yaml\nbecome = True\n',
+      '[defaults]\nprivate_role_vars = true\naction_plugins = x\nstdout_callback = yaml\nbecome = True\n',
     )
     expect(settings.warnings).toHaveLength(1)
-    expect(settings.warnings[0]!.message).toContain('hash_behaviour, library')
+    expect(settings.warnings[0]!.message).toContain('private_role_vars, action_plugins')
+  })
+
+  it('has indented keys, a section DEFAULT, quotes and variables of the environment', () => {
+    const cfg = '[DEFAULT]\nforks = 3\n[defaults]\n  remote_user = "ops"\n  vault_password_file = $KEYS/vault\n'
+    expect(settingsOf(cfg, { KEYS: '/keys' }).settings.options).toEqual({
+      forks: '3',
+      user: 'ops',
+      'vault-password-file': ['/keys/vault'],
+    })
   })
 
   it('refuses a flag that is none', () => {

@@ -39,10 +39,10 @@ ${later('extra', '<%= own %> <%= vars.ansible_port %>')}`,
     expect(ran.messages).toEqual(['h1: 7 2222'])
   })
 
-  it('is bound by --limit, and by patterns that no group answers to', async () => {
+  it('is bound by --limit, and needs only one group of a pattern', async () => {
     const playbook = `${head}    - add_host: { name: n1, groups: [new] }\n${later('new:nothing', 'x')}`
     const ran = await play(playbook)
-    expect(ran.stdout).toContain("no host matches 'new:nothing'")
+    expect(ran.messages).toEqual(['n1: x'])
     const limited = await play(playbook.replace(':nothing', ''), { args: ['--limit', 'h1'] })
     expect(limited.messages).toEqual([])
   })

@@ -330,7 +330,7 @@ it('templates beside a playbook have the names that Ansible gives them', async (
 it('warns of mistakes that a host may never reach, and fails the task where one does', async () => {
   const task = (when: string) =>
     inJinja(
-      `{ file: { path: relative/x, state: absent }, when: ${when}, notify: nobody }`,
+      `{ file: { path: /tmp/never, state: gone }, when: ${when}, notify: nobody }`,
       `{ copy: { src: nowhere, dest: /tmp/never }, when: ${when} }`,
       'debug: { msg: "{{ 1 }}" }',
     )

@@ -38,8 +38,8 @@ describe('vars_prompt', () => {
   })
 
   it.each([
-    ['encrypt: sha512_crypt', /'encrypt' of a prompt is not supported[\s\S]*openssl passwd/],
-    ['salt_size: 7', /'salt_size' of a prompt is not supported/],
+    ['encrypt: bcrypt', /cannot encrypt with bcrypt[\s\S]*sha512_crypt/],
+    ['encrypt: sha512_crypt, salt: a b', /a salt can have/],
     ['confrim: true', /unknown key 'confrim' in a prompt[\s\S]*did you mean 'confirm'/],
   ])('refuses %s', async (more, message) => {
     const ran = await play(playbook(`, ${more}`), { answers: ['a'] })

@@ -100,7 +100,7 @@ describe('include_vars', () => {
     ['{ dir: dir }', /notes.txt has none of the extensions json, yaml, yml/],
     ['{ dir: nowhere }', /no directory of variables 'nowhere'/],
     ['{ file: a.yaml, dir: dir }', /set either file or dir/],
-    ['{ file: a.yaml, hash_behaviour: merge }', /mappings are not merged/],
+    ['{ file: a.yaml, hash_behaviour: mix }', /hash_behaviour/],
     ['{ dir: dir, files_matching: "(" }', /not a regular expression/],
   ])('is refused before the run: %s', async (args, message) => {
     const ran = await play(`${head}  tasks: [{ include_vars: ${args} }]\n`, { files })

@@ -174,7 +174,7 @@ describe('module_defaults', () => {
     const ran = await play(
       '- hosts: web\n  module_defaults: { group/aws: { a: 1 }, file: { stat: x } }\n  tasks: [{ file: { path: /a } }]\n',
     )
-    expect(ran.stderr).toContain("'group/aws' is not a module")
+    expect(ran.stderr).toContain("'group/aws' is not a group")
     expect(ran.stderr).toContain("'file' has no argument 'stat'")
   })
 })

@@ -115,6 +115,7 @@ const unrecorded = [
   "{} | json_query('a')",
   "[{}] | groupby('k', default=2)",
   "map | attr('b')",
+  "'/' is same_file('/')",
 ]
 
 it.each([

@@ -1,0 +1,168 @@
+import { describe, expect, it } from 'vitest'
+import { play, temporaryFolder } from '../../support/playbook.js'
+import { vaultText } from '../../support/vault.js'
+
+/** A play in Jinja with these tasks. */
+const tasks = (list: string, rest = '') =>
+  `- name: "{{ 'test' }}"\n  hosts: all\n  gather_facts: false\n  tasks: [${list}]\n  ${rest}\n`
+
+const on = (hosts: string, text: string) => `- { hosts: '${hosts}', gather_facts: false, tasks: [debug: { msg: ${text} }] }\n`
+
+describe('a group that the inventory lacks', () => {
+  it('is a warning if another play has hosts', async () => {
+    const ran = await play(on('optional', 'a') + on('web:optional:!other', 'b'))
+    expect(ran).toMatchObject({ exitCode: 0, messages: ['h1: b'] })
+    expect(ran.stderr).toContain('warning: no host or group is called other')
+  })
+
+  it.each([[[]], [['--syntax-check']]])('is exit code 6 if no play has hosts (%j)', async (args) => {
+    const ran = await play(on('wbe', 'a'), { args })
+    expect(ran.exitCode).toBe(6)
+    expect(ran.stderr).toContain('did you mean web?')
+  })
+
+  it("is an error in tsplay's own language, and in --limit", async () => {
+    expect((await play(on('optional', '<%= 1 %>') + on('web', 'b'))).exitCode).toBe(6)
+    expect((await play(on('web', 'b'), { args: ['--limit', 'web:!optional'] })).exitCode).toBe(6)
+  })
+})
+
+it('needs no inventory for a playbook that begins on the controller', async () => {
+  expect((await play(on('localhost', 'a') + on('web', 'b'), { hosts: 0 })).messages).toEqual(['localhost: a'])
+  expect((await play(on('web', 'b'), { hosts: 0 })).stderr).toContain('no inventory given')
+})
+
+describe('a computed action', () => {
+  it.each([
+    'action: "{{ name }} msg={{ item }}"',
+    'action: { module: "{{ name }}", msg: "{{ item }}" }',
+    'action: { module: "{{ name }}", args: { msg: "{{ item }}" } }',
+  ])('runs: %s', async (action) => {
+    const ran = await play(tasks(`{ ${action}, loop: [a, b], when: item != 'b', vars: { name: debug } }`))
+    expect(ran).toMatchObject({ exitCode: 0, messages: ['h1: a'] })
+  })
+
+  it('is not evaluated where its condition is false', async () => {
+    const list = '{ action: "{{ none_such }}", when: none_such is defined, register: r }, debug: { msg: "{{ r is skipped }}" }'
+    expect((await play(tasks(list))).messages).toEqual(['h1: true'])
+  })
+
+  it.each(['debug msg=x', 'include_tasks', 'none_such'])('fails for the name %j', async (name) => {
+    const ran = await play(tasks('action: "{{ name }}"'), { args: ['-e', JSON.stringify({ name })] })
+    expect(ran).toMatchObject({ exitCode: 2, messages: [] })
+    expect(ran.stdout).toContain('is not a module')
+  })
+})
+
+it('runs meta as a handler, only where it is notified', async () => {
+  const list = `{ debug: { msg: a }, changed_when: own == 1, notify: stop }, { meta: flush_handlers, run_once: true }, debug: { msg: b }`
+  const ran = await play(tasks(list, 'handlers: [{ meta: end_host, listen: stop }, meta: flush_handlers]'), { hosts: 2 })
+  expect(ran).toMatchObject({ exitCode: 0, messages: ['h1: a', 'h2: a', 'h2: b'] })
+})
+
+it('finds a dependency beside the role that names it, and a task file beside the playbook', async () => {
+  const files = {
+    'roles/apps/net/meta/main.yml': 'dependencies: [net/calico]',
+    'roles/apps/net/calico/tasks/main.yml': '- debug: msg=calico',
+    'more/a.yml': '- include_tasks: more/b.yml',
+    'more/b.yml': '- debug: msg=b',
+  }
+  const ran = await play(tasks('include_role: { role: apps/net }, include_tasks: more/a.yml'), { files })
+  expect(ran.messages).toEqual(['h1: calico', 'h1: b'])
+})
+
+describe('before the run', () => {
+  const unknown = 'debug: { msg: ["{{ 1 | none_such }}"] }'
+  it.each([`{ ${unknown} }`, `{ ${unknown}, loop: [1] }`, '{ ping: { none_such: 1 }, with_items: [1] }', 'include_tasks: none_such.yml'])(
+    'a certain failure is an error: %s',
+    async (task) => {
+      const ran = await play(tasks(`debug: { msg: first }, ${task}`))
+      expect(ran).toMatchObject({ exitCode: 1, messages: [], stderr: expect.stringContaining('none_such') })
+    },
+  )
+
+  it.each([
+    `{ ${unknown}, when: own == 2 }`,
+    `{ ${unknown}, ignore_errors: true }`,
+    '{ include_tasks: none_such.yml, when: own == 2 }',
+    '{ debug: { msg: a }, delegate_to: h, when: own == 2 }',
+    '{ ping: , tags: a, tags: b }',
+  ])('another mistake is a warning: %s', async (task) => {
+    expect(await play(tasks(task))).toMatchObject({ exitCode: 0, stderr: expect.stringContaining('warning') })
+  })
+
+  it('an include with a mistake fails on the host that reaches it', async () => {
+    const files = { 'broken.yml': '- debug: msg=a\n- { block: [], none_such: 1 }' }
+    const ran = await play(tasks('{ include_tasks: broken.yml, when: own == 2 }'), { files, hosts: 2 })
+    expect(ran).toMatchObject({ exitCode: 2, messages: [], stats: { h1: { failed: 0 }, h2: { failed: 1 } } })
+  })
+})
+
+it.each([
+  'debug: , with_first_found: [none.txt]',
+  'debug: , when: none_such',
+  'copy: { src: "{{ playbook_dir }}/vault", dest: "{{ playbook_dir }}/copy" }',
+])('ignore_errors covers the error of %s', async (task) => {
+  const ran = await play(tasks(`{ ${task}, ignore_errors: true }, debug: { msg: after }`), { files: { vault: vaultText('x') } })
+  expect(ran).toMatchObject({ exitCode: 0, messages: ['h1: after'], stats: { h1: { ignored: 1 } } })
+})
+
+it.each(["inventory_hostname in groups['all']", "inventory_hostname.startswith('h')"])(
+  'a role without templates is in Jinja by the condition %s',
+  async (condition) => {
+    const files = { 'roles/a/tasks/main.yml': `- debug: msg=a\n  when: ${condition}` }
+    expect((await play('- { hosts: all, gather_facts: false, roles: [a] }', { files })).messages).toEqual(['h1: a'])
+  },
+)
+
+it('gives the defaults of a group to its modules, below their own', async () => {
+  const defaults = 'module_defaults: { set_stats: { data: { a: 1 } }, group/set: { data: { a: 2 }, per_host: true } }'
+  const ran = await play(tasks('set_stats: ', defaults))
+  expect(JSON.stringify(ran.events.at(-1))).toContain('"h1":{"a":1}')
+})
+
+it('merges included variables if asked to', async () => {
+  const files = { 'vars/a.yml': 'x: { b: { d: 2 } }', 'vars/more/plain': 'y: 3' }
+  const list = `include_vars: file=a.yml hash_behaviour=merge, include_vars: { dir: more, extensions: [''] }, debug: { msg: "{{ [x, y] | to_json }}" }`
+  const ran = await play(tasks(list, 'vars: { x: { a: 1, b: { c: 1 } } }'), { files })
+  expect(ran.messages).toEqual(['h1: [{"a": 1, "b": {"c": 1, "d": 2}}, 3]'])
+})
+
+it('stores the hash of an answer', async () => {
+  const prompt = 'vars_prompt: [{ name: pw, encrypt: sha256_crypt, salt: abc }]'
+  const ran = await play(tasks(`assert: { that: "pw == 'secret' | password_hash('sha256', 'abc')" }`, prompt), { answers: ['secret'] })
+  expect(ran).toMatchObject({ exitCode: 0, stats: { h1: { ok: 1 } } })
+})
+
+describe('ansible.cfg', () => {
+  const run = (settings: string, playbook: string, files = {}) =>
+    play(playbook, { dir: temporaryFolder({ 'ansible.cfg': `[defaults]\n${settings}`, ...files }), hosts: 2 })
+  const shown = (value: string) => `- { hosts: h1, vars: { x: { b: 2 } }, tasks: [debug: { msg: "{{ ${value} }}" }] }`
+
+  it.each([
+    ['gathering = explicit', 'ansible_facts | length', '0'],
+    ['gathering = explicit\nansible_managed = "Hands off"', 'ansible_managed', 'Hands off'],
+    ['gathering = explicit\nhash_behaviour = merge', 'x | list | join', 'ab'],
+    ['gathering = explicit', 'x | list | join', 'b'],
+    ['gathering = explicit\nremote_user = ops\nremote_port = 2', "ansible_user ~ ansible_port", 'ops2'],
+  ])('%j gives %s', async (settings, value, wanted) => {
+    expect((await run(settings, shown(value), { 'group_vars/all.yml': 'x: { a: 1 }' })).messages).toEqual([`h1: ${wanted}`])
+  })
+
+  it('sets the shell, unless the task does', async () => {
+    const shell = (more: string) => `{ shell: { cmd: 'echo $0'${more} }, register: r }, debug: { msg: "{{ r.stdout | basename }}" }`
+    const ran = await run('executable = /bin/bash', tasks(`${shell('')}, ${shell(', executable: /bin/dash')}`))
+    expect(ran.messages.filter((each) => each.startsWith('h1'))).toEqual(['h1: bash', 'h1: dash'])
+  })
+
+  it("makes errors fatal, but not in tsplay's own language", async () => {
+    const list = '{ fail: , when: own == 1 }, debug: { msg: after }'
+    expect((await run('any_errors_fatal = true', tasks(list))).messages).toEqual([])
+    expect((await run('any_errors_fatal = true', tasks(list).replace("{{ 'test' }}", '<%= 1 %>'))).messages).toEqual(['h2: after'])
+  })
+
+  it.each(['inventory_ignore_extensions = .off', '[inventory]\nignore_patterns = ^b'])('skips inventories: %j', async (setting) => {
+    const dir = temporaryFolder({ 'ansible.cfg': `[defaults]\ninventory = hosts\n${setting}`, 'hosts/a': 'a', 'hosts/b.off': 'b' })
+    expect((await play(on('all', 'x'), { dir, hosts: 0 })).messages).toEqual(['a: x'])
+  })
+})
