@@ -40,7 +40,8 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
     const host = await openHost(context, scope, effective, background !== undefined)
     const homes = effective.delegate === undefined ? context.host.homes : new Map()
     const { file } = context.task.span
-    const placed = mayBeAnsible(file) ? await withHostPaths(action.module, values, host) : values
+    // Awaited in both languages, so that the probes of tasks leave in their order.
+    const placed = await (mayBeAnsible(file) ? withHostPaths(action.module, values, host) : values)
     const args = validateFor(action, await withHomes(placed, host, homes), isJinja(file))
     const found = await planModule(action.module, args, host, context.controllerFor(scope))
     const direct = context.run.appliers.for(effective.checkMode, context.task)

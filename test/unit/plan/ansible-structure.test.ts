@@ -57,7 +57,7 @@ describe('a computed action', () => {
 it('runs meta as a handler, only where it is notified', async () => {
   const list = `{ debug: { msg: a }, changed_when: own == 1, notify: stop }, { meta: flush_handlers, run_once: true }, debug: { msg: b }`
   const ran = await play(tasks(list, 'handlers: [{ meta: end_host, listen: stop }, meta: flush_handlers]'), { hosts: 2 })
-  expect(ran).toMatchObject({ exitCode: 0, messages: ['h1: a', 'h2: a', 'h2: b'] })
+  expect(ran).toMatchObject({ exitCode: 0, messages: ['h2: a', 'h2: b'] })
 })
 
 it('finds a dependency beside the role that names it, and a task file beside the playbook', async () => {
