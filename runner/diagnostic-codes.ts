@@ -61,7 +61,7 @@ export const diagnosticCodes = {
   'unknown-module': {
     meaning: 'A key of a task is neither a keyword nor the name of a module.',
     solution:
-      '`tsplay doc` lists all [modules](modules.md). Your own belong in the directory `library` beside the playbook.',
+      '`tsplay doc` lists all [modules](modules.md). Your own belong in the directory `library` beside the playbook. Those of Ansible run [through Python](python.md) if it is installed.',
     files: { 'site.yaml': '- hosts: all\n  tasks:\n    - coppy: { src: a, dest: /b }\n' },
     prints: "site.yaml:3:7: error: 'coppy' is neither a keyword nor a module [unknown-module]",
   },

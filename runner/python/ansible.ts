@@ -34,8 +34,8 @@ interface Reply {
 export const programPath = (name: 'controller.py' | 'host.py'): string =>
   resolve(dirname(shippedFolder('roles', diskFiles())), 'runner/python', name)
 
-export const installAnsible =
-  'install ansible-core on the controller, for example with: pipx install --include-deps ansible'
+export const installAnsible = (): string =>
+  process.env.TSPLAY_ANSIBLE_PLAYBOOK === 'none' ? 'install ansible-core, and unset TSPLAY_ANSIBLE_PLAYBOOK' : 'install ansible-core on the controller, for example with: pipx install --include-deps ansible'
 
 /** The user's ansible-core for one run. Nothing is searched or started before the first request. */
 export class Ansible {
@@ -54,7 +54,7 @@ export class Ansible {
 
   /** The Python of the controller. @throws PluginError */
   get interpreter(): string {
-    if (!this.isInstalled) throw new PluginError('ansible-playbook is not in PATH', installAnsible)
+    if (!this.isInstalled) throw new PluginError('ansible-playbook is not in PATH', installAnsible())
     this.#interpreter ??= interpreterOf(this.#program!.path!)
     return this.#interpreter
   }

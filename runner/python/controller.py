@@ -8,6 +8,7 @@ import io
 import json
 import os
 import re
+import signal
 import sys
 import zipfile
 
@@ -66,10 +67,12 @@ def serve():
         message = json.loads(line)
         if 'request' not in message:
             return message
+        before = signal.signal(signal.SIGINT, signal.default_int_handler)
         try:
             send(value=plain(requests[message['request']](**message['with'])))
-        except (Exception, SystemExit) as error:
+        except BaseException as error:
             send(error=str(error) or type(error).__name__)
+        signal.signal(signal.SIGINT, before)
     sys.exit()
 
 
@@ -298,7 +301,6 @@ requests = {function.__name__: function for function in (
     start, add_folders, find_module, pack_module, has_plugin, call_function, call_lookup, read_inventory, read_variables,
     has_group, collection_folders)}
 
-try:
-    serve()
-except (KeyboardInterrupt, BrokenPipeError):
-    pass
+# Ctrl-C ends only a request that is running: tsplay may still finish its tasks.
+signal.signal(signal.SIGINT, signal.SIG_IGN)
+serve()

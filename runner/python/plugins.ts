@@ -5,7 +5,7 @@ import { type Ansible, installAnsible } from './ansible.js'
 /** What to install for a module or plugin that was not found. */
 export function remedyFor(ansible: Ansible, name: string): string | undefined {
   const collection = /^(?!ansible\.(?:builtin|legacy)\.)(\w+\.\w+)\.\w/.exec(name)?.[1]
-  if (!ansible.isInstalled) return `if Ansible has it, ${installAnsible}`
+  if (!ansible.isInstalled) return `if Ansible has it, ${installAnsible()}`
   return (
     collection &&
     `install or update its collection: ansible-galaxy collection install --upgrade ${collection}`

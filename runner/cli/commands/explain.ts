@@ -17,7 +17,7 @@ import { type Layer, type LayerName, layerDocs, type Variable } from '../../vars
 import { magicVariables } from '../../vars/magic.js'
 import type { HostScope } from '../../vars/scope.js'
 import { parseArguments } from '../arguments.js'
-import { type CommandWorld, filesWith, readInventories, refuse } from './options.js'
+import { type CommandWorld, filesWith, pythonFor, readInventories, refuse } from './options.js'
 import { toPythonJson } from './python.js'
 
 const options = {
@@ -147,6 +147,7 @@ async function load(
     extraVars,
     files: world.files,
     cwd: world.cwd,
+    python: pythonFor(world.files, world.cwd),
   })
   return plan
 }

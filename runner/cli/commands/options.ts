@@ -4,7 +4,7 @@ import { type Diagnostic, InputError, usage } from '../../errors.js'
 import { vaultedFiles } from '../../expression/vault.js'
 import { loadInventory } from '../../inventory/index.js'
 import type { Inventory } from '../../inventory/inventory.js'
-import { createPython } from '../../python/index.js'
+import { createPython, type Python } from '../../python/index.js'
 import { Keyring } from '../../secrets/vault/keyring.js'
 import { diskFiles, type Files } from '../../syntax/files.js'
 import { namesOnly } from '../../vars/load.js'
@@ -22,8 +22,7 @@ export function readInventories(
   { stderr, cwd }: Pick<CommandWorld, 'stderr' | 'cwd'>,
   files: Files = namesOnly(filesWith({}, cwd)),
 ): Inventory {
-  const settings = readAnsibleSettings(process.env, cwd)
-  const usual = sources.length > 0 ? undefined : settings.options.inventory
+  const usual = sources.length > 0 ? undefined : readAnsibleSettings(process.env, cwd).options.inventory
   const chosen = usual === undefined ? sources : [usual].flat().map(String)
   if (chosen.length === 0) throw usage('no inventory given', '-i inventory.yaml')
   const found: Diagnostic[] = []
@@ -32,11 +31,14 @@ export function readInventories(
     ignored: settings.ignoredInventories,
     files,
     report: (one) => found.push(one),
-    plugins: createPython({ ...settings, cwd, files }).inventory,
+    plugins: pythonFor(files, cwd).inventory,
   })
   refuse(found, { stderr })
   return inventory
 }
+
+/** The user's Ansible for a sub-command. Its process, if one is needed, ends with the command. */
+export const pythonFor = (files: Files, cwd: string): Python => createPython({ ...readAnsibleSettings(process.env, cwd), cwd, files })
 
 /** The disk, with vaulted files in clear where their password is in a file. */
 export const filesWith = (vault: VaultSources, cwd: string): Files =>

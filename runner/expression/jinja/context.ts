@@ -93,7 +93,8 @@ function fromPython(scope: Scope, name: string): { readonly value: unknown } | u
   const plugins = scope.functions?.plugins
   if (name !== 'ansible_playbook_python')
     return plugins?.hasModules() ? variable(scope, moduleFactName(name)) : undefined
-  const value = inPython('lookup', name, () => plugins?.interpreter())
+  beforeImpure(scope, 'effect')
+  const value = inPython('variable', name, () => plugins?.interpreter())
   return value === undefined ? undefined : { value }
 }
 

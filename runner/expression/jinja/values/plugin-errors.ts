@@ -2,7 +2,7 @@ import { PluginError, type PluginKind } from '../../plugins.js'
 import { ValueError } from './values.js'
 
 /** Calls into Python; its failure becomes an error of the template. */
-export function inPython<T>(kind: PluginKind, name: string, call: () => T): T {
+export function inPython<T>(kind: PluginKind | 'variable', name: string, call: () => T): T {
   try {
     return call()
   } catch (error) {
