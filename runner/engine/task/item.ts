@@ -1,6 +1,7 @@
 import { InputError } from '../../errors.js'
 import { type Compiled, EvaluationError, type Scope } from '../../expression/compiled.js'
 import { isJinja, mayBeAnsible } from '../../expression/language.js'
+import { asAnsibleReturns } from '../../modules/kit/ansible-result.js'
 import { withHomes } from '../../modules/kit/homes.js'
 import { withHostPaths } from '../../modules/kit/host-paths.js'
 import { type AnyModule, type ApplyHost, HostError, ModuleFailure } from '../../modules/kit/module.js'
@@ -131,7 +132,9 @@ function moduleAttempt(
       message,
       summary,
       differences,
-      result: fields,
+      result: isJinja(context.task.span.file)
+        ? asAnsibleReturns(module, fields, effective.diff ? differences : undefined)
+        : fields,
       applied: isApplied,
       wrote: isApplied ? namesWrittenBy(module, planned) : undefined,
       predicted: changed && applier === undefined,

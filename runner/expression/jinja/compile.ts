@@ -12,7 +12,7 @@ import { contextOf } from './context.js'
 import { hasDefault } from './defaults.js'
 import { ansibleConstant, factNameOf, isPlainFact } from './facts.js'
 import { findJinja } from './find.js'
-import { JinjaSyntaxError } from './parse/delimiters.js'
+import { type Delimiters, JinjaSyntaxError } from './parse/delimiters.js'
 import type { Expression, Statement } from './parse/nodes.js'
 import { hasFunction, missingFunction } from './run/call.js'
 import { readCondition, readTemplate, type Template } from './run/template.js'
@@ -58,10 +58,20 @@ function truthOfTemplate(value: unknown, span: Span): boolean {
   )
 }
 
-/** A template file. */
-export function compileJinjaFile(file: SourceFile, report: Report): Compiled | undefined {
+/** A template file. As in Jinja, its own line endings do not count. */
+export function compileJinjaFile(
+  file: SourceFile,
+  report: Report,
+  syntax: Partial<Delimiters> = {},
+): Compiled | undefined {
   const { text } = file
-  const compiled = compile(text, { file, start: 0, end: text.length }, report, () => readTemplate(text))
+  const compiled = compile(
+    text,
+    { file, start: 0, end: text.length },
+    report,
+    () => readTemplate(text.replace(/\r\n?/g, '\n'), syntax),
+    Object.keys(syntax).length > 0,
+  )
   if (!compiled) return undefined
   const { evaluate } = compiled
   return Object.assign(compiled, { evaluate: (scope: Scope) => toText(evaluate(scope) ?? '') })
@@ -75,11 +85,12 @@ function compile(
   span: Span,
   report: Report,
   read: () => Template<readonly Statement[] | Expression>,
+  isCertainlyJinja = false,
 ): Compiled | undefined {
   const locate = locator(text, span)
   const fail = (message: string, at: number, hint?: string): undefined =>
     report({ code: 'template', message, span: locate(at, at + 1), hint }) as undefined
-  if (text.includes('<%'))
+  if (!isCertainlyJinja && text.includes('<%'))
     return fail(
       'Jinja and <% %> cannot be used in the same text',
       text.indexOf('<%'),
@@ -88,7 +99,7 @@ function compile(
   try {
     const template = read()
     // In playbooks a task may ask `is defined` for another: there, nothing is certain before the run.
-    const { names, functions } = isJinja(span.file) ? noUses : certainUses(template.tree)
+    const names = isJinja(span.file) ? noNames : certainUses(template.tree).names
     const place = (name: string): Span | undefined => {
       const at = names.get(name)
       return at === undefined ? undefined : locate(at, at + name.length)
@@ -102,7 +113,7 @@ function compile(
         throw explained(error, scope, piece ? locate(piece.start, piece.end) : span, place)
       }
     }
-    const problems: Compiled['problems'] = (plugins) => missingFunctions(functions, locate, plugins)
+    const problems: Compiled['problems'] = (plugins) => missingFunctions(certainUses(template.tree).functions, locate, plugins)
     return { names: variableNames(names.keys()), span, place, problems, evaluate }
   } catch (error) {
     if (error instanceof RangeError) return fail(tooDeep, 0)
@@ -111,7 +122,7 @@ function compile(
   }
 }
 
-const noUses: CertainUses = { names: new Map(), functions: new Map() }
+const noNames: CertainUses['names'] = new Map()
 
 /** Filters and tests that neither tsplay nor the user's Ansible has: an error if the value is used. */
 function missingFunctions(

@@ -5,6 +5,7 @@ import { linesOfAnswer, planEdit } from '../files/edit/edit.js'
 import { applyFile } from '../files/lib/apply.js'
 import { probeFile } from '../files/lib/probe.js'
 import { fileFields } from '../files/lib/result.js'
+import { singleDiff } from '../kit/ansible-result.js'
 import { bool, name, path } from '../kit/schema.js'
 import { editsSharedFile } from '../kit/shared-file.js'
 
@@ -21,7 +22,9 @@ const args = z
     path: path
       .default('~/.ssh/known_hosts')
       .describe('Path of the known_hosts file. Its directory must exist.'),
-    hash_host: bool.default(false).describe('Hash the host name of a new entry.'),
+    hash_host: bool
+      .optional()
+      .describe('Hash the host name. Default: existing entries keep their form, new ones are not hashed.'),
     state: z.enum(['present', 'absent']).default('present'),
   })
   .superRefine(({ state, key, name }, context) => {
@@ -50,6 +53,7 @@ export const knownHosts = editsSharedFile({
   args,
   aliases: { host: 'name' },
   canPrefetch: true,
+  ansibleDiff: singleDiff,
   probe: (host, args: Args) => probeFile(host, { path: args.path, follow: true, contentLimit: 1024 * 1024 }),
   diff(args, answer) {
     if (answer.file.kind === 'absent' && args.state === 'absent') return undefined
@@ -81,7 +85,7 @@ function linesAfter(args: Args, lines: readonly string[]): readonly string[] {
     if (args.state === 'absent') return !entry.key.equals(wanted.key)
     // A host may have any number of revoked keys and authorities.
     if ((entry.revoked || entry.authority) && !entry.key.equals(wanted.key)) return true
-    const same = !found && entry.key.equals(wanted.key)
+    const same = !found && !needsOtherForm(args, line) && entry.key.equals(wanted.key)
     found ||= same
     return same
   })
@@ -89,6 +93,14 @@ function linesAfter(args: Args, lines: readonly string[]): readonly string[] {
   const words = args.key!.trim().split(/\s+/)
   if (args.hash_host) words[words[0]!.startsWith('@') ? 1 : 0] = hashed(args.name.toLowerCase())
   return [...kept, words.join(' ')]
+}
+
+const namesOf = (line: string): string => /^\s*(?:@\S+\s+)?(\S*)/.exec(line)![1]!
+
+/** Whether `hash_host` asks to hash the name of a line, or to write it out. Several names cannot be hashed. */
+function needsOtherForm({ hash_host, key = '' }: Args, line: string): boolean {
+  if (namesOf(line).startsWith('|')) return hash_host === false && !namesOf(key).startsWith('|')
+  return hash_host === true && !/[,*?]/.test(namesOf(line))
 }
 
 /** As `ssh-keygen -H` writes it. */

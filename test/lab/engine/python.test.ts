@@ -1,14 +1,14 @@
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import type { RunEvent } from '../../../runner/events.js'
-import { hasAnsible, pythonProject, useAnsible } from '../../support/python.js'
+import { ansibleBin, hasAnsible, pythonProject } from '../../support/python.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { program } from '../program.js'
 import { run } from '../run.js'
 
 const lab = openLab(ourLabDir())
-const host = 'agent-2'
+const host = 'server-1'
 
 const playbook = `- hosts: ${host}
   gather_facts: false
@@ -28,12 +28,12 @@ const playbook = `- hosts: ${host}
 it.skipIf(!hasAnsible)(
   'runs a Python module as each user, sends it once, and leaves nothing behind',
   async () => {
-    useAnsible()
+    const ansible = `TSPLAY_ANSIBLE_PLAYBOOK=${ansibleBin}/ansible-playbook`
     await lab.fresh(host)
     onTestFinished(async () => void (await lab.fresh(host)))
     const dir = pythonProject(['library', 'module_utils'], { 'site.yml': playbook })
-    const args = [program, '-i', join(lab.dir, 'inventory.yaml'), 'site.yml', '--output', 'jsonl']
-    const { code, stdout, stderr } = await run(process.execPath, args, { cwd: dir, timeoutMs: 280_000 })
+    const args = [ansible, process.execPath, program, '-i', join(lab.dir, 'inventory.yaml'), 'site.yml', '--output', 'jsonl']
+    const { code, stdout, stderr } = await run('env', args, { cwd: dir, timeoutMs: 280_000 })
     expect(code, stdout + stderr).toBe(0)
     const events = stdout
       .trim()
