@@ -35,7 +35,9 @@ export const programPath = (name: 'controller.py' | 'host.py'): string =>
   resolve(dirname(shippedFolder('roles', diskFiles())), 'runner/python', name)
 
 export const installAnsible = (): string =>
-  process.env.TSPLAY_ANSIBLE_PLAYBOOK === 'none' ? 'install ansible-core, and unset TSPLAY_ANSIBLE_PLAYBOOK' : 'install ansible-core on the controller, for example with: pipx install --include-deps ansible'
+  process.env.TSPLAY_ANSIBLE_PLAYBOOK === 'none'
+    ? 'install ansible-core, and unset TSPLAY_ANSIBLE_PLAYBOOK'
+    : 'install ansible-core on the controller, for example with: pipx install --include-deps ansible'
 
 /** The user's ansible-core for one run. Nothing is searched or started before the first request. */
 export class Ansible {

@@ -39,7 +39,8 @@ export function readInventories(
 }
 
 /** The user's Ansible for a sub-command. Its process, if one is needed, ends with the command. */
-export const pythonFor = (files: Files, cwd: string): Python => createPython({ ...readAnsibleSettings(process.env, cwd), cwd, files })
+export const pythonFor = (files: Files, cwd: string): Python =>
+  createPython({ ...readAnsibleSettings(process.env, cwd), cwd, files })
 
 /** The disk, with vaulted files in clear where their password is in a file. */
 export const filesWith = (vault: VaultSources, cwd: string): Files =>

@@ -32,7 +32,16 @@ it.skipIf(!hasAnsible)(
     await lab.fresh(host)
     onTestFinished(async () => void (await lab.fresh(host)))
     const dir = pythonProject(['library', 'module_utils'], { 'site.yml': playbook })
-    const args = [ansible, process.execPath, program, '-i', join(lab.dir, 'inventory.yaml'), 'site.yml', '--output', 'jsonl']
+    const args = [
+      ansible,
+      process.execPath,
+      program,
+      '-i',
+      join(lab.dir, 'inventory.yaml'),
+      'site.yml',
+      '--output',
+      'jsonl',
+    ]
     const { code, stdout, stderr } = await run('env', args, { cwd: dir, timeoutMs: 280_000 })
     expect(code, stdout + stderr).toBe(0)
     const events = stdout
