@@ -15,21 +15,20 @@ const playbook = `- hosts: ${host}
   become: true
   environment: { NOTE_WHERE: "{{ 'yes' }}" }
   tasks:
-    - { name: no python, note: { path: /tmp/note }, ignore_errors: true }
-    - apt: { name: python3, update_cache: true, install_recommends: false }
     - { name: root, note: { path: /root/note, text: "{{ item }}" }, loop: [a, b] }
     - { name: nobody, note: { path: /tmp/note }, become_user: nobody }
-    - { name: login, note: { path: ~/note }, become: false, vars: { ansible_python_interpreter: /usr/bin/env python3.11 } }
+    - { name: login, note: { path: ~/note }, vars: { ansible_become: false, ansible_python_interpreter: /usr/bin/env python3 } }
     - { name: timeout, note: { path: /root/note, then: hang }, timeout: 8, ignore_errors: true }
     - shell: find /tmp -name '.tsplay.*.lasting' -user root -exec chown nobody {} +
     - { name: replaced, note: { path: /root/note } }
+    - shell: rm /usr/bin/python3*
+    - { name: no python, note: { path: /root/note }, ignore_errors: true }
 `
 
 it.skipIf(!hasAnsible)(
   'runs a Python module as each user, sends it once, and leaves nothing behind',
   async () => {
     const ansible = `TSPLAY_ANSIBLE_PLAYBOOK=${ansibleBin}/ansible-playbook`
-    await lab.fresh(host)
     onTestFinished(async () => void (await lab.fresh(host)))
     const dir = pythonProject(['library', 'module_utils'], { 'site.yml': playbook })
     const args = [

@@ -6,7 +6,7 @@ import { ansibleBin, hasAnsible, pythonProject, useAnsible } from '../../support
 import { vaultText } from '../../support/vault.js'
 
 const playOf = (tasks: string, keywords = ''): string =>
-  `- hosts: all\n  gather_facts: false\n  vars: { own_variable: "{{ 'own' }}" }\n${keywords}  tasks:${tasks}`
+  `- hosts: all\n  gather_facts: false\n  vars: { own_variable: own, ansible_python_interpreter: "{{ ansible_playbook_python }}" }\n${keywords}  tasks:${tasks}`
 
 const lines = (dir: string, name: string): string[] =>
   readFileSync(join(dir, name), 'utf8').trim().split('\n')
