@@ -4,7 +4,7 @@ import { type Diagnostic, InputError, usage } from '../../errors.js'
 import { vaultedFiles } from '../../expression/vault.js'
 import { loadInventory } from '../../inventory/index.js'
 import type { Inventory } from '../../inventory/inventory.js'
-import { createPython } from '../../python/index.js'
+import { createPython, type Python } from '../../python/index.js'
 import { Keyring } from '../../secrets/vault/keyring.js'
 import { diskFiles, type Files } from '../../syntax/files.js'
 import { namesOnly } from '../../vars/load.js'
@@ -32,11 +32,15 @@ export function readInventories(
     ignored: settings.ignoredInventories,
     files,
     report: (one) => found.push(one),
-    plugins: createPython({ ...settings, cwd, files }).inventory,
+    plugins: pythonFor(files, cwd).inventory,
   })
   refuse(found, { stderr })
   return inventory
 }
+
+/** The user's Ansible for a sub-command. Its process, if one is needed, ends with the command. */
+export const pythonFor = (files: Files, cwd: string): Python =>
+  createPython({ ...readAnsibleSettings(process.env, cwd), cwd, files })
 
 /** The disk, with vaulted files in clear where their password is in a file. */
 export const filesWith = (vault: VaultSources, cwd: string): Files =>

@@ -93,8 +93,8 @@ function fromPython(scope: Scope, name: string): { readonly value: unknown } | u
   const plugins = scope.functions?.plugins
   if (name !== 'ansible_playbook_python')
     return plugins?.hasModules() ? variable(scope, moduleFactName(name)) : undefined
-  const value = inPython('lookup', name, () => plugins?.interpreter())
-  return { value: value ?? 'python3' }
+  beforeImpure(scope, 'effect')
+  return { value: inPython('variable', name, () => plugins?.interpreter()) ?? 'python3' }
 }
 
 /** `with_NAME`: what the lookup NAME gives for these terms, in a task of the file. */

@@ -1,39 +1,47 @@
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import type { RunEvent } from '../../../runner/events.js'
-import { hasAnsible, pythonProject, useAnsible } from '../../support/python.js'
+import { ansibleBin, hasAnsible, pythonProject } from '../../support/python.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { program } from '../program.js'
 import { run } from '../run.js'
 
 const lab = openLab(ourLabDir())
-const host = 'agent-2'
+const host = 'server-1'
 
 const playbook = `- hosts: ${host}
   gather_facts: false
   become: true
   environment: { NOTE_WHERE: "{{ 'yes' }}" }
   tasks:
-    - { name: no python, note: { path: /tmp/note }, ignore_errors: true }
-    - apt: { name: python3, update_cache: true, install_recommends: false }
     - { name: root, note: { path: /root/note, text: "{{ item }}" }, loop: [a, b] }
     - { name: nobody, note: { path: /tmp/note }, become_user: nobody }
-    - { name: login, note: { path: ~/note }, become: false, vars: { ansible_python_interpreter: /usr/bin/env python3.11 } }
+    - { name: login, note: { path: ~/note }, vars: { ansible_become: false, ansible_python_interpreter: /usr/bin/env python3 } }
     - { name: timeout, note: { path: /root/note, then: hang }, timeout: 8, ignore_errors: true }
     - shell: find /tmp -name '.tsplay.*.lasting' -user root -exec chown nobody {} +
     - { name: replaced, note: { path: /root/note } }
+    - shell: rm /usr/bin/python3*
+    - { name: no python, note: { path: /root/note }, ignore_errors: true }
 `
 
 it.skipIf(!hasAnsible)(
   'runs a Python module as each user, sends it once, and leaves nothing behind',
   async () => {
-    useAnsible()
-    await lab.fresh(host)
+    const ansible = `TSPLAY_ANSIBLE_PLAYBOOK=${ansibleBin}/ansible-playbook`
     onTestFinished(async () => void (await lab.fresh(host)))
     const dir = pythonProject(['library', 'module_utils'], { 'site.yml': playbook })
-    const args = [program, '-i', join(lab.dir, 'inventory.yaml'), 'site.yml', '--output', 'jsonl']
-    const { code, stdout, stderr } = await run(process.execPath, args, { cwd: dir, timeoutMs: 280_000 })
+    const args = [
+      ansible,
+      process.execPath,
+      program,
+      '-i',
+      join(lab.dir, 'inventory.yaml'),
+      'site.yml',
+      '--output',
+      'jsonl',
+    ]
+    const { code, stdout, stderr } = await run('env', args, { cwd: dir, timeoutMs: 280_000 })
     expect(code, stdout + stderr).toBe(0)
     const events = stdout
       .trim()
