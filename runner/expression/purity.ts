@@ -27,7 +27,7 @@ const pure: Readonly<Record<CallKind, ReadonlySet<string>>> = {
     lessthan lower lt mapping match nan ne none number odd reachable regex sameas search sequence skip skipped started
     string subset succeeded success successful superset test timedout true truthy undefined unreachable upper uri url urn
     vault_encrypted version version_compare`),
-  global: names('dict namespace range undef'),
+  global: names('dict joiner namespace range undef'),
   helper: names(`
     b64decode b64encode basename certificates cidrContains cidrCount cidrHost cidrSubnet cidrsOverlap combine dirname env
     fromJson fromYaml ipVersion isCidr quote range regexEscape sha256

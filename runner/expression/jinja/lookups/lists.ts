@@ -35,6 +35,8 @@ export const listLookups: Lookups = {
     const options = toMapping(flags)
     checkOptions('subelements', options, ['skip_missing'])
     return flat(isMapping(list) ? Object.values(list) : list).flatMap((item) => {
+      // The result of a skipped item has no such list.
+      if (isMapping(item) && item.skipped === true) return []
       const inner = attributeOf(item, path)
       if (Array.isArray(inner)) return inner.map((element: unknown) => [item, element])
       return flag(options.skip_missing) ? [] : fail(`an item has no list '${toText(path)}'`)

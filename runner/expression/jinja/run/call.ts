@@ -59,7 +59,7 @@ function call(
   if (!definition.takesUndefined) {
     // An error only where it is used: `ternary` may drop it.
     if (kind === 'filter' && value instanceof Undefined && !(value instanceof Missing)) return value
-    defined(value)
+    if (!(value instanceof Missing)) defined(value)
   }
   frame.context.beforeCall?.(kind, short)
   return definition.call(value, positional, named, new FrameHost(frame), name)

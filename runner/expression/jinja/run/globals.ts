@@ -34,6 +34,11 @@ const functions: Readonly<Record<string, Callable>> = {
     return Array.from({ length }, (_, index) => start + index * step)
   },
   dict: (positional, named) => ({ ...asObject(positional[0]), ...named }),
+  joiner(positional, named) {
+    const separator = toText(positional[0] ?? named.sep ?? ', ')
+    let calls = 0
+    return () => (calls++ === 0 ? '' : separator)
+  },
   namespace: (positional, named) =>
     new Namespace(new Map(Object.entries({ ...asObject(positional[0]), ...named }))),
   now: (positional, named) => now(positional, named),

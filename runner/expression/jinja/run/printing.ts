@@ -21,8 +21,6 @@ export function joined(print: Print, frame: Frame): unknown {
     (piece) => piece !== null && !(piece instanceof Missing) && (piece !== omit || isOnly),
   )
   if (found.length === 1) return found[0]
-  // `{{ x if false }}` and nothing else has no value.
-  if (pieces.length === 1 && pieces[0] instanceof Missing) return pieces[0]
   if (found.length > 1) return found.map(toText).join('')
   return pieces.some((piece) => piece !== null) ? '' : null
 }

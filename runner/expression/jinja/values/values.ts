@@ -19,7 +19,7 @@ export class Undefined {
   ) {}
 }
 
-/** The value of `x if false`: it prints as nothing, and is an error anywhere else. */
+/** The value of `x if false`: it prints as nothing, is false and empty, and is an error anywhere else. */
 export class Missing extends Undefined {
   constructor() {
     super('the missing else branch')
@@ -112,6 +112,7 @@ export function toMapping(value: unknown): Mapping {
 /** What a `for` loop goes over: items, the keys of a mapping, or characters. @throws ValueError */
 export function toList(value: unknown): readonly unknown[] {
   if (Array.isArray(value)) return value
+  if (value instanceof Missing) return []
   defined(value)
   if (typeof value === 'string') return [...value]
   if (isMapping(value)) return Object.keys(value)
@@ -139,6 +140,7 @@ function brief(value: unknown): string {
 /** Python's truth: what is empty or zero is false. */
 export function truth(value: unknown): boolean {
   if (typeof value === 'boolean') return value
+  if (value instanceof Missing) return false
   defined(value)
   if (Array.isArray(value)) return value.length > 0
   if (value instanceof Float) return value.value !== 0

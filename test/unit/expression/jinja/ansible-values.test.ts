@@ -7,7 +7,7 @@ const files = {
 }
 
 function run(task: object, args: string[] = []) {
-  const vars = { deep: '{{ none_such }}', word: 'a', no: 'false', code: '1 == 2', rows: [{ k: 1 }] }
+  const vars = { deep: '{{ none_such }}', word: 'a', no: 'false', code: '1 == 2', rows: [{ k: 1 }], some: ['{{ 1 if false }}', 2] }
   return play(JSON.stringify([{ hosts: 'all', gather_facts: false, vars, tasks: [task] }]), { files, args })
 }
 
@@ -15,6 +15,9 @@ it.each([
   'deep is undefined and deep | default(1) == 1 and true | ternary(1, deep) == 1',
   "lookup('file', deep, errors='ignore') is none",
   "'{{ word }}' == 'a'",
+  'some | select | list == [2] and [1 if false, 2] | select | list == [2] and (1 if false) | length == 0',
+  "q('subelements', [{'skipped': true}, {'a': [1]}], 'a') | length == 1",
+  "{% set j = joiner('|') %}{{ j() ~ 'a' ~ j() == 'a|' }}",
   "ansible_host == 'h1' and ansible_ssh_host == 'h1' and hostvars.h1.ansible_host is undefined",
   'ansible_user is undefined and ansible_port is undefined and ansible_config_file is none',
   "ansible_inventory_sources[0].endswith('/inventory.yaml') and ansible_facts == {}",
