@@ -120,7 +120,8 @@ function variable(scope: Scope, name: string): { readonly value: unknown } | und
   if (name === varsName) return { value: resolveName(name, scope) }
   const own = name === 'facts' ? scope.lookup(ownFactsName) : undefined
   const found = own ?? scope.lookup(name)
-  if (found) {
+  // Magic variables such as `ansible_limit` may have no value.
+  if (found?.value !== undefined) {
     const value = isLazy(found.value) ? found.value : reveal(seal(found.exact ?? found.value))
     return {
       value:

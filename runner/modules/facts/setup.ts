@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { ansibleFacts } from '../../expression/jinja/facts.js'
 import { matchesGlob } from '../../glob.js'
 import { defineModule } from '../kit/module.js'
 import { path, seconds, textList } from '../kit/schema.js'
@@ -24,11 +25,22 @@ const argsFor = (groups: readonly string[]) =>
       .describe('Directory on the host with custom facts (`*.fact`). /etc/tsplay/facts.d is read as well.'),
     filter: textList
       .default([])
-      .describe('Return only facts whose top-level names match these glob patterns, such as `os` or `net*`.'),
+      .describe('Return only facts whose top-level names match these glob patterns, such as `os` or `net*`. A name of Ansible, such as `ansible_mem*`, keeps all groups that were gathered.'),
     gather_timeout: seconds.default(30).describe('Time limit in seconds.'),
   })
 
 type Args = z.output<ReturnType<typeof argsFor>>
+
+/** One of Ansible's facts may need several of ours: a pattern that only matches Ansible's names keeps all of them. */
+function filtered(facts: object, globs: readonly string[]) {
+  const matches = (name: string, some = globs): boolean => some.some((glob) => matchesGlob(glob, name))
+  const ofAnsible = globs.filter((glob) => !Object.keys(facts).some((name) => matchesGlob(glob, name)))
+  const named = Object.entries(ansibleFacts(facts))
+    .filter(([name]) => matches(name, ofAnsible) || matches(`ansible_${name}`, ofAnsible))
+    .map(([name, value]) => [`ansible_${name}`, value])
+  if (named.length > 0) return { facts, ansible_facts: Object.fromEntries(named) }
+  return { facts: Object.fromEntries(Object.entries(facts).filter(([name]) => matches(name))) }
+}
 
 /** The module `setup`, with the fact groups of a run's roles. */
 export function createSetup(ofRoles: ReadonlyMap<string, RoleFacts>) {
@@ -59,8 +71,7 @@ export function createSetup(ofRoles: ReadonlyMap<string, RoleFacts>) {
     result: ({ gather_subset, filter }, facts) => {
       const wanted = groupsOf(gather_subset, known)
       if (filter.length === 0) return { facts, gather_subset: wanted }
-      const named = Object.entries(facts).filter(([name]) => filter.some((glob) => matchesGlob(glob, name)))
-      return { facts: Object.fromEntries(named) }
+      return filtered(facts, filter)
     },
   })
 }

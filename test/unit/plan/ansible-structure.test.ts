@@ -166,3 +166,9 @@ describe('ansible.cfg', () => {
     expect((await play(on('all', 'x'), { dir, hosts: 0 })).messages).toEqual(['a: x'])
   })
 })
+
+it("filters facts by Ansible's names", async () => {
+  const setup = `{ setup: { gather_subset: '!all,!min,hardware', filter: 'ansible_*total_mb' }, register: r }`
+  const that = `['ansible_memtotal_mb > 0', "'ansible_memtotal_mb' in r.ansible_facts", 'r.ansible_facts.ansible_mounts is undefined']`
+  expect((await play(tasks(`${setup}, assert: { that: ${that} }`))).exitCode).toBe(0)
+})

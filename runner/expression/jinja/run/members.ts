@@ -11,11 +11,16 @@ import { defined, isMapping, Members, numberOf, toList, Undefined } from '../val
 export function member(object: unknown, key: unknown, isAttribute: boolean, shown: string): unknown {
   // A member of what is undefined is undefined, too, and named by where it began.
   if (object instanceof Undefined) return object
-  if (object instanceof Members) return object.member(keyOf(key)) ?? new Undefined(shown)
-  const item = () => itemOf(object, key)
-  const method = () => (typeof key === 'string' ? methodOf(object, key) : undefined)
-  const found = isAttribute ? (method() ?? item()) : (item() ?? method())
+  const found = object instanceof Members ? object.member(keyOf(key)) : itemOrMethod(object, key, isAttribute)
   return found === undefined ? new Undefined(shown) : found
+}
+
+/** An item may be null. */
+function itemOrMethod(object: unknown, key: unknown, isAttribute: boolean): unknown {
+  const method = () => (typeof key === 'string' ? methodOf(object, key) : undefined)
+  if (isAttribute) return method() ?? itemOf(object, key)
+  const item = itemOf(object, key)
+  return item === undefined ? method() : item
 }
 
 function itemOf(object: unknown, key: unknown): unknown {

@@ -111,7 +111,8 @@ function makeMacro(
     for (const [index, { name }] of parameters.entries()) {
       const isGiven = index < positional.length || Object.hasOwn(named, name)
       const given = index < positional.length ? positional[index] : named[name]
-      frame.names.set(name, isGiven ? given : (fallbacks[index]?.(frame) ?? new Undefined(name, true)))
+      const fallback = fallbacks[index]
+      frame.names.set(name, isGiven ? given : fallback ? fallback(frame) : new Undefined(name, true))
     }
     // What a macro prints is text, whatever it is made of.
     const pieces: unknown[] = []
