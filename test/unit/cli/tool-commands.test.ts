@@ -90,7 +90,7 @@ describe('tsplay completion', () => {
       'site.yaml': '- { hosts: web, tasks: [{ ping: , tags: [fast, slow] }] }\n',
     })
   it.each([
-    [['comp'], ['completion']],
+    [['comp'], ['compat', 'completion']],
     [['site'], ['site.yaml']],
     [['--become-m'], ['--become-method']],
     [
