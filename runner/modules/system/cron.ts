@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { linesOfAnswer, planEdit } from '../files/edit/edit.js'
+import { applyTextFile } from '../files/edit/text-file.js'
 import { applyFile } from '../files/lib/apply.js'
 import type { FileChanges } from '../files/lib/plan.js'
 import { type FileAnswer, probeFile } from '../files/lib/probe.js'
@@ -30,9 +31,12 @@ const args = z
       .optional()
       .describe('Owner of the crontab. With `cron_file`, the user that runs the job (default root).'),
     cron_file: name
-      .refine((v) => /^(\/etc\/cron\.d\/)?[A-Za-z0-9_-]+$/.test(v), 'must be a name in /etc/cron.d: no dots')
+      .refine((v) => /^(\/etc\/cron\.d\/)?[^./][^/]*$/.test(v), 'must be a name in /etc/cron.d')
       .optional()
-      .describe('File in /etc/cron.d to use instead of the crontab of a user.'),
+      .describe(
+        'File in /etc/cron.d to use instead of the crontab of a user. It is removed with its last entry. The cron of ' +
+          'Debian reads only names of letters, digits, `_` and `-`.',
+      ),
     backup: bool
       .default(false)
       .describe('Keep a copy of the previous crontab: next to `cron_file`, or in /tmp.'),
@@ -99,7 +103,9 @@ type State =
   | { readonly kind: 'file'; readonly answer: FileAnswer }
   | { readonly kind: 'table'; readonly lines: readonly string[] }
   | { readonly kind: 'none' }
-type Changes = { readonly file: FileChanges } | { readonly before: string; readonly table: string }
+type Changes =
+  | { readonly file: FileChanges; readonly isEmpty: boolean }
+  | { readonly before: string; readonly table: string }
 
 const fileOf = ({ cron_file = '' }: Args) =>
   cron_file.startsWith('/') ? cron_file : `/etc/cron.d/${cron_file}`
@@ -141,7 +147,8 @@ export const cron = editsSharedFile({
       const before = linesOfAnswer(state.answer)
       const after = editCrontab({ ...args, runner: args.user ?? 'root' }, before.lines)
       const change = planEdit({ backup: args.backup }, state.answer, before, after)
-      return change && { ...change, data: { file: change.data } }
+      const isEmpty = after.every((line) => line.trim() === '')
+      return change && { ...change, data: { file: change.data, isEmpty } }
     }
     const body = (all: readonly string[]) => all.map((line) => `${line}\n`).join('')
     const [before, after] = [body(state.lines), body(editCrontab({ ...args, runner: '' }, state.lines))]
@@ -153,7 +160,12 @@ export const cron = editsSharedFile({
     }
   },
   async apply(host, args, { data, requires }) {
-    if ('file' in data) return applyFile(host, data.file)
+    if ('file' in data) {
+      // Writing it first keeps the backup, and notices changes by others.
+      const fields = await applyFile(host, data.file)
+      if (data.isEmpty) await applyTextFile(host, { remove: fileOf(args) })
+      return fields
+    }
     if (requires?.length)
       throw new ModuleFailure('crontab is not installed on this host', {}, 'install the package cron')
     const { user = '', backup } = args

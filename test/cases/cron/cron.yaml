@@ -26,3 +26,10 @@
   cleanup: rm /etc/cron.d/case-marker
   args: { name: a, cron_file: case-marker, state: absent }
   expect: { after: "#Ansible: b\n@yearly root true\n" }
+- name: a file of cron.d goes with its last job
+  needs: systemd
+  setup: "printf '#Ansible: a\\n@yearly root true\\n \\n' >/etc/cron.d/case.last"
+  cleanup: rm -f /etc/cron.d/case.last
+  args: { name: a, cron_file: case.last, state: absent }
+  expect: { runs: [1, 3] }
+  verify: test ! -e /etc/cron.d/case.last
