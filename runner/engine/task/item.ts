@@ -133,7 +133,7 @@ function moduleAttempt(
       summary,
       differences,
       result: isJinja(context.task.span.file)
-        ? asAnsibleReturns(module, fields, effective.diff ? differences : undefined)
+        ? asAnsibleReturns(module, fields, differences, effective.diff)
         : fields,
       applied: isApplied,
       wrote: isApplied ? namesWrittenBy(module, planned) : undefined,

@@ -3,18 +3,18 @@ import type { AnyModule, ResultFields } from './module.js'
 
 /**
  * A result as Ansible's tasks expect it: a mode with special bits has a leading zero, and in diff mode there is `diff`.
- * @param differences undefined outside of diff mode
  */
 export function asAnsibleReturns(
   module: Pick<AnyModule, 'ansibleDiff' | 'ansibleFields'>,
   own: ResultFields,
-  differences: readonly Difference[] | undefined,
+  differences: readonly Difference[],
+  isDiffMode: boolean,
 ): ResultFields {
-  const fields = module.ansibleFields ? { ...own, ...module.ansibleFields(own) } : own
+  const fields = module.ansibleFields ? { ...own, ...module.ansibleFields(own, differences) } : own
   const { mode } = fields
   const result =
     typeof mode === 'string' && /^[1-7][0-7]{3}$/.test(mode) ? { ...fields, mode: `0${mode}` } : fields
-  if (!differences) return result
+  if (!isDiffMode) return result
   if (module.ansibleDiff) return { ...result, diff: module.ansibleDiff(differences, fields) }
   const diff = differences.map(withHeaders)
   return diff.length === 0 ? result : { diff, ...result }

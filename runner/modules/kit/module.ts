@@ -164,8 +164,8 @@ export interface Module<A = unknown, S = unknown, C = unknown> {
   apply(host: ApplyHost, args: A, change: Change<C>): Promise<ResultFields>
   /** The result's fields when nothing is applied. */
   result?(args: A, state: S): ResultFields
-  /** Fields of a result that have another meaning in Ansible's tasks. */
-  ansibleFields?(fields: ResultFields): ResultFields
+  /** Fields of a result that only Ansible's tasks have, or that have another meaning there. */
+  ansibleFields?(fields: ResultFields, differences: readonly Difference[]): ResultFields
   /** The field `diff` that Ansible's tasks register in diff mode, if it is not a list of texts before and after. */
   ansibleDiff?(differences: readonly Difference[], fields: ResultFields): unknown
 }

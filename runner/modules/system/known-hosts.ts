@@ -24,7 +24,9 @@ const args = z
       .describe('Path of the known_hosts file. Its directory must exist.'),
     hash_host: bool
       .optional()
-      .describe('Hash the host name. Default: existing entries keep their form, new ones are not hashed.'),
+      .describe(
+        'Hash the host name. Default: existing entries keep their form, new ones are not hashed; in playbooks with Jinja, false.',
+      ),
     state: z.enum(['present', 'absent']).default('present'),
   })
   .superRefine(({ state, key, name }, context) => {
@@ -53,7 +55,8 @@ export const knownHosts = editsSharedFile({
   args,
   aliases: { host: 'name' },
   canPrefetch: true,
-  ansibleDiff: singleDiff,
+  ansibleDefaults: { hash_host: false },
+  ansibleFields: (fields, differences) => ({ diff: singleDiff(differences, fields) }),
   probe: (host, args: Args) => probeFile(host, { path: args.path, follow: true, contentLimit: 1024 * 1024 }),
   diff(args, answer) {
     if (answer.file.kind === 'absent' && args.state === 'absent') return undefined
