@@ -33,7 +33,7 @@ for path; do
   fs_expand "$path"
   path=$fs_path
   [ "$path" = / ] || path=\${path%/}
-  fs_find "$path" && [ -d "$path" ] || { printf '%s\\n' "${notThere}$at" >&2; continue; }
+  if ! fs_find "$path" || [ ! -d "$path" ]; then printf '%s\\n' "${notThere}$at" >&2; continue; fi
   set -- "$path/" -mindepth 1 -maxdepth "$depth"
   # shellcheck disable=SC2086 # words without wildcards
   if [ -n "$names" ]; then set -- "$@" '(' $names ')'; fi
