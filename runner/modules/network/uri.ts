@@ -19,11 +19,21 @@ import { configOf } from './uri/request.js'
 // What is secret stands in curl's configuration, on its standard input: no list of processes shows it.
 const body = `${webProxy}command -v curl >/dev/null 2>&1 || { echo 'curl is not installed on this host' >&2; exit 1; }
 web_proxy
-# The content of a file of the controller is the standard input of this script.
-exec 3<&0
-printf '%s' "$config" | curl -sS -K - -w '\\n%{http_code}\\t%{content_type}\\t%{url_effective}\\t%{num_redirects}\\t%{redirect_url}\\t%{size_header}\\t%{time_total}'`
-const readScript = shellScript('uri-read', 'probe', ['config', 'use_proxy'], body)
-const sendScript = shellScript('uri-send', 'apply', ['config', 'use_proxy'], body)
+send() {
+  printf '%s' "$config" | curl -sS -K - -w '\\n%{http_code}\\t%{content_type}\\t%{url_effective}\\t%{num_redirects}\\t%{redirect_url}\\t%{size_header}\\t%{time_total}'
+}
+case $src in
+  '') send ;;
+  # A file of the controller comes as the standard input, which curl can only open by name if it is a pipe.
+  -) cat | send 3<&0 ;;
+  *)
+    # curl would send an empty body instead.
+    if [ ! -f "$src" ] || [ ! -r "$src" ]; then printf '%s\\n' "cannot read $src" >&2; exit 1; fi
+    send
+    ;;
+esac`
+const readScript = shellScript('uri-read', 'probe', ['config', 'use_proxy', 'src'], body)
+const sendScript = shellScript('uri-send', 'apply', ['config', 'use_proxy', 'src'], body)
 
 /** Asks a web server. */
 export const uri = defineModule({
@@ -98,4 +108,8 @@ async function planBody(
 
 const useOf = ({ timeout, sent }: Args) => ({ timeoutMs: (timeout + 10) * 1000, stdin: sent })
 
-const valuesOf = (args: Args) => ({ config: configOf(args), use_proxy: args.use_proxy ? 'yes' : 'no' })
+const valuesOf = (args: Args) => ({
+  config: configOf(args),
+  use_proxy: args.use_proxy ? 'yes' : 'no',
+  src: args.sent ? '-' : (args.src ?? ''),
+})

@@ -14,7 +14,7 @@ async function run(files: Readonly<Record<string, string>>, ...tasks: readonly s
 test.each([
   ['lstrip_blocks: true', 'a\n  {% if true %}\nb\n  {% endif %}\n', 'a\nb\n'],
   ['trim_blocks: false', '{% if true %}\nb{% endif %}\n', '\nb\n'],
-  ['variable_start_string: "<%", variable_end_string: "%>"', '<% word %> {{ .Go }}\n', '2 {{ .Go }}\n'],
+  ['variable_start_string: "[[", variable_end_string: "]]"', '[[ word ]] {{ .Go }} <%\n', '2 {{ .Go }} <%\n'],
   ["newline_sequence: '\\r\\n'", 'a\n{{ "b\\nc" }}\n', 'a\r\nb\nc\r\n'],
   ['force: true', '{% if word %}\r\na\r\n{% endif %}\r\n', 'a\n'],
 ])('template with %s, whatever its file is called', async (options, template, expected) => {

@@ -142,6 +142,16 @@ test.each([false, true])('src is sent as the body, with remote_src %s', async (r
   expect(seen.at(-1)).toBe('PUT /json   a\0b\n')
 })
 
+test('a src that the host lacks is not sent as an empty body', async () => {
+  const request = {
+    url: `${base}/json`,
+    method: 'PUT',
+    src: join(temporaryFolder(), 'none'),
+    remote_src: true,
+  }
+  await expect(ask(request)).rejects.toThrow('cannot read')
+})
+
 test('authorized_key takes keys from a URL, and nothing else that it answers', async () => {
   const path = join(temporaryFolder(), 'keys')
   const authorize = (url: string) =>
