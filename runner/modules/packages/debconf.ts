@@ -24,9 +24,9 @@ const args = z
     question: word.optional().describe('Question to answer, such as `postfix/mailname`.'),
     vtype: z.enum(types).optional().describe('Type of the answer.'),
     value: z
-      .union([secretLine, z.boolean().transform(String), z.array(name).transform((v) => v.join(', '))])
+      .union([secretLine, z.boolean().transform(String), z.array(name)])
       .optional()
-      .describe('The answer.'),
+      .describe('The answer. The order of a list does not count.'),
     unseen: bool.default(false).describe('Do not mark the question as seen.'),
   })
   .superRefine((value, context) => {
@@ -93,10 +93,13 @@ export const debconf = defineModule({
     })
     return { answers: new Map(answers), password: /^password (\w+)/m.exec(printed)?.[1] }
   },
-  diff({ question, vtype, value = '' }, { answers, password }): Change<undefined> | undefined {
+  diff({ question, vtype, value: given = '' }, { answers, password }): Change<undefined> | undefined {
     if (question === undefined) return undefined
+    const value = joined(given)
     const isSecret = vtype === 'password' || typeof value !== 'string'
     const now = answers.get(question)
+    if (Array.isArray(given) && now?.split(', ').sort().join(', ') === given.toSorted().join(', '))
+      return undefined
     if (vtype === 'password' ? password === sha256(reveal(value)) : now === normal(vtype, reveal(value)))
       return undefined
     const shown = isSecret ? '' : value
@@ -107,12 +110,14 @@ export const debconf = defineModule({
     }
   },
   async apply(host, { name, question, vtype, value = '', unseen }) {
-    const stdin = `${name} ${question} ${vtype} ${normal(vtype, reveal(value))}\n`
+    const stdin = `${name} ${question} ${vtype} ${normal(vtype, reveal(joined(value)))}\n`
     await mustRun(host, applyScript({ unseen: unseen ? 'yes' : 'no' }, { stdin }), `answer ${question}`)
     return {}
   },
   result: (_args, { answers }) => ({ current: Object.fromEntries(answers) }),
 })
+
+const joined = (value: NonNullable<Args['value']>) => (Array.isArray(value) ? value.join(', ') : value)
 
 const sha256 = (value: string) => createHash('sha256').update(value).digest('hex')
 

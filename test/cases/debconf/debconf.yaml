@@ -15,6 +15,12 @@
   cleanup: echo PURGE | debconf-communicate casepkg
   args: { name: casepkg, question: casepkg/start, vtype: boolean, value: true }
   expect: {}
+- name: the choices of a list in another order
+  needs: systemd
+  setup: echo 'casepkg casepkg/maps multiselect b, c, a' | debconf-set-selections
+  cleanup: echo PURGE | debconf-communicate casepkg
+  args: { name: casepkg, question: casepkg/maps, vtype: multiselect, value: [c, a, b] }
+  expect: { change: none }
 - name: only the answers that are there
   needs: systemd
   args: { name: tzdata }
