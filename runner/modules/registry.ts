@@ -13,6 +13,8 @@ import { postgresqlExt } from './databases/postgresql-ext.js'
 import { postgresqlPrivs } from './databases/postgresql-privs.js'
 import { postgresqlQuery } from './databases/postgresql-query.js'
 import { postgresqlUser } from './databases/postgresql-user.js'
+import { filesystem } from './disks/filesystem.js'
+import { parted } from './disks/parted.js'
 import { getent } from './facts/getent.js'
 import { packageFacts } from './facts/package-facts.js'
 import { serviceFacts } from './facts/service-facts.js'
@@ -142,6 +144,8 @@ export const modules: Readonly<Record<string, AnyModule>> = {
   service,
   nftables,
   swap,
+  filesystem,
+  parted,
   apt_repository: aptRepository,
   deb822_repository: deb822Repository,
   yum_repository: yumRepository,

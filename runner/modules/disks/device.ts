@@ -1,0 +1,68 @@
+import { findPath } from '../files/lib/fragments.js'
+import type { Resource } from '../kit/module.js'
+import { path } from '../kit/schema.js'
+
+export const devicePath = path.refine((v) => /^\/[^\n\r]*$/.test(v), 'must be an absolute path')
+
+/**
+ * For scripts with `$device`. `signature` prints what blkid recognises on it, as `TYPE=`, `PTTYPE=` and `UUID=` lines. A device that
+ * cannot be read is an error, never empty.
+ */
+export const deviceFunctions = `LC_ALL=C
+PATH=$PATH:/usr/sbin:/sbin
+export LC_ALL PATH
+fail() { printf '%s\\n' "$1" >&2; exit 1; }
+signature() {
+  # The blkid of busybox ignores options, and knows no partition tables.
+  case $(blkid -V 2>&1) in *util-linux*) ;; *) fail 'the blkid of util-linux is not installed on this host' ;; esac
+  # blkid has the same exit code for an empty device and for one that it cannot open.
+  said=$(dd if="$device" of=/dev/null bs=512 count=1 2>&1) || fail "$said"
+  blkid -p -o export -s TYPE -s PTTYPE -s UUID "$device"
+  case $? in
+    0 | 2) ;;
+    8) echo 'TYPE=ambiguous' ;;
+    *) fail "blkid cannot read $device" ;;
+  esac
+}
+`
+
+/** For probes: `check_device PROGRAM…` prints what is missing, and ends the script. */
+export const checkDevice = `${findPath}check_device() {
+  if ! fs_find "$device" || [ ! -e "$device" ]; then echo 'missing device'; exit 0; fi
+  [ -b "$device" ] || [ -f "$device" ] || fail "$device is neither a block device nor a file"
+  [ -r "$device" ] || fail "permission denied: $device"
+  for program; do
+    command -v "$program" >/dev/null 2>&1 || { echo "missing $program"; exit 0; }
+  done
+}
+`
+
+/** For a script that destroys data: it ends unless `$expected` is still the signature of the device. */
+export const checkUnchanged = `now=$(signature) || exit 1
+[ "$now" = "$expected" ] || fail "$device has changed since it was read"
+`
+
+/** What blkid recognises on a device. */
+export interface Signature {
+  /** The lines as printed. */
+  readonly text: string
+  readonly type: string | undefined
+  readonly table: string | undefined
+  readonly uuid: string | undefined
+}
+
+export function readSignature(printed: string): Signature {
+  const text = printed.replace(/\n+$/, '')
+  const field = (key: string) => new RegExp(`^${key}=(.+)`, 'm').exec(text)?.[1]
+  return { text, type: field('TYPE'), table: field('PTTYPE'), uuid: field('UUID') }
+}
+
+/** What `check_device` found to be missing. */
+export function readMissing(printed: string, device: string): Resource | undefined {
+  const [, what] = /^missing (\S+)$/.exec(printed) ?? []
+  if (what === 'device') return `${device.startsWith('/dev/') ? 'device' : 'file'}:${device}`
+  return what && `command:${what}`
+}
+
+export const isDeviceMissing = (missing: Resource | undefined): boolean =>
+  missing !== undefined && !missing.startsWith('command:')

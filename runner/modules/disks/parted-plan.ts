@@ -1,0 +1,127 @@
+import { type Change, ModuleFailure, type Resource } from '../kit/module.js'
+import type { Signature } from './device.js'
+import { type PartedArgs as Args, splitPosition } from './parted-args.js'
+import type { Partition, PartitionTable } from './partition-table.js'
+
+export interface DiskState {
+  /** In the unit of the task. */
+  readonly shown: PartitionTable
+  readonly bytes: PartitionTable
+  readonly signature: Signature
+}
+
+/** The commands of parted that create, resize or remove the partition. Its name and flags are compared after them. */
+export interface Layout {
+  readonly words: readonly string[]
+  /** parted asks before it shrinks a partition. */
+  readonly shrinks?: true
+}
+
+const lossHint = 'force: true allows it, and data is lost'
+
+export const partitionOf = (args: Args, { partitions }: PartitionTable): Partition | undefined =>
+  partitions.find(({ num }) => num === args.number)
+
+/** @throws ModuleFailure if data would be lost without `force` */
+export function planLayout(args: Args, state: DiskState): Change<Layout> | undefined {
+  const { device, number, label } = args
+  const { table } = state.bytes.disk
+  const partition = partitionOf(args, state.bytes)
+  if (args.state === 'info') return undefined
+  if (args.state === 'absent') {
+    // parted shows a file system on the whole device as a partition.
+    if (!partition || (table === 'loop' && label !== 'loop')) return undefined
+    return { summary: [`remove partition ${number} of ${device}`], data: { words: ['rm', `${number}`] } }
+  }
+  if (table === label && partition) return args.resize ? planResize(args, state.bytes, partition) : undefined
+  // A volume on the whole device may have left an earlier table in place.
+  const held = table === label ? state.signature.type : contentOf(state)
+  if (held !== undefined && !args.force) {
+    const keep = state.signature.type === undefined ? `label: ${table} keeps the table; ` : ''
+    throw new ModuleFailure(
+      `${device} holds ${held}, which partitioning it as ${label} would destroy`,
+      {},
+      keep + lossHint,
+    )
+  }
+  return planCreation(args, table === label ? state.bytes.partitions : undefined)
+}
+
+function contentOf({ signature, bytes: { disk, partitions } }: DiskState): string | undefined {
+  if (signature.type !== undefined) return signature.type
+  if (partitions.length > 0) return `a ${disk.table} table with partitions`
+  return disk.table === 'unknown' && signature.table
+    ? `a ${signature.table} table that parted cannot read`
+    : undefined
+}
+
+/** @param existing undefined if the table is new */
+export function planCreation(args: Args, existing: readonly Partition[] | undefined): Change<Layout> {
+  const { device, number = 1, label, part_type: type, fs_type: fs, part_start: start, part_end: end } = args
+  const resource = (num: number): Resource => `partition:${num} of ${device}`
+  const separator = device.startsWith('/dev/disk/') ? '-part' : /\d$/.test(device) ? 'p' : ''
+  return {
+    summary: [
+      ...(existing ? [] : [`create a ${label} table on ${device}`]),
+      `create partition ${number} of ${device} from ${start} to ${end}`,
+    ],
+    requires: numbersBefore(args)
+      .filter((num) => !existing?.some((one) => one.num === num))
+      .map(resource),
+    provides: [resource(number), `device:${device}${separator}${number}`],
+    data: {
+      words: [...(existing ? [] : ['mklabel', label]), 'mkpart', type, ...(fs ? [fs] : []), start, end],
+    },
+  }
+}
+
+/** parted gives a new partition the first free number, so these must be taken. */
+function numbersBefore({ number = 1, label, part_type: type }: Args): number[] {
+  if (label !== 'gpt' && label !== 'msdos') return []
+  const first = label === 'msdos' && type === 'logical' ? 5 : 1
+  const last = label === 'msdos' && type !== 'logical' ? 4 : 128
+  if (number < first || number > last)
+    throw new ModuleFailure(`a ${type} partition of a ${label} table has a number from ${first} to ${last}`)
+  return Array.from({ length: number - first }, (_, at) => first + at)
+}
+
+function planResize(args: Args, { disk }: PartitionTable, partition: Partition): Change<Layout> | undefined {
+  const { device, number, part_end: end } = args
+  const { count, unit } = splitPosition(end, args.unit)!
+  const size = disk.size as number
+  const scale = unit === '%' ? size / 100 : unit === 's' ? disk.logical_block : bytesOf(unit)
+  const growth = (count < 0 ? size : 0) + count * scale - (partition.end as number)
+  // parted takes other units as approximate: it aligns the end, and leaves room for the copy of a GPT.
+  const isExact = /^(s|B|.iB)$/.test(unit)
+  const slack = isExact ? disk.logical_block : 2 * 1024 ** 2
+  if (growth <= slack && -growth <= Math.max(slack, isExact ? 0 : scale / 2)) return undefined
+  if (growth < 0 && !args.force)
+    throw new ModuleFailure(`part_end: ${end} would shrink partition ${number} of ${device}`, {}, lossHint)
+  return {
+    summary: [`${growth < 0 ? 'shrink' : 'grow'} partition ${number} of ${device} to ${end}`],
+    data: { words: ['resizepart', `${number}`, end], ...(growth < 0 && { shrinks: true }) },
+  }
+}
+
+function bytesOf(unit: string): number {
+  if (unit === 'compact') return 1e6
+  return (unit.includes('i') ? 1024 : 1000) ** 'BKMGT'.indexOf(unit[0]!)
+}
+
+/** The commands that give a partition its name and flags. */
+export function attributeCommands(args: Args, partition: Partition | undefined): string[][] {
+  if (args.state !== 'present') return []
+  const number = `${args.number}`
+  const now = partition?.flags ?? []
+  const wanted = new Set(args.flags)
+  // In a GPT the two are the same flag.
+  if (wanted.has('esp')) wanted.add('boot')
+  if (wanted.has('boot') && args.label === 'gpt') wanted.add('esp')
+  const off = wanted.size === 0 ? [] : now.filter((flag) => !wanted.has(flag))
+  return [
+    ...(args.name === undefined || args.name === partition?.name ? [] : [['name', number, `"${args.name}"`]]),
+    // First off: flags that are types of a partition would reset each other.
+    ...off.map((flag) => ['set', number, flag, 'off']),
+    ...[...wanted].filter((flag) => !now.includes(flag)).map((flag) => ['set', number, flag, 'on']),
+  ]
+}
