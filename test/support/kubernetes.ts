@@ -14,12 +14,12 @@ export function useApiServer() {
     skip(!hasKubernetes, 'no kube-apiserver: run scripts/setup-kubernetes.sh, which needs micromamba'),
   )
   afterAll(() => server?.stop())
-  const run = (module: string, args: object, { apply = true, shell = 'dash' } = {}) =>
+  const run = (module: string, args: object, { apply = true, shell = 'dash', env = {} } = {}) =>
     runModule(
       findModule(module)!,
       module === 'k8s_manifest' ? { kubectl: 'kubectl', ...args } : args,
       {
-        host: localHost(shell === 'busybox' ? [shell, 'ash'] : [shell], server.env),
+        host: localHost(shell === 'busybox' ? [shell, 'ash'] : [shell], { ...server.env, ...env }),
         controller: localController(server.home),
       },
       apply,

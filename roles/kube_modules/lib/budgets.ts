@@ -1,19 +1,5 @@
 import type { KubeObject } from './manifest.js'
-
-interface Selector {
-  readonly matchLabels?: Readonly<Record<string, string>>
-  readonly matchExpressions?: readonly {
-    readonly key: string
-    readonly operator: string
-    readonly values?: readonly string[]
-  }[]
-}
-
-type Labels = Readonly<Record<string, string>>
-
-interface Pod extends KubeObject {
-  readonly metadata: KubeObject['metadata'] & { readonly labels?: Labels }
-}
+import { type Labels, type Selector, selects } from './selectors.js'
 
 interface Budget extends KubeObject {
   readonly spec?: { readonly selector?: Selector }
@@ -39,14 +25,22 @@ export function heldPods(said: string, pods: string, budgets: string): HeldPod[]
     ),
   )
   const all = itemsOf<Budget>(budgets)
-  return itemsOf<Pod>(pods).flatMap(({ metadata: { name, namespace, labels = {} } }) => {
-    const pod = `${namespace}/${name}`
-    if (!refused.has(pod)) return []
-    const mine = all.filter(
-      ({ metadata, spec }) => metadata.namespace === namespace && selects(spec?.selector, labels),
-    )
-    return [{ pod, budgets: mine.map(({ metadata }) => metadata.name) }]
+  return itemsOf<KubeObject>(pods).flatMap((object) => {
+    const pod = `${object.metadata.namespace}/${object.metadata.name}`
+    return refused.has(pod) ? [{ pod, budgets: budgetsOf(object, all) }] : []
   })
+}
+
+/** The names of the budgets that cover a pod. */
+export function budgetsOf(
+  { metadata: { namespace, labels = {} } }: KubeObject,
+  all: readonly Budget[],
+): string[] {
+  return all
+    .filter(
+      ({ metadata, spec }) => metadata.namespace === namespace && selects(spec?.selector, labels as Labels),
+    )
+    .map(({ metadata }) => metadata.name)
 }
 
 /** One line for each pod. */
@@ -56,22 +50,6 @@ export function heldText(held: readonly HeldPod[]): string {
     return `the PodDisruptionBudget${named} of pod ${pod} does not allow its eviction`
   })
   return lines.join('\n')
-}
-
-/** Labels against a selector of Kubernetes. An empty one selects all, none selects nothing. */
-export function selects(selector: Selector | undefined, labels: Labels): boolean {
-  if (selector === undefined) return false
-  const { matchLabels = {}, matchExpressions = [] } = selector
-  return (
-    Object.entries(matchLabels).every(([key, value]) => labels[key] === value) &&
-    matchExpressions.every(({ key, operator, values = [] }) => {
-      const value = Object.hasOwn(labels, key) ? labels[key] : undefined
-      if (operator === 'Exists') return value !== undefined
-      if (operator === 'DoesNotExist') return value === undefined
-      const isOne = value !== undefined && values.includes(value)
-      return operator === 'In' ? isOne : operator === 'NotIn' && !isOne
-    })
-  )
 }
 
 /** Nothing, where the cluster gave no list: what the drain said is told all the same. */

@@ -1,5 +1,6 @@
 import { ModuleFailure, type ProbeHost } from 'tsplay'
 import { type Completed, joinWords, outputFields, outputText, readJson, shellScript } from 'tsplay/kit'
+import { type Access, accessVars, hostKubectlFunction, noAccess } from './access.js'
 import { retryFunction } from './args.js'
 import { isInvalid, isSameObject, type KubeObject, resourceWord, withoutSecretData } from './manifest.js'
 
@@ -8,6 +9,8 @@ export interface Client {
   readonly host: ProbeHost
   /** The command, as a line of sh. */
   readonly kubectl: string
+  /** For the command `host_kubectl`. */
+  readonly access?: Access
   /** Time limit of one request, in seconds. */
   readonly timeout: number
 }
@@ -16,8 +19,8 @@ export interface Client {
 const script = shellScript(
   'run-kubectl',
   'apply',
-  ['kubectl', 'words'],
-  `${retryFunction}input=$(cat) || exit 1
+  [...accessVars, 'kubectl', 'words'],
+  `${hostKubectlFunction}${retryFunction}input=$(cat) || exit 1
 # shellcheck disable=SC2317 # retry calls it
 send() {
   printf '%s\\n' "$input" 2>/dev/null | eval "$kubectl $words"
@@ -30,9 +33,9 @@ exit "$status"`,
 
 /** Runs kubectl with objects on its standard input. Any exit code is returned. */
 export function runKubectl(
-  { host, kubectl, timeout }: Client,
+  { host, kubectl, access = noAccess, timeout }: Client,
   words: readonly string[],
-  objects: readonly KubeObject[] = [],
+  objects: readonly object[] = [],
 ): Promise<Completed> {
   const readOnly = words[0] === 'get' || words.includes('--dry-run=server')
   const limit = readOnly ? [`--request-timeout=${Math.ceil(timeout)}s`] : []
@@ -40,7 +43,7 @@ export function runKubectl(
   const stdin = objects.map((object) => JSON.stringify(object)).join('\n')
   const use = { stdin, timeoutMs: (timeout * (objects.length + 1) + 60) * 1000 }
   return host.run({
-    ...script({ kubectl, words: joinWords([...words, ...limit]) }, use),
+    ...script({ ...access, kubectl, words: joinWords([...words, ...limit]) }, use),
     repeatable: readOnly,
   })
 }

@@ -1,51 +1,82 @@
-import type { ProbeHost } from 'tsplay'
-import { bool, expandPath, joinExpandedWords, joinWords, name, path } from 'tsplay/kit'
+import { type ProbeHost, z } from 'tsplay'
+import {
+  bool,
+  joinExpandedWords,
+  joinWords,
+  name,
+  nameList,
+  path,
+  secretLine,
+  withoutEffect,
+  withoutNul,
+} from 'tsplay/kit'
+import type { Access } from './access.js'
 import type { Client } from './client.js'
 
-/** How modules of Ansible's collection for Kubernetes reach the cluster. */
+/** How kubectl and helm reach the cluster. Each argument defaults to its `K8S_AUTH_` variable on the host. */
 export const connectionArgs = {
-  kubeconfig: path
+  kubeconfig: z
+    .union([path, withoutNul(z.record(z.string(), z.unknown()))])
     .optional()
     .describe(
-      'kubeconfig file on the host. Default: the file that `kubectl` uses, or on a k3s server the one of k3s.',
+      'kubeconfig file on the host, or its content as a mapping. Default: `K8S_AUTH_KUBECONFIG`, the file that `kubectl` uses, ' +
+        'or on a k3s server the one of k3s.',
     ),
   context: name
     .refine((v) => !v.startsWith('-'), 'is not the name of a context')
     .optional()
     .describe('Context in the kubeconfig file.'),
-  validate_certs: bool.default(true).describe('Verify the TLS certificate of the API server.'),
+  host: name
+    .refine((v) => /^[\w[]\S*$/.test(v), 'must be a URL')
+    .optional()
+    .describe('URL of the API server. With credentials, no kubeconfig file is read.'),
+  api_key: secretLine.optional().describe('Bearer token for the API server.'),
+  ca_cert: path.optional().describe('File on the host with the certificate authority of the API server.'),
+  validate_certs: bool.optional().describe('Verify the TLS certificate of the API server. Default: `true`.'),
 }
 
-export interface Connection {
-  readonly kubeconfig?: string | undefined
-  readonly context?: string | undefined
-  readonly validate_certs: boolean
+export const connectionAliases = { verify_ssl: 'validate_certs', ssl_ca_cert: 'ca_cert' }
+
+/** The same for the modules that run kubectl. */
+export const kubectlArgs = {
+  ...connectionArgs,
+  client_cert: path.optional().describe('File on the host with a client certificate.'),
+  client_key: path.optional().describe('File on the host with the key of `client_cert`.'),
+  impersonate_user: name.optional().describe('User to act as.'),
+  impersonate_groups: nameList.optional().describe('Groups to act as.'),
+  ...withoutEffect('persist_config'),
 }
 
-const own = `if command -v kubectl >/dev/null 2>&1; then exec kubectl "$@"; else exec /usr/local/bin/k3s kubectl "$@"; fi`
+export const kubectlAliases = { ...connectionAliases, cert_file: 'client_cert', key_file: 'client_key' }
+
+/** Aliases of the modules that name a kind. */
+export const kindAliases = { ...kubectlAliases, api: 'api_version', version: 'api_version' }
+
+type Connection = z.output<z.ZodObject<typeof kubectlArgs>>
+
+const expanded = (file: string | undefined): string => (file === undefined ? '' : joinExpandedWords([file]))
+
+export function accessOf(args: Connection): Access {
+  const { kubeconfig, validate_certs: verify } = args
+  return {
+    kubeconfigs: typeof kubeconfig === 'string' ? joinExpandedWords(kubeconfig.split(':')) : '',
+    config: typeof kubeconfig === 'object' ? JSON.stringify(kubeconfig) : '',
+    context: args.context ?? '',
+    server: args.host ?? '',
+    token: args.api_key ?? '',
+    authority: expanded(args.ca_cert),
+    certificate: expanded(args.client_cert),
+    key: expanded(args.client_key),
+    verify: verify === undefined ? '' : `${verify}`,
+  }
+}
 
 /** The kubectl of the host, or the one in k3s. */
-export function clientOf(host: ProbeHost, { kubeconfig, context, validate_certs }: Connection): Client {
-  const command = joinWords([
-    ...['sh', '-c', own, 'kubectl'],
-    ...(context === undefined ? [] : ['--context', context]),
-    ...(validate_certs ? [] : ['--insecure-skip-tls-verify']),
+export function clientOf(host: ProbeHost, args: Connection): Client {
+  const kubectl = joinWords([
+    'host_kubectl',
+    ...(args.impersonate_user === undefined ? [] : [`--as=${args.impersonate_user}`]),
+    ...(args.impersonate_groups ?? []).map((group) => `--as-group=${group}`),
   ])
-  const file = kubeconfig === undefined ? '' : ` --kubeconfig ${joinExpandedWords([kubeconfig])}`
-  return { host, kubectl: command + file, timeout: 60 }
+  return { host, kubectl, access: accessOf(args), timeout: 60 }
 }
-
-/** helm finds the cluster by the same file; on a server of k3s it has to be told where that is. */
-export const useKubeconfig = `${expandPath}if [ -n "$kubeconfig" ]; then
-  fs_expand "$kubeconfig"
-  KUBECONFIG=$fs_path
-elif [ -z "\${KUBECONFIG-}" ] && [ ! -e "\${HOME-}/.kube/config" ] && [ -r /etc/rancher/k3s/k3s.yaml ]; then
-  KUBECONFIG=/etc/rancher/k3s/k3s.yaml
-fi
-[ -z "\${KUBECONFIG-}" ] || export KUBECONFIG
-fs_expand "$binary"
-binary=$(command -v "$fs_path") || { printf '%s\\n' "$fs_path is not installed on this host" >&2; exit 1; }
-helm() { "$binary" "$@"; }
-`
-
-export const helmBinary = name.default('helm').describe('Name or path of helm on the host.')

@@ -3,19 +3,19 @@ import { fromYaml } from 'tsplay/kit'
 import type { KubeObject } from './manifest.js'
 
 /** For objects that do not set these fields. */
-type Defaults = Readonly<Partial<Record<'apiVersion' | 'kind' | 'name', string | undefined>>>
+export type Defaults = Readonly<
+  Partial<Record<'apiVersion' | 'kind' | 'name' | 'generateName', string | undefined>>
+>
 
 /**
  * Objects of Kubernetes out of what people write: YAML with one or more documents, a mapping, or a list of either.
+ * The name is empty if the API server generates it.
  * @throws ModuleFailure for what is no object
  */
 export function readDefinitions(value: unknown, where: string, defaults: Defaults = {}): KubeObject[] {
   if (value === null || value === undefined) return []
   if (Array.isArray(value)) return value.flatMap((one) => readDefinitions(one, where, defaults))
-  if (typeof value === 'string') {
-    const documents = value.split(/^---(?:[ \t].*)?$/m).filter((part) => part.trim() !== '')
-    return documents.flatMap((part) => readDefinitions(parsed(part, where), where, defaults))
-  }
+  if (typeof value === 'string') return readDefinitions(yamlDocuments(value, where), where, defaults)
   const object = value as Partial<KubeObject>
   if (typeof object !== 'object')
     throw new ModuleFailure(`${where}: ${JSON.stringify(value)} is not a Kubernetes object`)
@@ -23,10 +23,20 @@ export function readDefinitions(value: unknown, where: string, defaults: Default
   if (kind === 'List' || (`${kind}`.endsWith('List') && Array.isArray(object.items)))
     return readDefinitions(object.items, where, { ...defaults, apiVersion, kind: kind!.slice(0, -4) })
   const name = object.metadata?.name ?? defaults.name
+  const generateName = object.metadata?.generateName ?? defaults.generateName
+  if (isWord(apiVersion) && isWord(kind) && !name && isWord(generateName))
+    return [{ ...object, apiVersion, kind, metadata: { ...object.metadata, name: '', generateName } }]
   if (!isWord(apiVersion) || !isWord(kind) || !isWord(name))
     throw new ModuleFailure(`${where}: an object needs apiVersion, kind and metadata.name`)
   return [{ ...object, apiVersion, kind, metadata: { ...object.metadata, name } }]
 }
+
+/** The documents of a text in YAML; null for one that has only comments. */
+export const yamlDocuments = (text: string, where: string): unknown[] =>
+  text
+    .split(/^---(?:[ \t].*)?$/m)
+    .filter((part) => part.trim() !== '')
+    .map((part) => parsed(part, where))
 
 const isWord = (value: unknown): value is string => typeof value === 'string' && /^[^-]/.test(value)
 

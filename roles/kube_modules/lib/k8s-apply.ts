@@ -6,12 +6,14 @@ import type { K8sArgs } from './k8s-args.js'
 import { type KubeObject, labelOf } from './manifest.js'
 import type { ObjectPlan } from './object-plan.js'
 import { isReady, poll } from './readiness.js'
+import { hasLabels } from './selectors.js'
 import { send } from './write.js'
 
 /** The result for one object, with the fields of kubernetes.core. */
 interface ObjectResult {
   readonly changed: boolean
-  readonly method: string
+  readonly method?: string
+  readonly msg?: string
   readonly result: KubeObject | undefined
   readonly warnings?: readonly string[]
   readonly duration?: number
@@ -24,11 +26,21 @@ function methodOf({ strategy: { verb }, live }: ObjectPlan): string {
   return verb === 'patch' ? 'update' : verb
 }
 
-const isSkipped = (args: K8sArgs, { live }: ObjectPlan): boolean => args.state === 'patched' && !live
+/** `label_selectors` test the definition of an object that is written, and the state of one that is deleted. */
+function isFiltered(args: K8sArgs, { object, live }: ObjectPlan): boolean {
+  const tested = args.state === 'absent' ? live : object
+  return tested !== undefined && !hasLabels(tested, args.label_selectors)
+}
+
+/** Whether the task leaves the object alone. */
+export const isSkipped = (args: K8sArgs, plan: ObjectPlan): boolean =>
+  isFiltered(args, plan) || (args.state === 'patched' && !plan.live)
 
 /** The result without writing. */
 export function plannedResult(args: K8sArgs, plan: ObjectPlan): ObjectResult {
   const { changed, predicted, live, object } = plan
+  if (isFiltered(args, plan))
+    return { changed, result: undefined, msg: `${labelOf(object)} is filtered by label_selectors` }
   if (isSkipped(args, plan))
     return {
       changed,
@@ -36,7 +48,8 @@ export function plannedResult(args: K8sArgs, plan: ObjectPlan): ObjectResult {
       result: undefined,
       warnings: [`${labelOf(object)} does not exist, and state: patched does not create it`],
     }
-  return { changed, method: methodOf(plan), result: changed ? (predicted ?? live ?? object) : live }
+  const result = changed ? (predicted ?? live ?? object) : live
+  return { changed, method: methodOf(plan), result, ...(args.wait && { duration: 0 }) }
 }
 
 /** The fields of the task. Entries of `results` also have the fields of their objects. */
@@ -64,12 +77,14 @@ export async function applyPlans(
   const results: ObjectResult[] = plans.map((plan) => ({
     ...plannedResult(args, plan),
     changed: false,
-    result: plan.live,
+    result: isSkipped(args, plan) ? undefined : plan.live,
   }))
   const fields = (): ResultFields => ({
     ...taskFields(args, results),
     changed: results.some((one) => one.changed),
-    stdout_lines: plans.filter((_plan, at) => results[at]!.changed).map(outputLine),
+    stdout_lines: plans.flatMap((plan, at) =>
+      results[at]!.changed ? outputLine(plan, results[at]!.result) : [],
+    ),
   })
   const step = async (at: number, action: Promise<Partial<ObjectResult>>): Promise<void> => {
     try {
@@ -83,12 +98,13 @@ export async function applyPlans(
   for (const [at, plan] of plans.entries()) if (plan.changed) await step(at, write(client, plan))
   for (const [at, plan] of plans.entries())
     if (!results[at]!.error && isPending(args, plan, results[at]!.result))
-      await step(at, wait(client, args, plan))
+      await step(at, wait(client, args, plan, results[at]!.result ?? plan.object))
   return fields()
 }
 
 /** The line that kubectl prints for a change. */
-function outputLine({ object: { apiVersion, kind, metadata }, live, strategy }: ObjectPlan): string {
+function outputLine({ object, live, strategy }: ObjectPlan, { metadata } = object): string {
+  const { apiVersion, kind } = object
   const resource = [kind.toLowerCase(), ...apiVersion.split('/').slice(0, -1)].join('.')
   if (strategy.verb === 'delete') return `${resource} "${metadata.name}" deleted`
   return `${resource}/${metadata.name} ${live ? 'configured' : 'created'}`
@@ -111,14 +127,20 @@ async function write(client: Client, plan: ObjectPlan): Promise<Partial<ObjectRe
   return { changed: true, result: printedObjects(completed)[0], ...(warnings.length > 0 && { warnings }) }
 }
 
-async function wait(client: Client, args: K8sArgs, plan: ObjectPlan): Promise<Partial<ObjectResult>> {
+/** `written` has the name, if the API server generated it. */
+async function wait(
+  client: Client,
+  args: K8sArgs,
+  plan: ObjectPlan,
+  written: KubeObject,
+): Promise<Partial<ObjectResult>> {
   const start = Date.now()
-  const read = async () => (await getObjects(client, [plan.object]))[0]
+  const read = async () => (await getObjects(client, [written]))[0]
   const result = await poll(client.host, args, read, (live) => !isPending(args, plan, live))
   if (!isPending(args, plan, result)) return { result, duration: Math.round((Date.now() - start) / 1000) }
   const goal = args.state === 'absent' ? 'deleted' : 'ready'
   const status = JSON.stringify(hideFields(result, args.hidden_fields)?.status ?? {})
   throw new ModuleFailure(
-    `waited ${args.wait_timeout} s for ${labelOf(plan.object)} to be ${goal}; its status: ${status}`,
+    `waited ${args.wait_timeout} s for ${labelOf(written)} to be ${goal}; its status: ${status}`,
   )
 }

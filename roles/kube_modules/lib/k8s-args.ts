@@ -1,30 +1,45 @@
 import { z } from 'tsplay'
-import { bool, name, path, text, textList, withoutEffect, withoutNul } from 'tsplay/kit'
+import { bool, int, name, text, textList, withoutEffect, withoutNul } from 'tsplay/kit'
 import { apiName } from './args.js'
-import { connectionArgs } from './connection.js'
+import { kubectlArgs } from './connection.js'
 import { hiddenFields } from './hidden-fields.js'
 import { waitArgs } from './readiness.js'
+import { sourceArgs } from './sources.js'
 import type { Strategy } from './write.js'
 
-const word = apiName.optional()
+const template = z.union([
+  text,
+  withoutNul(z.strictObject({ path: text.describe('Path of the template.') })).transform((v) => v.path),
+])
 
 export const k8sArgs = z
   .strictObject({
-    definition: withoutNul(z.union([z.string(), z.record(z.string(), z.unknown()), z.array(z.unknown())]))
-      .optional()
-      .describe('Objects: mappings, or text in YAML.'),
-    src: path.optional().describe('File with objects on the host.'),
+    ...sourceArgs,
     template: z
-      .union([
-        text,
-        withoutNul(z.strictObject({ path: text.describe('Path of the template.') })).transform((v) => v.path),
-      ])
+      .union([template.transform((one) => [one]), z.array(template)])
       .optional()
-      .describe('Template on the controller that contains objects.'),
-    api_version: word.describe('API version of objects that do not set one. Default: `v1`.'),
-    kind: word.describe('Kind of objects that do not set one.'),
-    name: word.describe('Name of objects that do not set one.'),
-    namespace: word.describe('Namespace of objects that do not set one.'),
+      .describe('Templates on the controller that contain objects.'),
+    generate_name: apiName
+      .optional()
+      .describe('Prefix of a name that the API server generates. Each run creates an object.'),
+    append_hash: bool
+      .default(false)
+      .describe('Append a hash of `data` to the names of ConfigMaps and Secrets.'),
+    delete_all: bool
+      .default(false)
+      .describe('With `state: absent` and no name: delete all objects of `kind` in `namespace`.'),
+    delete_options: z
+      .strictObject({
+        propagationPolicy: z
+          .enum(['Foreground', 'Background', 'Orphan'])
+          .optional()
+          .describe('When the objects that it owns are deleted. Default: `Background`.'),
+        gracePeriodSeconds: int
+          .optional()
+          .describe('Grace period, instead of the object’s own. 0 deletes at once.'),
+      })
+      .optional()
+      .describe('With `state: absent`: how objects are deleted.'),
     state: z
       .enum(['present', 'absent', 'patched'])
       .default('present')
@@ -66,25 +81,37 @@ export const k8sArgs = z
       .describe('Do not fail if an object cannot be written; its result has `error`.'),
     hidden_fields: hiddenFields,
     ...waitArgs,
-    ...connectionArgs,
-    ...withoutEffect('persist_config'),
+    ...kubectlArgs,
   })
   .superRefine((value, context) => {
     const issue = (message: string, at: string) => context.addIssue({ code: 'custom', message, path: [at] })
     const sources = (['definition', 'src', 'template'] as const).filter((key) => value[key] !== undefined)
     if (value.apply && value.merge_type.length > 0) issue('cannot be used together with apply', 'merge_type')
     if (sources.length > 1) issue(`cannot be used together with ${sources[0]}`, sources[1]!)
-    if (sources.length === 0 && value.name === undefined)
+    if (value.name !== undefined && value.generate_name !== undefined)
+      issue('cannot be used together with name', 'generate_name')
+    if (sources.length > 0) return
+    const selects = value.state === 'absent' && (value.delete_all || value.label_selectors.length > 0)
+    if ((value.name ?? value.generate_name) === undefined && !selects)
       issue('is required, or src, template or kind and name', 'definition')
-    if (sources.length === 0 && value.name !== undefined && value.kind === undefined)
-      issue('is required with name', 'kind')
+    else if (value.kind === undefined) issue('is required without definition, src or template', 'kind')
   })
 
 export type K8sArgs = z.output<typeof k8sArgs>
 
+function deleteOptionsOf({ delete_options: options = {} }: K8sArgs): string[] {
+  const { propagationPolicy: policy, gracePeriodSeconds: grace } = options
+  return [
+    ...(policy === undefined ? [] : [`--cascade=${policy.toLowerCase()}`]),
+    ...(grace === undefined ? [] : [`--grace-period=${grace}`]),
+    // Without it, kubectl turns 0 into 1.
+    ...(grace === 0 ? ['--force'] : []),
+  ]
+}
+
 /** How a task writes existing objects. */
 export function strategyOf(args: K8sArgs): Strategy {
-  if (args.state === 'absent') return { verb: 'delete' }
+  if (args.state === 'absent') return { verb: 'delete', deleteOptions: deleteOptionsOf(args) }
   const { server_side_apply: server, validate, merge_type: types } = args
   const lenient = validate !== undefined && !(validate.fail_on_error && validate.strict)
   const serverSide = server && {

@@ -42,7 +42,7 @@ export const inNamespace = (object: KubeObject, namespace: string): KubeObject =
 })
 
 export const labelOf = ({ kind, metadata }: KubeObject): string =>
-  `${kind} ${metadata.namespace}/${metadata.name}`
+  `${kind} ${metadata.namespace === undefined ? '' : `${metadata.namespace}/`}${metadata.name || metadata.generateName}`
 
 /** Whether `live` is the object that `wanted` names. */
 export const isSameObject = (wanted: KubeObject, live: KubeObject): boolean =>

@@ -21,8 +21,9 @@ export async function planObjects(
   objects: readonly KubeObject[],
   strategy: Strategy,
 ): Promise<ObjectPlan[]> {
-  const found = await getObjects(client, objects)
-  const plans = objects.map((object, at) => planObject(object, found[at], strategy))
+  const named = objects.filter(({ metadata }) => metadata.name !== '')
+  const found = await getObjects(client, named)
+  const plans = objects.map((object) => planObject(object, found[named.indexOf(object)], strategy))
   if (strategy.verb === 'delete') return plans
   const predictions = new Map<ObjectPlan, KubeObject | undefined>()
   for (const batch of batchesOf(plans.filter(({ live, changed }) => live && changed))) {
@@ -80,6 +81,9 @@ export function changeOf(
       before: live ? objectText(hide(contentOf(live))) : '',
       after: strategy.verb === 'delete' ? '' : objectText(hide(contentOf(predicted)), live),
     })),
+    provides: changed
+      .filter(({ strategy }) => strategy.verb !== 'delete')
+      .map(({ object }) => `object:${labelOf(object)}`),
     data: plans,
   }
 }

@@ -66,7 +66,7 @@ const pauseScript = shellScript('pause-between-checks', 'probe', ['pause'], 'sle
 /** Reads until the value is accepted or the time is over, and returns the last value. Only the last read may fail. */
 export async function poll<T>(
   host: ProbeHost,
-  args: WaitArgs,
+  args: Pick<WaitArgs, 'wait_timeout' | 'wait_sleep'>,
   read: () => Promise<T>,
   accept: (value: T) => boolean,
 ): Promise<T> {

@@ -9,6 +9,8 @@ export interface Strategy {
   readonly serverSide?: { readonly manager?: string | undefined; readonly force: boolean } | undefined
   /** With `patch`: the types to try, in this order. */
   readonly patchTypes?: readonly string[] | undefined
+  /** With `delete`: options of kubectl. */
+  readonly deleteOptions?: readonly string[]
   /** Unknown fields are a warning instead of an error. */
   readonly lenient?: boolean
 }
@@ -36,7 +38,13 @@ export function send(
   batch: readonly Write[],
   options: readonly string[] = [],
 ): Promise<Completed> {
-  const { verb, serverSide, patchTypes = ['strategic', 'merge'], lenient } = batch[0]!.strategy
+  const {
+    verb,
+    serverSide,
+    patchTypes = ['strategic', 'merge'],
+    lenient,
+    deleteOptions = [],
+  } = batch[0]!.strategy
   const objects = batch.map(({ object }) => object)
   if (verb === 'patch') return patch(client, objects[0]!, patchTypes, options)
   const flags = [
@@ -46,7 +54,7 @@ export function send(
     serverSide?.force && '--force-conflicts',
     serverSide?.manager && `--field-manager=${serverSide.manager}`,
   ].filter((flag) => typeof flag === 'string')
-  return runKubectl(client, [verb, '-f', '-', ...flags, ...options], objects)
+  return runKubectl(client, [verb, '-f', '-', ...flags, ...deleteOptions, ...options], objects)
 }
 
 /** The next type is tried only if the server rejects this one: after a timeout, `merge` would replace lists that were to be merged. */

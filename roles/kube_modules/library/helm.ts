@@ -1,144 +1,80 @@
 import { isDeepStrictEqual } from 'node:util'
-import { type Change, defineModule, z } from 'tsplay'
+import { type Change, defineModule, type ProbeHost } from 'tsplay'
+import { joinExpandedWords, joinWords, outputText, readJson, shellScript, yesNo } from 'tsplay/kit'
 import {
-  bool,
-  int,
-  joinWords,
-  mustRun,
-  name,
-  nameList,
-  outputText,
-  readJson,
-  shellScript,
-  text,
-  withoutEffect,
-  withoutNul,
-  word,
-  yesNo,
-} from 'tsplay/kit'
-import { connectionArgs, helmBinary, useKubeconfig } from '../lib/connection.js'
+  type HelmArgs as Args,
+  helmArgs as args,
+  chartOptions,
+  uninstallOptions,
+  upgradeOptions,
+  valueOptions,
+} from '../lib/helm-args.js'
+import {
+  connectHelm,
+  findHelm,
+  helmVars,
+  type Release,
+  readRelease,
+  releaseAliases,
+  releaseValues,
+  releaseVars,
+  runHelm,
+} from '../lib/helm-client.js'
 
-const duration = text
-  .refine((v) => /^(\d+[hms]?)+$/.test(v), 'must be a duration: 5m')
-  .transform((v) => (/\d$/.test(v) ? `${v}s` : v))
-
-const args = z
-  .strictObject({
-    name: word.describe('Name of the release.'),
-    release_namespace: word.describe('Namespace of the release.'),
-    release_state: z
-      .enum(['present', 'absent'])
-      .default('present')
-      .describe('`present` installs or upgrades it, `absent` uninstalls it.'),
-    chart_ref: word.optional().describe('Chart: `repository/chart`, a URL, or a path on the host.'),
-    chart_repo_url: name
-      .refine((v) => URL.canParse(v), 'must be a URL')
-      .optional()
-      .describe('URL of the repository of the chart.'),
-    chart_version: word.optional().describe('Version of the chart. Default: the newest.'),
-    release_values: withoutNul(z.record(z.string(), z.unknown()))
-      .default({})
-      .describe('Values of the chart.'),
-    values_files: nameList
-      .default([])
-      .describe('Files with values on the host. With these, each run upgrades the release.'),
-    create_namespace: bool.default(false).describe('Create the namespace.'),
-    wait: bool.default(false).describe('Wait until the release is ready.'),
-    timeout: duration.optional().describe('Time limit of helm, such as `10m`.'),
-    atomic: bool.default(false).describe('Undo an upgrade that fails.'),
-    force: bool
-      .default(false)
-      .describe('Replace objects that cannot be changed. Each run upgrades the release.'),
-    disable_hook: bool.default(false).describe('Run no hooks.'),
-    skip_crds: bool.default(false).describe('Install no custom resource definitions.'),
-    dependency_update: bool.default(false).describe('Update the charts that the chart needs.'),
-    update_repo_cache: bool.default(false).describe('Run `helm repo update` first.'),
-    purge: bool.default(true).describe('With `absent`: also remove the release history.'),
-    history_max: int.optional().describe('Number of revisions to keep.'),
-    ...connectionArgs,
-    binary_path: helmBinary,
-    reset_values: bool
-      .default(true)
-      .describe('With `false`, a task without values keeps those of the release.'),
-    ...withoutEffect('replace'),
-  })
-  .superRefine((value, context) => {
-    if (value.release_state === 'present' && value.chart_ref === undefined)
-      context.addIssue({ code: 'custom', message: 'is required', path: ['chart_ref'] })
-  })
-
-type Args = z.output<typeof args>
-
-const vars = ['binary', 'update', 'kubeconfig', 'connection', 'namespace'] as const
-
-// The newest version of a chart is asked for only where the release is there.
-const probeScript = shellScript(
-  'probe-helm-release',
+const chartScript = shellScript(
+  'probe-helm-chart',
   'probe',
-  [...vars, 'name', 'chart'],
-  `${useKubeconfig}eval "set -- $connection"
-list=$(helm list --deployed --failed --pending --superseded --uninstalled --uninstalling -o json -n "$namespace" --filter "^$name\\$" "$@") || exit 1
-printf '%s\\n' "$list"
-case $list in *'"name"'*) ;; *) exit 0 ;; esac
-helm get values "$name" -o json -n "$namespace" "$@" || exit 1
-[ -n "$chart" ] || exit 0
-if [ "$update" = yes ]; then
+  ['binary', 'update', 'words'],
+  `${findHelm}if [ "$update" = yes ]; then
   # A probe must not change the cache of the host.
   HELM_REPOSITORY_CACHE=$(mktemp -d) || exit 1
   export HELM_REPOSITORY_CACHE
   trap 'rm -rf -- "$HELM_REPOSITORY_CACHE"' EXIT
   helm repo update >&2 || exit 1
 fi
-eval "set -- $chart"
-helm show chart "$@" || exit 1`,
+eval "set -- $words"
+helm show chart "$@"`,
+)
+
+// A dry run with an empty chart: helm merges the values by its own rules, and renders nothing.
+const valuesScript = shellScript(
+  'probe-helm-values',
+  'probe',
+  [...releaseVars, 'words'],
+  `${connectHelm}make_private
+mkdir "$private/empty" || exit 1
+printf 'apiVersion: v2\\nname: empty\\nversion: 0.0.0\\n' >"$private/empty/Chart.yaml" || exit 1
+eval "set -- $words"
+helm upgrade "$name" "$private/empty" --dry-run -o json "$@"`,
 )
 
 const applyScript = shellScript(
   'apply-helm-release',
   'apply',
-  [...vars, 'force', 'words'],
-  `${useKubeconfig}if [ "$update" = yes ]; then helm repo update >&2 || exit 1; fi
-eval "set -- $words $connection"
+  [...helmVars, 'update', 'dependent', 'force', 'words'],
+  `${connectHelm}if [ "$update" = yes ]; then helm repo update >&2 || exit 1; fi
+eval "dependent=$dependent"
+if [ -d "$dependent" ]; then helm dependency update "$dependent" >&2 || exit 1; fi
+eval "set -- $words"
 if [ "$force" = yes ]; then
   case $(helm version --short) in
     v3*) set -- "$@" --force ;;
     *) set -- "$@" --force-replace --server-side=false ;;
   esac
 fi
-helm "$@" -n "$namespace" >&2`,
+helm "$@"`,
 )
-
-interface Release {
-  readonly status: string
-  /** Its chart with the version: `name-1.2.3`. */
-  readonly chart: string
-  readonly app_version: string
-  readonly revision: string
-}
 
 interface State {
   readonly release: Release | undefined
-  readonly values: unknown
-  /** The chart that would be installed, in the same way; undefined where it was not asked. */
-  readonly chart: string | undefined
+  /** What an upgrade would install. It is read only if the release exists. */
+  readonly wanted?: Pick<Release, 'chart' | 'app_version' | 'values'>
 }
 
-const chartWords = ({ chart_ref, chart_repo_url, chart_version }: Args) => [
-  chart_ref!,
-  ...(chart_repo_url === undefined ? [] : ['--repo', chart_repo_url]),
-  ...(chart_version === undefined ? [] : ['--version', chart_version]),
-]
+const exists = (release: Release | undefined): release is Release =>
+  release !== undefined && !release.status.startsWith('uninstall')
 
-const baseOf = (args: Args) => ({
-  binary: args.binary_path,
-  update: yesNo(args.update_repo_cache),
-  kubeconfig: args.kubeconfig ?? '',
-  connection: joinWords([
-    ...(args.context === undefined ? [] : ['--kube-context', args.context]),
-    ...(args.validate_certs ? [] : ['--kube-insecure-skip-tls-verify']),
-  ]),
-  namespace: args.release_namespace,
-})
+const fileOptions = (args: Args): string[] => args.values_files.flatMap((file) => ['--values', file])
 
 /** Releases of charts. */
 export const helm = defineModule({
@@ -146,97 +82,96 @@ export const helm = defineModule({
   doc: {
     summary: 'Install, upgrade or uninstall Helm charts',
     description:
-      'Runs the `helm` of the host. A release is upgraded if its chart, version or values differ; with `values_files`, ' +
-      'always.',
+      'Runs the `helm` of the host, version 3 or 4. A release is upgraded if its chart, version or values differ, or if its last ' +
+      'upgrade failed. Returns the release with its values as `status`.',
     examples: [
       '- name: Install cert-manager\n  helm:\n    name: cert-manager\n    release_namespace: cert-manager\n    create_namespace: true\n    chart_ref: jetstack/cert-manager\n    chart_version: v1.18.2\n    release_values: { crds: { enabled: true } }',
     ],
   },
   args,
   aliases: {
-    release_name: 'name',
-    namespace: 'release_namespace',
+    ...releaseAliases,
     state: 'release_state',
     values: 'release_values',
     wait_timeout: 'timeout',
     dep_up: 'dependency_update',
-    kube_context: 'context',
-    kubeconfig_path: 'kubeconfig',
-    verify_ssl: 'validate_certs',
+    skip_tls_certs_check: 'insecure_skip_tls_verify',
   },
   async probe(host, args: Args): Promise<State> {
-    const chart = args.release_state === 'absent' ? '' : joinWords(chartWords(args))
-    const printed = outputText(
-      (await host.query(probeScript({ ...baseOf(args), name: args.name, chart }))).stdout,
-    )
-    const [list = '[]', values = 'null', ...rest] = printed.split('\n')
-    const [release] = readJson('helm', list) as Release[]
-    const told = (key: string) => new RegExp(`^${key}: *["']?([^"'\\n]+)`, 'm').exec(rest.join('\n'))?.[1]
-    const version = told('version')
-    return { release, values: readJson('helm', values), chart: version && `${told('name')}-${version}` }
+    const release = await readRelease(host, args)
+    if (args.release_state === 'absent' || !exists(release)) return { release }
+    const [chart, values] = await Promise.all([readChart(host, args), wantedValues(host, args, release)])
+    return { release, wanted: { ...chart, values } }
   },
-  diff(args, { release, values, chart }): Change<readonly string[]> | undefined {
-    const { name, release_values: given } = args
-    const wanted = args.reset_values || Object.keys(given).length > 0 ? given : (values ?? {})
-    const isThere = release !== undefined && !release.status.startsWith('uninstall')
+  diff(args, { release, wanted }): Change<undefined> | undefined {
+    const { name } = args
     if (args.release_state === 'absent') {
-      if (!isThere && !(release && args.purge)) return undefined
-      const keep = args.purge ? [] : ['--keep-history']
-      return { summary: [`uninstall ${name}`], data: ['uninstall', name, ...keep, ...runOptions(args)] }
+      if (!exists(release) && !(release && args.purge)) return undefined
+      return { summary: [`uninstall ${name}`], data: undefined }
     }
-    const differs =
-      !isThere ||
-      release.status !== 'deployed' ||
-      release.chart !== chart ||
-      !isDeepStrictEqual(values ?? {}, wanted)
-    if (!differs && !args.force && args.values_files.length === 0) return undefined
-    const shown = (chartName: string, object: unknown) => `${chartName}\n${JSON.stringify(object, null, 2)}\n`
+    const isCurrent = release?.status === 'deployed' && isDeepStrictEqual(release, { ...release, ...wanted })
+    if (isCurrent && !args.force) return undefined
+    const shown = (chart: string, values: unknown) => `${chart}\n${JSON.stringify(values, null, 2)}\n`
     return {
-      summary: [`${isThere ? 'upgrade' : 'install'} ${name}${chart === undefined ? '' : ` to ${chart}`}`],
+      summary: [wanted ? `upgrade ${name} to ${wanted.chart}` : `install ${name}`],
       differences: [
         {
           subject: name,
-          before: isThere ? shown(release.chart, values ?? {}) : '',
-          after: shown(chart ?? args.chart_ref!, wanted),
+          before: exists(release) ? shown(release.chart, release.values) : '',
+          after: shown(wanted?.chart ?? args.chart_ref!, wanted?.values ?? args.release_values),
         },
       ],
       provides: ['*'],
-      data: upgradeWords(args),
+      data: undefined,
     }
   },
-  async apply(host, args, { data }) {
-    const values = {
-      ...baseOf(args),
-      force: yesNo(args.force && args.release_state === 'present'),
-      words: joinWords(data),
-    }
-    const use = { stdin: JSON.stringify(args.release_values), timeoutMs: 60 * 60_000 }
-    await mustRun(host, applyScript(values, use), `${data[0]} ${args.name}`)
-    return {}
+  async apply(host, args) {
+    const installs = args.release_state === 'present'
+    const head = installs ? ['upgrade', '--install', args.name] : ['uninstall', args.name]
+    const paths = installs ? [args.chart_ref!, ...fileOptions(args)] : []
+    const options = installs ? upgradeOptions(args) : uninstallOptions(args)
+    const script = applyScript(
+      {
+        ...releaseValues(args),
+        update: yesNo(args.update_repo_cache),
+        dependent: installs && args.dependency_update ? joinExpandedWords([args.chart_ref!]) : '',
+        force: yesNo(installs && args.force),
+        words: [joinWords(head), joinExpandedWords(paths), joinWords(options)].join(' '),
+      },
+      { stdin: JSON.stringify(args.release_values), timeoutMs: 60 * 60_000 },
+    )
+    const command = [args.binary_path, ...head, ...paths, ...options]
+    const fields = await runHelm(host, script, command, `${head[0]} ${args.name}`)
+    return { ...fields, status: (await readRelease(host, args)) ?? null }
   },
-  result: ({ name }, { release = null }) => ({ name, status: release }),
+  result: ({ name, binary_path: command }, { release = null }) => ({
+    name,
+    status: release,
+    command,
+    stdout: '',
+    stderr: '',
+    stdout_lines: [],
+    stderr_lines: [],
+  }),
 })
 
-const runOptions = (args: Args): string[] => [
-  ...(args.wait ? ['--wait'] : []),
-  ...(args.timeout === undefined ? [] : ['--timeout', args.timeout]),
-  ...(args.disable_hook ? ['--no-hooks'] : []),
-]
+async function readChart(host: ProbeHost, args: Args): Promise<Pick<Release, 'chart' | 'app_version'>> {
+  const words = `${joinExpandedWords([args.chart_ref!])} ${joinWords(chartOptions(args))}`
+  const script = chartScript({ binary: args.binary_path, update: yesNo(args.update_repo_cache), words })
+  const printed = outputText((await host.query(script)).stdout)
+  const field = (key: string) => new RegExp(`^${key}: *["']?([^"'\\n]*)`, 'm').exec(printed)?.[1] ?? ''
+  return { chart: `${field('name')}-${field('version')}`, app_version: field('appVersion') }
+}
 
-const upgradeWords = (args: Args): string[] => [
-  ...[
-    'upgrade',
-    '--install',
-    ...(args.reset_values ? ['--reset-values'] : []),
-    args.name,
-    ...chartWords(args),
-  ],
-  ...args.values_files.flatMap((one) => ['-f', one]),
-  ...(Object.keys(args.release_values).length === 0 ? [] : ['-f', '-']),
-  ...runOptions(args),
-  ...(args.create_namespace ? ['--create-namespace'] : []),
-  ...(args.atomic ? ['--atomic'] : []),
-  ...(args.skip_crds ? ['--skip-crds'] : []),
-  ...(args.dependency_update ? ['--dependency-update'] : []),
-  ...(args.history_max === undefined ? [] : ['--history-max', `${args.history_max}`]),
-]
+/** The values after an upgrade. Undefined if helm cannot tell: an earlier task may write a file, and the upgrade reports errors. */
+async function wantedValues(host: ProbeHost, args: Args, release: Release): Promise<unknown> {
+  const stdin = JSON.stringify(args.release_values)
+  const merges = !args.reset_values && (args.reuse_values || args.reset_then_reuse_values)
+  if (!merges && args.values_files.length + args.set_values.length === 0)
+    return args.reset_values || stdin !== '{}' ? JSON.parse(stdin) : release.values
+  const words = `${joinExpandedWords(fileOptions(args))} ${joinWords(valueOptions(args))}`
+  const { code, stdout } = await host.run(valuesScript({ ...releaseValues(args), words }, { stdin }))
+  return code === 0
+    ? ((readJson('helm', outputText(stdout)) as { config?: unknown }).config ?? {})
+    : undefined
+}

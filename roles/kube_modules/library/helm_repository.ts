@@ -1,6 +1,6 @@
 import { type Change, defineModule, ModuleFailure, z } from 'tsplay'
-import { bool, mustRun, name, outputText, reveal, secretLine, shellScript, withoutEffect } from 'tsplay/kit'
-import { helmBinary, useKubeconfig } from '../lib/connection.js'
+import { bool, joinWords, name, outputText, reveal, secretLine, shellScript, withoutEffect } from 'tsplay/kit'
+import { findHelm, helmAliases, helmBinary, runHelm } from '../lib/helm-client.js'
 
 const args = z
   .strictObject({
@@ -23,12 +23,12 @@ const args = z
     force_update: bool
       .default(false)
       .describe(
-        'Replace a repository with another URL. With credentials or TLS settings, replace it in every run.',
+        'Add the repository again in every run: this replaces its URL and settings, and updates its index.',
       ),
     pass_credentials: bool.default(false).describe('Also send the password to other servers.'),
     insecure_skip_tls_verify: bool.default(false).describe('Do not verify the TLS certificate.'),
     binary_path: helmBinary,
-    ...withoutEffect('kubeconfig', 'context', 'validate_certs'),
+    ...withoutEffect('kubeconfig', 'context', 'host', 'api_key', 'ca_cert', 'validate_certs'),
   })
   .superRefine((value, context) => {
     if (reveal(value.repo_password ?? '') !== '' && value.repo_username === undefined)
@@ -43,8 +43,8 @@ type Args = z.output<typeof args>
 const probeScript = shellScript(
   'probe-helm-repositories',
   'probe',
-  ['binary', 'kubeconfig'],
-  `${useKubeconfig}if said=$(helm repo list -o json 2>&1); then printf '%s\\n' "$said"
+  ['binary'],
+  `${findHelm}if said=$(helm repo list -o json 2>&1); then printf '%s\\n' "$said"
 else
   case $said in *'no repositories'*) echo '[]' ;; *) printf '%s\\n' "$said" >&2; exit 1 ;; esac
 fi`,
@@ -53,11 +53,9 @@ fi`,
 const applyScript = shellScript(
   'apply-helm-repository',
   'apply',
-  ['binary', 'kubeconfig', 'name', 'url', 'user', 'options'],
-  `${useKubeconfig}if [ -z "$url" ]; then helm repo remove "$name" >&2; exit; fi
-eval "set -- $options"
-if [ -n "$user" ]; then set -- "$@" --username "$user" --password-stdin; fi
-helm repo add "$@" "$name" "$url" >&2`,
+  ['binary', 'words'],
+  `${findHelm}eval "set -- $words"
+helm "$@"`,
 )
 
 /** Repositories of charts. */
@@ -71,20 +69,17 @@ export const helmRepository = defineModule({
   },
   args,
   aliases: {
+    ...helmAliases,
     repo_name: 'name',
     url: 'repo_url',
     username: 'repo_username',
     password: 'repo_password',
     state: 'repo_state',
     force: 'force_update',
-    kube_context: 'context',
-    kubeconfig_path: 'kubeconfig',
-    verify_ssl: 'validate_certs',
+    skip_tls_certs_check: 'insecure_skip_tls_verify',
   },
   async probe(host, args: Args): Promise<ReadonlyMap<string, string>> {
-    const printed = outputText(
-      (await host.query(probeScript({ binary: args.binary_path, kubeconfig: '' }))).stdout,
-    )
+    const printed = outputText((await host.query(probeScript({ binary: args.binary_path }))).stdout)
     const found = JSON.parse(printed.slice(printed.indexOf('['))) as { name: string; url: string }[]
     return new Map(found.map((one) => [one.name, one.url]))
   },
@@ -95,11 +90,7 @@ export const helmRepository = defineModule({
       if (now === undefined) return undefined
       return { summary: [`remove the repository ${name}`], data: undefined }
     }
-    // helm does not show these settings, so they cannot be compared.
-    const hasSettings =
-      args.repo_username !== undefined || args.pass_credentials || args.insecure_skip_tls_verify
-    if (!(force_update && hasSettings) && now?.replace(/\/+$/, '') === repo_url.replace(/\/+$/, ''))
-      return undefined
+    if (!force_update && now?.replace(/\/+$/, '') === repo_url.replace(/\/+$/, '')) return undefined
     if (now !== undefined && !force_update)
       throw new ModuleFailure(
         `the repository ${name} has the URL ${now}`,
@@ -113,19 +104,22 @@ export const helmRepository = defineModule({
     }
   },
   async apply(host, args) {
-    const { name, repo_url, repo_username: user = '', repo_password: password = '', repo_state } = args
-    const options = [
-      ...(args.force_update ? ['--force-update'] : []),
-      ...(args.pass_credentials ? ['--pass-credentials'] : []),
-      ...(args.insecure_skip_tls_verify ? ['--insecure-skip-tls-verify'] : []),
-    ].join(' ')
-    const url = repo_state === 'absent' ? '' : repo_url!
+    const { name, binary_path: binary, repo_password: password = '' } = args
+    const words = args.repo_state === 'absent' ? ['repo', 'remove', name] : addWords(args)
     const script = applyScript(
-      { binary: args.binary_path, kubeconfig: '', name, url, user, options },
+      { binary, words: joinWords(words) },
       { stdin: reveal(password), timeoutMs: 300_000 },
     )
-    await mustRun(host, script, `${url === '' ? 'remove' : 'add'} the repository ${name}`)
-    return {}
+    return runHelm(host, script, [binary, ...words], `${words[1]} the repository ${name}`)
   },
-  result: ({ name, repo_url = null }) => ({ name, repo_url }),
+  result: ({ name, repo_url = null }) => ({ name, repo_name: name, repo_url }),
 })
+
+const addWords = (args: Args): string[] => [
+  ...['repo', 'add'],
+  ...(args.force_update ? ['--force-update'] : []),
+  ...(args.pass_credentials ? ['--pass-credentials'] : []),
+  ...(args.insecure_skip_tls_verify ? ['--insecure-skip-tls-verify'] : []),
+  ...(args.repo_username === undefined ? [] : ['--username', args.repo_username, '--password-stdin']),
+  ...[args.name, args.repo_url!],
+]

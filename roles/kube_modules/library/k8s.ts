@@ -1,20 +1,13 @@
-import { type Change, type Controller, defineModule, ModuleFailure, type ProbeHost } from 'tsplay'
-import { expandPath, findPath, shellScript } from 'tsplay/kit'
-import { clientOf } from '../lib/connection.js'
-import { readDefinitions } from '../lib/definitions.js'
+import { type Change, type Controller, defineModule, ModuleFailure } from 'tsplay'
+import type { Client } from '../lib/client.js'
+import { clientOf, kindAliases } from '../lib/connection.js'
+import { withHashedName } from '../lib/hashed-name.js'
 import { hideFields } from '../lib/hidden-fields.js'
-import { applyPlans, isPending, plannedResult, taskFields } from '../lib/k8s-apply.js'
+import { applyPlans, isPending, isSkipped, plannedResult, taskFields } from '../lib/k8s-apply.js'
 import { type K8sArgs as Args, k8sArgs as args, strategyOf } from '../lib/k8s-args.js'
-import { inNamespace, type KubeObject, labelOf } from '../lib/manifest.js'
+import { inNamespace, labelOf } from '../lib/manifest.js'
 import { changeOf, type ObjectPlan, planObjects } from '../lib/object-plan.js'
-
-const readScript = shellScript(
-  'read-definition',
-  'probe',
-  ['path'],
-  `${expandPath}${findPath}fs_expand "$path"
-if fs_find "$fs_path"; then cat "$fs_path"; else echo '=== absent'; fi`,
-)
+import { definitionsOf, namesNothing, selectObjects, sourceAliases, withLocalSource } from '../lib/sources.js'
 
 /** Objects of the cluster, as Ansible's collection asks for them. */
 export const k8s = defineModule({
@@ -24,28 +17,20 @@ export const k8s = defineModule({
     description:
       'Runs the `kubectl` of the host, or the one in k3s. The host does not need Python. A missing object is created. An ' +
       'existing one is patched, so it keeps the fields that the task does not name, unless `apply` or `force` is set. With ' +
-      '`state: absent`, `wait` waits until the objects are deleted. Returns the object as `result`, or several as `result.results`.',
+      '`state: absent`, `wait` waits until the objects are deleted, and `label_selectors` can replace the name. Returns the object as `result`, or several as `result.results`.',
     examples: [
       '- name: Create a namespace\n  k8s: { api_version: v1, kind: Namespace, name: shop }',
       '- name: Apply a manifest of the host\n  k8s: { src: /opt/shop/deployment.yaml, namespace: shop, wait: true }',
     ],
   },
   args,
-  aliases: {
-    resource_definition: 'definition',
-    inline: 'definition',
-    api: 'api_version',
-    version: 'api_version',
-    verify_ssl: 'validate_certs',
-  },
+  aliases: { ...kindAliases, ...sourceAliases, all: 'delete_all' },
   prepare: (args, controller) => prepare(args, controller),
   async probe(host, args: Args): Promise<readonly ObjectPlan[] | undefined> {
-    const objects = (await definitionsOf(host, args))?.map((one) =>
-      inNamespace(one, args.namespace ?? 'default'),
-    )
-    if (objects === undefined) return undefined
-    const plans = await planObjects(clientOf(host, args), objects, strategyOf(args))
-    return plans.map((plan) => (args.state === 'patched' && !plan.live ? { ...plan, changed: false } : plan))
+    const client = clientOf(host, args)
+    const selects = namesNothing(args) && args.generate_name === undefined
+    const plans = await (selects ? planSelected(client, args) : planDefinitions(client, args))
+    return plans?.map((plan) => (isSkipped(args, plan) ? { ...plan, changed: false } : plan))
   },
   diff(args, plans): Change<readonly ObjectPlan[]> | undefined {
     if (plans === undefined)
@@ -67,15 +52,33 @@ export const k8s = defineModule({
 })
 
 async function prepare(args: Args, controller: Controller): Promise<Args> {
-  if (args.template === undefined) return args
-  return { ...args, definition: controller.render(controller.find('templates', args.template)) }
+  if (args.template === undefined) return withLocalSource(args, controller)
+  return {
+    ...args,
+    definition: args.template.map((one) => controller.render(controller.find('templates', one))),
+  }
 }
 
-/** undefined: the file with them is not there. */
-async function definitionsOf(host: ProbeHost, args: Args): Promise<KubeObject[] | undefined> {
-  const { definition = {}, src, kind, name, api_version: apiVersion = 'v1' } = args
-  const defaults = { apiVersion, kind, name }
-  if (src === undefined) return readDefinitions(definition, args.template ?? 'definition', defaults)
-  const text = (await host.query(readScript({ path: src }))).stdout.toString('utf8')
-  return text === '=== absent\n' ? undefined : readDefinitions(text, src, defaults)
+/** Undefined if `src` does not exist. */
+async function planDefinitions(client: Client, args: Args): Promise<ObjectPlan[] | undefined> {
+  const given = await definitionsOf(
+    client.host,
+    args,
+    { generateName: args.generate_name },
+    args.template?.join(', '),
+  )
+  const objects = given?.map((one) =>
+    inNamespace(args.append_hash ? withHashedName(one) : one, args.namespace ?? 'default'),
+  )
+  return objects && planObjects(client, objects, strategyOf(args))
+}
+
+/** The deletion of what `delete_all` or `label_selectors` select. */
+async function planSelected(client: Client, args: Args): Promise<ObjectPlan[]> {
+  const found = (await selectObjects(client, args)) ?? []
+  const isUnbounded = args.namespace === undefined && args.label_selectors.length === 0
+  if (isUnbounded && found.some(({ metadata }) => metadata.namespace !== undefined))
+    throw new ModuleFailure(`delete_all needs a namespace for the kind ${args.kind}`)
+  const strategy = strategyOf(args)
+  return found.map((live) => ({ object: live, live, strategy, changed: true }))
 }

@@ -1,8 +1,8 @@
 import { defineModule, ModuleFailure, type ProbeHost, z } from 'tsplay'
-import { nameList, type ResultFields, withoutEffect } from 'tsplay/kit'
+import { nameList, type ResultFields } from 'tsplay/kit'
 import { apiName } from '../lib/args.js'
 import { getKind } from '../lib/client.js'
-import { clientOf, connectionArgs } from '../lib/connection.js'
+import { clientOf, kindAliases, kubectlArgs } from '../lib/connection.js'
 import { hiddenFields, hideFields } from '../lib/hidden-fields.js'
 import { type KubeObject, resourceWord } from '../lib/manifest.js'
 import { isReady, poll, waitArgs } from '../lib/readiness.js'
@@ -16,10 +16,9 @@ const args = z.strictObject({
   field_selectors: nameList
     .default([])
     .describe('Return only objects with these fields, such as `status.phase=Running`.'),
-  ...connectionArgs,
+  ...kubectlArgs,
   hidden_fields: hiddenFields,
   ...waitArgs,
-  ...withoutEffect('persist_config'),
 })
 
 type Args = z.output<typeof args>
@@ -49,6 +48,7 @@ const subjectOf = ({ kind, name = 'objects' }: Args): string => `${kind} ${name}
 const fieldsOf = (args: Args, found: Found): ResultFields => ({
   resources: (found ?? []).map((one) => hideFields(one, args.hidden_fields)),
   api_found: found !== undefined,
+  ...(found === undefined && { msg: `the cluster has no kind ${args.kind} in ${args.api_version}` }),
 })
 
 /** What the cluster has. */
@@ -56,13 +56,15 @@ export const k8sInfo = defineModule({
   name: 'k8s_info',
   doc: {
     summary: 'Read Kubernetes objects',
-    description: 'Runs the `kubectl` of the host, or the one in k3s. Returns the objects as `resources`.',
+    description:
+      'Runs the `kubectl` of the host, or the one in k3s. Returns the objects as `resources`. `wait` fails if an object is not ready ' +
+      'in time. If none appears in time, `resources` is empty and the task does not fail.',
     examples: [
       '- name: Read the running pods\n  k8s_info: { kind: Pod, namespace: shop, field_selectors: status.phase=Running }\n  register: pods',
     ],
   },
   args,
-  aliases: { api: 'api_version', version: 'api_version', verify_ssl: 'validate_certs' },
+  aliases: kindAliases,
   neverChanges: true,
   canOverlap: true,
   probe: read,
@@ -78,14 +80,10 @@ export const k8sInfo = defineModule({
       (now) => areReady(args, now),
     )
     if (areReady(args, found)) return fieldsOf(args, found)
-    const pending = (found ?? [])
-      .filter((one) => !isReady(one, args.wait_condition))
-      .map((one) => one.metadata.name)
-    const seen = pending.length > 0 ? `not ready: ${pending.join(', ')}` : 'none exists'
-    throw new ModuleFailure(
-      `waited ${args.wait_timeout} s for ${subjectOf(args)}; ${seen}`,
-      fieldsOf(args, found),
-    )
+    const waited = `waited ${args.wait_timeout} s for ${subjectOf(args)}`
+    if (!found?.length) return { msg: `${waited}; none exists`, ...fieldsOf(args, found) }
+    const pending = found.filter((one) => !isReady(one, args.wait_condition)).map((one) => one.metadata.name)
+    throw new ModuleFailure(`${waited}; not ready: ${pending.join(', ')}`, fieldsOf(args, found))
   },
   result: fieldsOf,
 })

@@ -19,12 +19,15 @@ const solaris = 'Solaris only'
 const ids = 'set the ID itself'
 const implicit = 'omit `login_user` and `login_password`: root logs in over the socket'
 const libpq: Unsupported = { connect_params: 'set variables of libpq, such as PGAPPNAME, in `environment`' }
-const cluster: Unsupported = Object.fromEntries(
-  ['api_key', 'host', 'username', 'password', 'ca_cert', 'client_cert', 'client_key'].map((name) => [
-    name,
-    'use `kubeconfig`',
-  ]),
-)
+const basicAuth = 'Kubernetes has no passwords since 1.19; use `api_key` or `kubeconfig`'
+const proxy = 'set HTTPS_PROXY and NO_PROXY in `environment`'
+const cluster: Unsupported = {
+  username: basicAuth,
+  password: basicAuth,
+  proxy,
+  no_proxy: proxy,
+  proxy_headers: proxy,
+}
 
 /**
  * What modules of ansible-core take and ours do not, by module. Without an entry here an argument is unknown: a typing
@@ -80,19 +83,10 @@ export const unsupportedArguments: Readonly<Record<string, Unsupported>> = {
     track_submodules: 'submodules are at the commits that the repository names',
   },
   group: { gid_min: ids, gid_max: ids },
-  helm: {
-    ...cluster,
-    post_renderer: 'use `command: helm upgrade`',
-    reuse_values: 'values are always those of the task',
-    set_values: 'use `release_values`',
-  },
-  k8s: {
-    ...cluster,
-    delete_all: 'name the objects, or use `command: kubectl delete`',
-    generate_name: 'use `command: kubectl create`',
-    label_selectors: 'use `command: kubectl delete -l`',
-  },
+  k8s: cluster,
+  k8s_drain: cluster,
   k8s_info: cluster,
+  k8s_scale: cluster,
   lineinfile: {
     ...writes,
     others: 'omit it',

@@ -14,7 +14,7 @@ const standIns = {
   'repo list') cat "$STATE/repos" 2>/dev/null || { echo 'Error: no repositories to show' >&2; exit 1; } ;;
   'list '*) cat "$STATE/releases" ;;
   'get values') echo '{"a":1}' ;;
-  'show chart') printf 'apiVersion: v2\\nname: web\\nversion: 1.2.0\\n' ;;
+  'show chart') printf 'apiVersion: v2\\nname: web\\nversion: 1.2.0\\nappVersion: "1"\\n' ;;
   *) echo "$*" >>"$STATE/log"; cat >>"$STATE/log" ;;
 esac`,
 }
@@ -56,6 +56,7 @@ describe.each(shellNames)('under %s', (name) => {
     expect(log()).toBe('repo add --username u --password-stdin a https://charts.example/\nhunter2')
     set('repos', [{ name: 'a', url: 'https://charts.example' }])
     expect((await play('helm_repository', args)).change).toBeUndefined()
+    expect((await play('helm_repository', { ...args, force_update: true })).change).toBeDefined()
     await expect(play('helm_repository', { name: 'a', repo_url: 'https://b.example' })).rejects.toThrow(
       'has the URL',
     )
@@ -68,9 +69,7 @@ describe.each(shellNames)('under %s', (name) => {
     expect((await play('helm', { ...args, wait: true, timeout: 90 }, true)).change?.summary).toEqual([
       'install web',
     ])
-    expect(log()).toBe(
-      'upgrade --install --reset-values web a/web -f - --wait --timeout 90s -n shop\n{"a":1}',
-    )
+    expect(log()).toBe('upgrade --install web a/web --reset-values --values - --wait --timeout 90s\n{"a":1}')
     const release = { name: 'web', status: 'deployed', chart: 'web-1.2.0', app_version: '1', revision: '1' }
     set('releases', [release])
     expect((await play('helm', args)).change).toBeUndefined()

@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { basename, join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect, onTestFinished, test } from 'vitest'
+import { shellNames } from '../../../lab/modules/shells.js'
 import { kubernetesTools } from '../../../support/api-server.js'
 import { useApiServer } from '../../../support/kubernetes.js'
 import { temporaryFolder } from '../../../support/playbook.js'
@@ -47,14 +48,43 @@ test.each(['helm3', 'helm4'])(
       release_namespace: 'default',
       chart_ref: `${name}/web`,
     }
-    await converge('helm', { ...args, release_values: { a: 'one' }, atomic: true })
+    expect(
+      (await converge('helm', { ...args, release_values: { a: 'one' }, atomic: true })).fields,
+    ).toMatchObject({
+      status: { status: 'deployed', revision: '1', chart: 'web-1.0.0', values: { a: 'one' } },
+      stdout: expect.stringContaining('STATUS: deployed'),
+    })
     await repository.publish('2.0.0')
     await converge('helm', { ...args, chart_version: '2.0.0', update_repo_cache: true, reset_values: false })
     expect((await get(`cm/${name}`)).data).toEqual({ a: 'one 2.0.0' })
     await run('helm', { ...args, release_values: { a: 'two' }, force: true })
     expect((await get(`cm/${name}`)).data).toEqual({ a: 'two 2.0.0' })
+    const values_files = [join(temporaryFolder({ 'v.yaml': 'b: { c: 1, d: 1 }' }), 'v.yaml')]
+    const merged = {
+      reset_values: false,
+      reuse_values: true,
+      values_files,
+      set_values: [{ value: 'b.d=2', value_type: 'string' }],
+    }
+    expect((await converge('helm', { ...args, ...merged })).fields).toHaveProperty('status.values', {
+      a: 'two',
+      b: { c: 1, d: '2' },
+    })
     await converge('helm', { ...args, release_state: 'absent', purge: false })
+    const release = { binary_path, name, release_namespace: 'default' }
+    expect((await run('helm_info', release)).fields).toEqual({})
+    expect((await run('helm_info', { ...release, release_state: 'all' })).fields.status).toMatchObject({
+      status: 'uninstalled',
+      manifest: [{ kind: 'ConfigMap', data: { a: 'two 2.0.0' } }],
+      hooks: [],
+    })
     await converge('helm', { ...args, release_state: 'absent' })
     await converge('helm_repository', { binary_path, name, repo_state: 'absent' })
   },
 )
+
+test.each(shellNames)('helm_info sends the token of the task, under %s', async (shell) => {
+  const binary_path = join(kubernetesTools, 'helm3/bin/helm')
+  const args = { binary_path, name: 'web', release_namespace: 'default', api_key: 'wrong' }
+  await expect(run('helm_info', args, { shell })).rejects.toThrow('provide credentials')
+})

@@ -1,0 +1,80 @@
+import { ModuleFailure } from 'tsplay'
+import { outputText } from 'tsplay/kit'
+import { budgetsOf, heldText } from './budgets.js'
+import { type Client, getKind, kubectlFailure, runKubectl } from './client.js'
+import type { KubeObject } from './manifest.js'
+
+/** Which pods a drain may remove, and how. */
+export interface EvictionOptions {
+  readonly force: boolean
+  readonly ignore_daemonsets: boolean
+  readonly delete_emptydir_data: boolean
+  readonly disable_eviction: boolean
+  readonly terminate_grace_period?: number | undefined
+}
+
+interface Pod extends KubeObject {
+  readonly metadata: KubeObject['metadata'] & { readonly ownerReferences?: readonly { kind: string }[] }
+  readonly spec?: { readonly volumes?: readonly { readonly emptyDir?: object }[] }
+  readonly status?: { readonly phase?: string }
+}
+
+export const podName = ({ metadata }: KubeObject): string => `${metadata.namespace}/${metadata.name}`
+
+const isStatic = (pod: Pod): boolean =>
+  pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined
+const hasEnded = (pod: Pod): boolean => ['Succeeded', 'Failed'].includes(pod.status?.phase ?? '')
+const isDaemon = (pod: Pod): boolean =>
+  pod.metadata.ownerReferences?.some(({ kind }) => kind === 'DaemonSet') ?? false
+
+/** What a drain does with the pods of a node. It may start only without `obstacles`. */
+export interface Eviction {
+  readonly pods: readonly KubeObject[]
+  readonly warnings: readonly string[]
+  readonly obstacles: readonly string[]
+}
+
+/** Sorts the pods of a node by the rules of `kubectl drain`. */
+export function planEviction(all: readonly Pod[], options: EvictionOptions): Eviction {
+  const running = all.filter((pod) => !isStatic(pod) && !hasEnded(pod))
+  const daemons = running.filter(isDaemon)
+  const others = running.filter((pod) => !isDaemon(pod))
+  const unmanaged = others.filter(({ metadata }) => !metadata.ownerReferences?.length)
+  const withData = others.filter(({ spec }) => spec?.volumes?.some((volume) => volume.emptyDir))
+  const groups = [
+    [unmanaged, 'pods without a controller', 'force', 'deleting'],
+    [withData, 'pods with local storage', 'delete_emptydir_data', 'deleting'],
+    [daemons, 'pods of DaemonSets', 'ignore_daemonsets', 'ignoring'],
+    [all.filter(isStatic), 'static pods', undefined, 'ignoring'],
+  ] as const
+  const warnings: string[] = []
+  const obstacles: string[] = []
+  for (const [pods, what, option, action] of groups) {
+    if (pods.length === 0) continue
+    const names = pods.map(podName).join(', ')
+    if (option === undefined || options[option]) warnings.push(`${action} ${what}: ${names}`)
+    else obstacles.push(`${what} need delete_options.${option}: ${names}`)
+  }
+  return { pods: all.filter((pod) => !isStatic(pod) && !daemons.includes(pod)), warnings, obstacles }
+}
+
+/** Starts the removal of a pod. `kubectl drain` cannot be used, because it always waits. */
+export async function evict(client: Client, pod: KubeObject, options: EvictionOptions): Promise<void> {
+  const { name, namespace, uid } = pod.metadata
+  const url = `/api/v1/namespaces/${namespace}/pods/${name}`
+  // As in kubernetes.core, 0 means the pod's own grace period. The UID spares a new pod of the same name.
+  const deleteOptions = {
+    gracePeriodSeconds: options.terminate_grace_period || undefined,
+    preconditions: { uid },
+  }
+  const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace }, deleteOptions }
+  const completed = options.disable_eviction
+    ? await runKubectl(client, ['delete', `--raw=${url}`, '-f', '-'], [deleteOptions])
+    : await runKubectl(client, ['create', `--raw=${url}/eviction`, '-f', '-'], [eviction])
+  const stderr = outputText(completed.stderr)
+  if (completed.code === 0 || /\(NotFound\)|UID in (the )?precondition/.test(stderr)) return
+  if (!/disruption ?budget/i.test(stderr)) throw kubectlFailure(`eviction of ${podName(pod)}`, completed)
+  const budgets = (await getKind(client, ['poddisruptionbudgets', `--namespace=${namespace}`])) ?? []
+  const held = [{ pod: podName(pod), budgets: budgetsOf(pod, budgets) }]
+  throw new ModuleFailure(`${heldText(held)}: ${stderr}`, { held })
+}

@@ -1,0 +1,27 @@
+import { createHash } from 'node:crypto'
+import type { KubeObject } from './manifest.js'
+
+/** Kubernetes avoids these characters in hashes, so that they cannot form words. */
+const substitutes: Readonly<Record<string, string>> = { 0: 'g', 1: 'h', 3: 'k', a: 'm', e: 't' }
+
+/** A ConfigMap or Secret with a hash of its data after its name. The names equal those that kubernetes.core gives. */
+export function withHashedName(object: KubeObject): KubeObject {
+  const { kind, metadata, data = '', type = '' } = object
+  if (kind !== 'ConfigMap' && kind !== 'Secret') return object
+  const field = metadata.name === '' ? 'generateName' : 'name'
+  const hashed = { data, kind, [field]: metadata[field], ...(kind === 'Secret' && { type }) }
+  const text = `{${Object.entries(hashed).map(member)}}`.replace(
+    /[\u007f-\uffff]/g,
+    (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  )
+  const digest = createHash('sha256').update(text).digest('hex').slice(0, 10)
+  const suffix = digest.replace(/./g, (digit) => substitutes[digit] ?? digit)
+  return { ...object, metadata: { ...metadata, [field]: `${metadata[field]}-${suffix}` } }
+}
+
+/** JSON with sorted keys. An object would put keys of digits first. */
+function member([key, value]: [string, unknown]): string {
+  if (typeof value !== 'object' || value === null) return `${JSON.stringify(key)}:${JSON.stringify(value)}`
+  const sorted = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))
+  return `${JSON.stringify(key)}:{${sorted.map(member)}}`
+}

@@ -1,0 +1,125 @@
+import { type ApplyHost, ModuleFailure, type ProbeHost, type z } from 'tsplay'
+import {
+  expandPath,
+  name,
+  outputFields,
+  outputText,
+  type ResultFields,
+  readJson,
+  shellScript,
+  word,
+} from 'tsplay/kit'
+import { accessFunctions, accessVars } from './access.js'
+import { accessOf, connectionAliases, connectionArgs } from './connection.js'
+
+export const helmBinary = name.default('helm').describe('Name or path of helm on the host.')
+
+export const helmAliases = { ...connectionAliases, kube_context: 'context', kubeconfig_path: 'kubeconfig' }
+
+/** The arguments that name a release. */
+export const releaseArgs = {
+  name: word.describe('Name of the release.'),
+  release_namespace: word.describe('Namespace of the release.'),
+  ...connectionArgs,
+  binary_path: helmBinary,
+}
+
+export const releaseAliases = { ...helmAliases, release_name: 'name', namespace: 'release_namespace' }
+
+type ReleaseArgs = z.output<z.ZodObject<typeof releaseArgs>>
+
+/** Defines `helm` as the program that `$binary` names. */
+export const findHelm = `${expandPath}fs_expand "$binary"
+binary=$(command -v "$fs_path") || { printf '%s\\n' "$fs_path is not installed on this host" >&2; exit 1; }
+helm() { command "$binary" "$@"; }
+`
+
+export const helmVars = [...accessVars, 'binary', 'namespace'] as const
+export const releaseVars = [...helmVars, 'name'] as const
+
+/** Defines `helm` with the cluster and the namespace of the task. */
+export const connectHelm = `${findHelm}${accessFunctions}resolve_access
+default_kubeconfig
+export HELM_NAMESPACE="$namespace"
+[ -z "$context" ] || [ "$config" = '{}' ] || export HELM_KUBECONTEXT="$context"
+[ -z "$server" ] || export HELM_KUBEAPISERVER="$server"
+[ -z "$token" ] || export HELM_KUBETOKEN="$token"
+[ -z "$authority" ] || export HELM_KUBECAFILE="$authority"
+[ "$verify" = true ] || export HELM_KUBEINSECURE_SKIP_TLS_VERIFY=true
+`
+
+export const releaseValues = (args: ReleaseArgs) => ({
+  ...accessOf(args),
+  binary: args.binary_path,
+  namespace: args.release_namespace,
+  name: args.name,
+})
+
+/** Helm 4 has no `--all`, and another default than Helm 3, so the states are always listed. */
+export const releaseStates = [
+  'deployed',
+  'failed',
+  'pending',
+  'superseded',
+  'uninstalled',
+  'uninstalling',
+] as const
+
+/** A row of `helm list`, with the values of the release. */
+export interface Release {
+  readonly status: string
+  /** Its chart with the version: `name-1.2.3`. */
+  readonly chart: string
+  readonly app_version: string
+  readonly revision: string
+  readonly values: unknown
+}
+
+const releaseScript = shellScript(
+  'read-helm-release',
+  'probe',
+  [...releaseVars, 'filter', 'states', 'all'],
+  `${connectHelm}eval "set -- $states"
+list=$(helm list "$@" -o json --filter "$filter") || exit 1
+printf '%s\\n' "$list"
+case $list in *'"name"'*) helm get values "$name" "--all=$all" -o json ;; esac`,
+)
+
+/** The release, if it is in one of the states. `all` includes the default values of its chart. */
+export async function readRelease(
+  host: ProbeHost,
+  args: ReleaseArgs,
+  states: readonly string[] = releaseStates,
+  all = false,
+): Promise<Release | undefined> {
+  const { stdout } = await host.query(
+    releaseScript({
+      ...releaseValues(args),
+      filter: `^${args.name.replace(/[^\w-]/g, '\\$&')}$`,
+      states: states.map((state) => `--${state}`).join(' '),
+      all: `${all}`,
+    }),
+  )
+  const [list = '[]', values = 'null'] = outputText(stdout).split('\n')
+  const [release] = readJson('helm', list) as Release[]
+  return release && { ...release, values: readJson('helm', values) ?? {} }
+}
+
+/** Runs a script that changes something with helm. @throws ModuleFailure with the same fields that it returns */
+export async function runHelm(
+  host: ApplyHost,
+  script: Parameters<ApplyHost['run']>[0],
+  command: readonly string[],
+  doing: string,
+): Promise<ResultFields> {
+  const completed = await host.run(script)
+  const fields = {
+    ...outputFields(completed),
+    stdout: completed.stdout.toString('utf8'),
+    stderr: completed.stderr.toString('utf8'),
+    command: command.join(' '),
+  }
+  if (completed.code === 0) return fields
+  const reason = fields.stderr_lines.slice(-5).join('\n') || `exit code ${completed.code}`
+  throw new ModuleFailure(`could not ${doing}: ${reason}`, fields)
+}

@@ -1,0 +1,46 @@
+import { ModuleFailure } from 'tsplay'
+import type { KubeObject } from './manifest.js'
+
+interface Requirement {
+  readonly key: string
+  readonly operator: string
+  readonly values?: readonly string[]
+}
+
+export interface Selector {
+  readonly matchLabels?: Readonly<Record<string, string>>
+  readonly matchExpressions?: readonly Requirement[]
+}
+
+export type Labels = Readonly<Record<string, string>>
+
+/** Labels against a selector of Kubernetes. An empty one selects all, none selects nothing. */
+export function selects(selector: Selector | undefined, labels: Labels): boolean {
+  if (selector === undefined) return false
+  const { matchLabels = {}, matchExpressions = [] } = selector
+  return (
+    Object.entries(matchLabels).every(([key, value]) => labels[key] === value) &&
+    matchExpressions.every(({ key, operator, values = [] }) => {
+      const value = Object.hasOwn(labels, key) ? labels[key] : undefined
+      if (operator === 'Exists') return value !== undefined
+      if (operator === 'DoesNotExist') return value === undefined
+      const isOne = value !== undefined && values.includes(value)
+      return operator === 'In' ? isOne : operator === 'NotIn' && !isOne
+    })
+  )
+}
+
+/** Whether an object matches all selectors, which are written as for `kubectl --selector`. */
+export function hasLabels({ metadata }: KubeObject, selectors: readonly string[]): boolean {
+  const parts = selectors.join(',').match(/(?:\([^)]*\)|[^,])+/g) ?? []
+  return selects({ matchExpressions: parts.map(readRequirement) }, (metadata.labels ?? {}) as Labels)
+}
+
+function readRequirement(text: string): Requirement {
+  const [, not, key = '', sign, value, set, list] =
+    /^(!?)\s*([\w./-]+)(?:\s*(==?|!=)\s*([\w.-]*)|\s+(in|notin)\s*\(([^()]*)\))?$/.exec(text.trim()) ?? []
+  const values = (value ?? list)?.split(',').map((one) => one.trim())
+  if (key === '' || (not && values)) throw new ModuleFailure(`${text} is not a label selector`)
+  if (!values) return { key, operator: not ? 'DoesNotExist' : 'Exists' }
+  return { key, operator: sign === '!=' || set === 'notin' ? 'NotIn' : 'In', values }
+}

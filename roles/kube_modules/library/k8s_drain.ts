@@ -1,0 +1,138 @@
+import { type Change, defineModule, ModuleFailure, z } from 'tsplay'
+import { bool, int, nameList, type ResultFields, seconds } from 'tsplay/kit'
+import { nodeName } from '../lib/args.js'
+import { type Client, getKind, kubectlFailure, runKubectl } from '../lib/client.js'
+import { clientOf, kubectlAliases, kubectlArgs } from '../lib/connection.js'
+import { type Eviction, evict, planEviction, podName } from '../lib/eviction.js'
+import type { KubeObject } from '../lib/manifest.js'
+import { poll } from '../lib/readiness.js'
+
+const deleteOptions = z.strictObject({
+  force: bool.default(false).describe('Also remove pods without a controller. Nothing starts them again.'),
+  ignore_daemonsets: bool
+    .default(false)
+    .describe('Leave pods of DaemonSets on the node. If false, they are an error.'),
+  delete_emptydir_data: bool
+    .default(false)
+    .describe('Also remove pods with `emptyDir` volumes, whose data is lost.'),
+  disable_eviction: bool
+    .default(false)
+    .describe('Delete pods instead of evicting them; this ignores disruption budgets.'),
+  terminate_grace_period: int.optional().describe('Grace period of each pod in seconds, instead of its own.'),
+  wait_timeout: seconds
+    .optional()
+    .describe('Seconds to wait until the pods are gone; 0 has no limit. Default: do not wait.'),
+  wait_sleep: seconds.default(2).describe('Seconds between two checks of `wait_timeout`.'),
+})
+
+const args = z.strictObject({
+  name: nodeName.describe('Name of the node.'),
+  state: z
+    .enum(['cordon', 'drain', 'uncordon'])
+    .default('drain')
+    .describe('`drain` cordons the node and removes its pods.'),
+  pod_selectors: nameList.default([]).describe('Remove only pods with these labels, such as `app!=storage`.'),
+  delete_options: deleteOptions.default(deleteOptions.parse({})).describe('Which pods are removed, and how.'),
+  ...kubectlArgs,
+})
+
+type Args = z.output<typeof args>
+
+interface State {
+  readonly exists: boolean
+  /** Whether the node has to be cordoned or uncordoned. */
+  readonly marks: boolean
+  readonly eviction: Eviction
+}
+
+async function readPods(client: Client, args: Args): Promise<KubeObject[]> {
+  const selectors = [
+    `--field-selector=spec.nodeName=${args.name}`,
+    `--selector=${args.pod_selectors.join(',')}`,
+  ]
+  return (await getKind(client, ['pods', '--all-namespaces', ...selectors])) ?? []
+}
+
+const readEviction = async (client: Client, args: Args): Promise<Eviction> =>
+  planEviction(args.state === 'drain' ? await readPods(client, args) : [], args.delete_options)
+
+const markVerb = ({ state }: Args): string => (state === 'uncordon' ? 'uncordon' : 'cordon')
+
+const refusal = ({ name }: Args, { obstacles }: Eviction): ModuleFailure =>
+  new ModuleFailure(`cannot drain node ${name}: ${obstacles.join('; ')}`)
+
+/** `result` has the words of kubernetes.core, because playbooks test them. */
+function fieldsOf(args: Args, marks: boolean, { pods, warnings }: Eviction): ResultFields {
+  const marked = `${marks ? '' : 'already '}marked ${args.state === 'uncordon' ? '' : 'un'}schedulable`
+  return {
+    result: `node ${args.name} ${marked}.${pods.length > 0 ? ` ${pods.length} Pod(s) deleted from node.` : ''}`,
+    ...(warnings.length > 0 && { warnings }),
+  }
+}
+
+/** Drains a node as Ansible's collection does. */
+export const k8sDrain = defineModule({
+  name: 'k8s_drain',
+  doc: {
+    summary: 'Drain, cordon or uncordon a node',
+    description:
+      'Runs the `kubectl` of the host, or the one in k3s. An eviction that a PodDisruptionBudget refuses fails the task, and pods ' +
+      'that outlast `wait_timeout` are only named in `warnings`. `k8s_node` retries evictions, and fails if pods remain.',
+    examples: [
+      '- name: Drain a node\n  k8s_drain:\n    name: agent-1\n    delete_options: { ignore_daemonsets: true, wait_timeout: 120 }',
+    ],
+  },
+  args,
+  aliases: { ...kubectlAliases, label_selectors: 'pod_selectors' },
+  canOverlap: true,
+  async probe(host, args: Args): Promise<State> {
+    const client = clientOf(host, args)
+    const [node] = (await getKind(client, ['node', args.name, '--ignore-not-found'])) ?? []
+    const isCordoned = (node?.spec as { unschedulable?: boolean } | undefined)?.unschedulable === true
+    const marks = isCordoned === (args.state === 'uncordon')
+    return { exists: node !== undefined, marks, eviction: await readEviction(client, args) }
+  },
+  diff(args, { exists, marks, eviction }): Change<boolean> | undefined {
+    const { name } = args
+    if (!exists) return { summary: [`${args.state} node ${name}`], requires: [`node:${name}`], data: true }
+    if (eviction.obstacles.length > 0) throw refusal(args, eviction)
+    const summary = [
+      ...(marks ? [`${markVerb(args)} node ${name}`] : []),
+      ...eviction.pods.map((pod) => `evict pod ${podName(pod)}`),
+    ]
+    return summary.length === 0 ? undefined : { summary, data: marks }
+  },
+  async apply(host, args, { data: marks }) {
+    const client = clientOf(host, args)
+    if (marks) await mark(client, markVerb(args), args.name)
+    // Pods may have been scheduled until the node was cordoned.
+    const eviction = await readEviction(client, args)
+    if (eviction.obstacles.length > 0) {
+      if (marks) await mark(client, 'uncordon', args.name)
+      throw refusal(args, eviction)
+    }
+    for (const pod of eviction.pods) await evict(client, pod, args.delete_options)
+    const left = (await waitForRemoval(client, args, eviction.pods)).map(podName)
+    const late = left.length > 0 ? [`timeout reached while pods were still running: ${left.join(', ')}`] : []
+    return fieldsOf(args, marks, { ...eviction, warnings: [...eviction.warnings, ...late] })
+  },
+  result: (args, { marks, eviction }) => fieldsOf(args, marks, eviction),
+})
+
+async function mark(client: Client, verb: string, node: string): Promise<void> {
+  const completed = await runKubectl(client, [verb, node])
+  if (completed.code !== 0) throw kubectlFailure(verb, completed)
+}
+
+/** Returns the pods that outlast `wait_timeout`. */
+async function waitForRemoval(
+  client: Client,
+  args: Args,
+  pods: readonly KubeObject[],
+): Promise<KubeObject[]> {
+  const { wait_timeout: limit, wait_sleep } = args.delete_options
+  if (limit === undefined || pods.length === 0) return []
+  const evicted = new Set(pods.map(({ metadata }) => metadata.uid))
+  const read = async () => (await readPods(client, args)).filter(({ metadata }) => evicted.has(metadata.uid))
+  return poll(client.host, { wait_timeout: limit || Infinity, wait_sleep }, read, (left) => left.length === 0)
+}
