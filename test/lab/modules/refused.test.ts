@@ -106,6 +106,9 @@ const rows: readonly Row[] = [
   ['shell', { cmd: 'true', chdir: none }, `${none} does not exist`],
   ['shell', { cmd: 'true', executable: none }, `${none} does not exist`],
   ['slurp', { src: none }, none],
+  ['filesystem', { dev: none, fstype: 'ext4' }, `${none} does not exist`],
+  ['filesystem', { dev: f, fstype: 'f2fs' }, 'the command mkfs.f2fs does not exist'],
+  ['parted', { device: none, state: 'present', number: 1 }, `${none} does not exist`],
   ['swap', { state: 'present', path: `${none}/swap`, size: '1M' }, `${none} does not exist`],
   ['sysctl', { name: 'no.such', value: '1' }, 'the kernel setting no.such does not exist'],
   ['systemd', { name: 'none', state: 'restarted' }, 'none'],
@@ -134,6 +137,7 @@ const unlisted: Readonly<Record<string, string>> = {
   ...from('asks programs that this host does not have, and fails without them', [
     ...['apk', 'dnf', 'pacman', 'zypper', 'rpm_key', 'zypper_repository', 'seboolean', 'seport', 'selinux'],
     ...['firewalld', 'helm', 'helm_repository', 'k8s', 'k8s_info', 'k8s_manifest', 'k8s_node', 'k8s_wait'],
+    ...['helm_info', 'k8s_drain', 'k8s_scale'],
     ...['k3s_cluster_info', 'k3s_command', 'k3s_start', 'mysql_db', 'mysql_query', 'mysql_user'],
     ...['mysql_variables', 'postgresql_db', 'postgresql_ext', 'postgresql_privs', 'postgresql_query'],
     ...['postgresql_user', 'kubeadm_cluster_info', 'kubeadm_leave', 'kubeadm_quorum', 'kubeadm_step'],

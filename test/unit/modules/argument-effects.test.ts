@@ -21,7 +21,7 @@ const harmless: Readonly<Record<string, string>> = {
   'values are always quoted': 'trust_input mysql_user.column_case_sensitive',
   'is for PPAs, which are refused': 'apt_repository.validate_certs',
   'the module does not connect to a cluster':
-    'helm_repository.kubeconfig helm_repository.context helm_repository.validate_certs',
+    'helm_repository.kubeconfig helm_repository.context helm_repository.validate_certs helm_repository.host helm_repository.api_key helm_repository.ca_cert',
 }
 const excused = new Set(Object.values(harmless).flatMap((names) => names.split(' ')))
 
@@ -74,6 +74,9 @@ test.each<[string, object, object]>([
   ['cron', { name: 'a', job: 'b', special_time: 'daily' }, { hour: 3 }],
   ['cron', { name: 'a', job: 'b', env: true }, { disabled: true }],
   ['debconf', { name: 'a', question: 'b', vtype: 'string', value: 'c' }, { question: undefined }],
+  ['filesystem', { dev: '/a', fstype: 'vfat' }, { resizefs: true }],
+  ['filesystem', { dev: '/a', fstype: 'vfat' }, { uuid: '1' }],
+  ['parted', { device: '/a', state: 'present', number: 1 }, { name: 'a' }],
   ['get_url', request, { unredirected_headers: ['token'] }],
   ['uri', request, { unredirected_headers: ['token'] }],
   ['helm_repository', { name: 'a', repo_url: request.url }, { repo_password: 'b' }],

@@ -10,6 +10,8 @@ const read = readCases(resolve(root, 'test/cases'))
 /** Modules without case files: what a case would have to bring along, and the test that has it, under each shell. */
 const elsewhere: Readonly<Record<string, readonly [why: string, test: string]>> = {
   capabilities: ['getcap and setcap', 'test/unit/modules/system/tools.test.ts'],
+  filesystem: ['mkfs and an image', 'test/unit/modules/disks/images.test.ts'],
+  parted: ['parted and an image', 'test/unit/modules/disks/images.test.ts'],
   git: ['git and a repository', 'test/unit/modules/files/git.test.ts'],
   pip: ['pip and packages', 'test/unit/modules/packages/pip.test.ts'],
   ...Object.fromEntries(
@@ -27,6 +29,9 @@ const elsewhere: Readonly<Record<string, readonly [why: string, test: string]>> 
   zypper_repository: ['zypper', 'test/unit/modules/packages/tools.test.ts'],
   k8s: ['a cluster', 'test/unit/roles/kubernetes/api-server.test.ts'],
   k8s_info: ['a cluster', 'test/unit/roles/kubernetes/api-server.test.ts'],
+  k8s_drain: ['a cluster', 'test/unit/roles/kubernetes/workloads.test.ts'],
+  k8s_scale: ['a cluster', 'test/unit/roles/kubernetes/workloads.test.ts'],
+  helm_info: ['helm and a cluster', 'test/unit/roles/kubernetes/helm.test.ts'],
   helm: ['helm and a cluster', 'test/unit/roles/kubernetes/collection.test.ts'],
   helm_repository: ['helm', 'test/unit/roles/kubernetes/collection.test.ts'],
   make: ['make', 'test/unit/modules/system/tools.test.ts'],
