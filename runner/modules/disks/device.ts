@@ -31,8 +31,8 @@ export const checkDevice = `${findPath}check_device() {
   if ! fs_find "$device" || [ ! -e "$device" ]; then echo 'missing device'; exit 0; fi
   [ -b "$device" ] || [ -f "$device" ] || fail "$device is neither a block device nor a file"
   [ -r "$device" ] || fail "permission denied: $device"
-  for program; do
-    command -v "$program" >/dev/null 2>&1 || { echo "missing $program"; exit 0; }
+  for needed; do
+    command -v "$needed" >/dev/null 2>&1 || { echo "missing $needed"; exit 0; }
   done
 }
 `
