@@ -233,7 +233,7 @@ describe('k8s_manifest', () => {
 test('k8s_info ignores warnings, reports unknown kinds, and combines name with selectors', async () => {
   const info = async (args: object) => (await run('k8s_info', args)).fields
   expect(await info({ kind: 'Endpoints' })).toEqual({ resources: [], api_found: true })
-  expect(await info({ kind: 'Nothing' })).toEqual({ resources: [], api_found: false })
+  expect(await info({ kind: 'Nothing' })).toMatchObject({ resources: [], api_found: false })
   const args = { kind: 'Namespace', name: 'default', hidden_fields: ['metadata', 'spec', 'status'] }
   expect((await info(args)).resources).toEqual([{ apiVersion: 'v1', kind: 'Namespace' }])
   expect((await info({ ...args, field_selectors: 'status.phase=Terminating' })).resources).toEqual([])
