@@ -73,4 +73,3 @@ export function inputErrors<T>(work: () => T): T {
     throw new InputError([{ code: 'expression', message: error.message, span: error.span, hint: error.hint }])
   }
 }
-

@@ -9,15 +9,7 @@ import { withCurrentVars } from '../plan/read/vars-files.js'
 import type { Files } from '../syntax/files.js'
 import type { Run } from './context.js'
 import { createControllers } from './controller.js'
-import {
-  batchOf,
-  failHosts,
-  limitsOf,
-  type PlayLimits,
-  patternOf,
-  playHosts,
-  runPlay,
-} from './play/play.js'
+import { batchOf, failHosts, limitsOf, type PlayLimits, patternOf, playHosts, runPlay } from './play/play.js'
 import { askAll, inputErrors } from './prompts.js'
 import { connectionPasswords, hideVariables } from './task/redact.js'
 import { taskScope } from './variables/scope.js'

@@ -217,7 +217,9 @@ export interface Prompt {
   /** Asked twice, until both answers are the same. */
   readonly confirm: boolean
   /** `encrypt`: the variable gets the hash of the answer. */
-  readonly hashing?: { readonly kind: string; readonly salt?: string | undefined; readonly saltSize?: number | undefined } | undefined
+  readonly hashing?:
+    | { readonly kind: string; readonly salt?: string | undefined; readonly saltSize?: number | undefined }
+    | undefined
   /** Asked only where these hold (tsplay's own addition). */
   readonly when: readonly Compiled[]
   readonly span: Span

@@ -3,11 +3,11 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { onTestFinished } from 'vitest'
+import { readAnsibleSettings } from '../../runner/app/options/ansible-settings.js'
 import { runApp } from '../../runner/app/run.js'
 import { parseOptions } from '../../runner/cli/parse-options.js'
 import { InputError, Interrupted } from '../../runner/errors.js'
 import type { HostStats, HostTaskResult, RunEvent } from '../../runner/events.js'
-import { readAnsibleSettings } from '../../runner/app/options/ansible-settings.js'
 import { filesOfRun } from './shipped-files.js'
 
 /** What a run did, as its events tell; errors and warnings in files are in `stderr` alone. */

@@ -113,7 +113,8 @@ function compile(
         throw explained(error, scope, piece ? locate(piece.start, piece.end) : span, place)
       }
     }
-    const problems: Compiled['problems'] = (plugins) => missingFunctions(certainUses(template.tree).functions, locate, plugins)
+    const problems: Compiled['problems'] = (plugins) =>
+      missingFunctions(certainUses(template.tree).functions, locate, plugins)
     return { names: variableNames(names.keys()), span, place, problems, evaluate }
   } catch (error) {
     if (error instanceof RangeError) return fail(tooDeep, 0)

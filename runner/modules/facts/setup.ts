@@ -25,7 +25,9 @@ const argsFor = (groups: readonly string[]) =>
       .describe('Directory on the host with custom facts (`*.fact`). /etc/tsplay/facts.d is read as well.'),
     filter: textList
       .default([])
-      .describe('Return only facts whose top-level names match these glob patterns, such as `os` or `net*`. A name of Ansible, such as `ansible_mem*`, keeps all groups that were gathered.'),
+      .describe(
+        'Return only facts whose top-level names match these glob patterns, such as `os` or `net*`. A name of Ansible, such as `ansible_mem*`, keeps all groups that were gathered.',
+      ),
     gather_timeout: seconds.default(30).describe('Time limit in seconds.'),
   })
 

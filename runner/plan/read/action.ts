@@ -27,7 +27,9 @@ export function readAction(
   const { reader, errors } = recordErrors(outer)
   // From the weakest to the strongest; each is a list of entries, or an expression.
   const sources = [
-    ...(isPythonModule(found.module) ? found.module.python.groups : []).map((group) => defaults.get(`group/${group}`) ?? []),
+    ...(isPythonModule(found.module) ? found.module.python.groups : []).map(
+      (group) => defaults.get(`group/${group}`) ?? [],
+    ),
     defaults.get(found.module.name) ?? [],
     extraArguments(task, reader),
     ownArguments(found, entry, reader),

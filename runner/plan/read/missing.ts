@@ -7,10 +7,10 @@ import { argumentNames } from './action-arguments.js'
 import { actionNames, directives, type FoundModule, lookUpModule, plainName } from './action-names.js'
 import { isOtherModule } from './ansible-modules.js'
 import { onlyWarning, type ParseContext, type Reader, readValue } from './context.js'
-import { isTemplate } from './structure.js'
 import { argumentWords } from './free-form.js'
 import { takesKeyword } from './include-keywords.js'
 import { isLoop, supported } from './keywords.js'
+import { isTemplate } from './structure.js'
 
 /** Loops by the names that collections have for them. */
 export function withPlainLoops(task: MappingNode): MappingNode {
@@ -81,7 +81,9 @@ const isConditional = (task: MappingNode, context: ParseContext): boolean =>
 const hasItems = (key: string, list: Node): boolean =>
   list.kind === 'sequence' &&
   (key === 'loop' || key === 'with_items') &&
-  list.items.some((item) => key === 'loop' || item.kind === 'mapping' || (item.kind === 'scalar' && !isTemplate(item)))
+  list.items.some(
+    (item) => key === 'loop' || item.kind === 'mapping' || (item.kind === 'scalar' && !isTemplate(item)),
+  )
 
 /** What tsplay lacks for a task; nothing where it has all of it, or where the name is probably misspelt. */
 function missingIn(action: MappingEntry, task: MappingNode, reader: Reader): string | undefined {

@@ -45,7 +45,10 @@ function ofGroup({ key, keySpan }: MappingEntry, args: Arguments, reader: Reader
     })
   // An argument that no member takes goes to all, so that their tasks do not ignore it.
   const isForeign = (name: string): boolean => !members.some(({ known }) => known?.has(name))
-  const own = members.map(({ name, known }): [string, Arguments] => [name, args.filter((arg) => known?.has(arg.key) || isForeign(arg.key))])
+  const own = members.map(({ name, known }): [string, Arguments] => [
+    name,
+    args.filter((arg) => known?.has(arg.key) || isForeign(arg.key)),
+  ])
   // Python modules know their groups.
   return [...own, [`group/${prefix}`, args]]
 }

@@ -1,12 +1,23 @@
-import { isHashKind } from '../../expression/jinja/library/password-hash.js'
 import { constant } from '../../expression/compiled.js'
+import { isHashKind } from '../../expression/jinja/library/password-hash.js'
 import type { MappingNode, Node } from '../../syntax/node.js'
 import { asBoolean, asMapping } from '../../syntax/read.js'
 import type { Prompt } from '../plays.js'
 import { type Reader, readConditions, readValue } from './context.js'
 import { checkFields, expectList, expectText, nodeOf } from './structure.js'
 
-const promptKeys = ['name', 'prompt', 'default', 'private', 'confirm', 'unsafe', 'when', 'encrypt', 'salt', 'salt_size']
+const promptKeys = [
+  'name',
+  'prompt',
+  'default',
+  'private',
+  'confirm',
+  'unsafe',
+  'when',
+  'encrypt',
+  'salt',
+  'salt_size',
+]
 
 /** `vars_prompt`: what a person is asked before a play. */
 export function readPrompts(node: Node | undefined, reader: Reader): Prompt[] {

@@ -74,7 +74,8 @@ ssh_args = -o ControlMaster=auto
   })
 
   it('has indented keys, a section DEFAULT, quotes and variables of the environment', () => {
-    const cfg = '[DEFAULT]\nforks = 3\n[defaults]\n  remote_user = "ops"\n  vault_password_file = $KEYS/vault\n'
+    const cfg =
+      '[DEFAULT]\nforks = 3\n[defaults]\n  remote_user = "ops"\n  vault_password_file = $KEYS/vault\n'
     expect(settingsOf(cfg, { KEYS: '/keys' }).settings.options).toEqual({
       forks: '3',
       user: 'ops',

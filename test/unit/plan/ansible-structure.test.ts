@@ -6,7 +6,8 @@ import { vaultText } from '../../support/vault.js'
 const tasks = (list: string, rest = '') =>
   `- name: "{{ 'test' }}"\n  hosts: all\n  gather_facts: false\n  tasks: [${list}]\n  ${rest}\n`
 
-const on = (hosts: string, text: string) => `- { hosts: '${hosts}', gather_facts: false, tasks: [debug: { msg: ${text} }] }\n`
+const on = (hosts: string, text: string) =>
+  `- { hosts: '${hosts}', gather_facts: false, tasks: [debug: { msg: ${text} }] }\n`
 
 describe('a group that the inventory lacks', () => {
   it('is a warning if another play has hosts', async () => {
@@ -43,7 +44,8 @@ describe('a computed action', () => {
   })
 
   it('is not evaluated where its condition is false', async () => {
-    const list = '{ action: "{{ none_such }}", when: none_such is defined, register: r }, debug: { msg: "{{ r is skipped }}" }'
+    const list =
+      '{ action: "{{ none_such }}", when: none_such is defined, register: r }, debug: { msg: "{{ r is skipped }}" }'
     expect((await play(tasks(list))).messages).toEqual(['h1: true'])
   })
 
@@ -56,7 +58,9 @@ describe('a computed action', () => {
 
 it('runs meta as a handler, only where it is notified', async () => {
   const list = `{ debug: { msg: a }, changed_when: own == 1, notify: stop }, { meta: flush_handlers, run_once: true }, debug: { msg: b }`
-  const ran = await play(tasks(list, 'handlers: [{ meta: end_host, listen: stop }, meta: flush_handlers]'), { hosts: 2 })
+  const ran = await play(tasks(list, 'handlers: [{ meta: end_host, listen: stop }, meta: flush_handlers]'), {
+    hosts: 2,
+  })
   expect(ran).toMatchObject({ exitCode: 0, messages: ['h2: a', 'h2: b'] })
 })
 
@@ -73,13 +77,15 @@ it('finds a dependency beside the role that names it, and a task file beside the
 
 describe('before the run', () => {
   const unknown = 'debug: { msg: ["{{ 1 | none_such }}"] }'
-  it.each([`{ ${unknown} }`, `{ ${unknown}, loop: [1] }`, '{ ping: { none_such: 1 }, with_items: [1] }', 'include_tasks: none_such.yml'])(
-    'a certain failure is an error: %s',
-    async (task) => {
-      const ran = await play(tasks(`debug: { msg: first }, ${task}`))
-      expect(ran).toMatchObject({ exitCode: 1, messages: [], stderr: expect.stringContaining('none_such') })
-    },
-  )
+  it.each([
+    `{ ${unknown} }`,
+    `{ ${unknown}, loop: [1] }`,
+    '{ ping: { none_such: 1 }, with_items: [1] }',
+    'include_tasks: none_such.yml',
+  ])('a certain failure is an error: %s', async (task) => {
+    const ran = await play(tasks(`debug: { msg: first }, ${task}`))
+    expect(ran).toMatchObject({ exitCode: 1, messages: [], stderr: expect.stringContaining('none_such') })
+  })
 
   it.each([
     `{ ${unknown}, when: own == 2 }`,
@@ -103,7 +109,9 @@ it.each([
   'debug: , when: none_such',
   'copy: { src: "{{ playbook_dir }}/vault", dest: "{{ playbook_dir }}/copy" }',
 ])('ignore_errors covers the error of %s', async (task) => {
-  const ran = await play(tasks(`{ ${task}, ignore_errors: true }, debug: { msg: after }`), { files: { vault: vaultText('x') } })
+  const ran = await play(tasks(`{ ${task}, ignore_errors: true }, debug: { msg: after }`), {
+    files: { vault: vaultText('x') },
+  })
   expect(ran).toMatchObject({ exitCode: 0, messages: ['h1: after'], stats: { h1: { ignored: 1 } } })
 })
 
@@ -111,12 +119,15 @@ it.each(["inventory_hostname in groups['all']", "inventory_hostname.startswith('
   'a role without templates is in Jinja by the condition %s',
   async (condition) => {
     const files = { 'roles/a/tasks/main.yml': `- debug: msg=a\n  when: ${condition}` }
-    expect((await play('- { hosts: all, gather_facts: false, roles: [a] }', { files })).messages).toEqual(['h1: a'])
+    expect((await play('- { hosts: all, gather_facts: false, roles: [a] }', { files })).messages).toEqual([
+      'h1: a',
+    ])
   },
 )
 
 it('gives the defaults of a group to its modules, below their own', async () => {
-  const defaults = 'module_defaults: { set_stats: { data: { a: 1 } }, group/set: { data: { a: 2 }, per_host: true } }'
+  const defaults =
+    'module_defaults: { set_stats: { data: { a: 1 } }, group/set: { data: { a: 2 }, per_host: true } }'
   const ran = await play(tasks('set_stats: ', defaults))
   expect(JSON.stringify(ran.events.at(-1))).toContain('"h1":{"a":1}')
 })
@@ -130,41 +141,60 @@ it('merges included variables if asked to', async () => {
 
 it('stores the hash of an answer', async () => {
   const prompt = 'vars_prompt: [{ name: pw, encrypt: sha256_crypt, salt: abc }]'
-  const ran = await play(tasks(`assert: { that: "pw == 'secret' | password_hash('sha256', 'abc')" }`, prompt), { answers: ['secret'] })
+  const ran = await play(
+    tasks(`assert: { that: "pw == 'secret' | password_hash('sha256', 'abc')" }`, prompt),
+    { answers: ['secret'] },
+  )
   expect(ran).toMatchObject({ exitCode: 0, stats: { h1: { ok: 1 } } })
 })
 
 describe('ansible.cfg', () => {
   const run = (settings: string, playbook: string, files = {}) =>
     play(playbook, { dir: temporaryFolder({ 'ansible.cfg': `[defaults]\n${settings}`, ...files }), hosts: 2 })
-  const shown = (value: string) => `- { hosts: h1, vars: { x: { b: 2 } }, tasks: [debug: { msg: "{{ ${value} }}" }] }`
+  const shown = (value: string) =>
+    `- { hosts: h1, vars: { x: { b: 2 } }, tasks: [debug: { msg: "{{ ${value} }}" }] }`
 
   it.each([
     ['gathering = explicit', 'ansible_facts | length', '0'],
     ['gathering = explicit\nansible_managed = "Hands off"', 'ansible_managed', 'Hands off'],
     ['gathering = explicit\nhash_behaviour = merge', 'x | list | join', 'ab'],
     ['gathering = explicit', 'x | list | join', 'b'],
-    ['gathering = explicit\nremote_user = ops\nremote_port = 2', "ansible_user ~ ansible_port", 'ops2'],
+    ['gathering = explicit\nremote_user = ops\nremote_port = 2', 'ansible_user ~ ansible_port', 'ops2'],
   ])('%j gives %s', async (settings, value, wanted) => {
-    expect((await run(settings, shown(value), { 'group_vars/all.yml': 'x: { a: 1 }' })).messages).toEqual([`h1: ${wanted}`])
+    expect((await run(settings, shown(value), { 'group_vars/all.yml': 'x: { a: 1 }' })).messages).toEqual([
+      `h1: ${wanted}`,
+    ])
   })
 
   it('sets the shell, unless the task does', async () => {
-    const shell = (more: string) => `{ shell: { cmd: 'echo $0'${more} }, register: r }, debug: { msg: "{{ r.stdout | basename }}" }`
-    const ran = await run('executable = /bin/bash', tasks(`${shell('')}, ${shell(', executable: /bin/dash')}`))
+    const shell = (more: string) =>
+      `{ shell: { cmd: 'echo $0'${more} }, register: r }, debug: { msg: "{{ r.stdout | basename }}" }`
+    const ran = await run(
+      'executable = /bin/bash',
+      tasks(`${shell('')}, ${shell(', executable: /bin/dash')}`),
+    )
     expect(ran.messages.filter((each) => each.startsWith('h1'))).toEqual(['h1: bash', 'h1: dash'])
   })
 
   it("makes errors fatal, but not in tsplay's own language", async () => {
     const list = '{ fail: , when: own == 1 }, debug: { msg: after }'
     expect((await run('any_errors_fatal = true', tasks(list))).messages).toEqual([])
-    expect((await run('any_errors_fatal = true', tasks(list).replace("{{ 'test' }}", '<%= 1 %>'))).messages).toEqual(['h2: after'])
+    expect(
+      (await run('any_errors_fatal = true', tasks(list).replace("{{ 'test' }}", '<%= 1 %>'))).messages,
+    ).toEqual(['h2: after'])
   })
 
-  it.each(['inventory_ignore_extensions = .off', '[inventory]\nignore_patterns = ^b'])('skips inventories: %j', async (setting) => {
-    const dir = temporaryFolder({ 'ansible.cfg': `[defaults]\ninventory = hosts\n${setting}`, 'hosts/a': 'a', 'hosts/b.off': 'b' })
-    expect((await play(on('all', 'x'), { dir, hosts: 0 })).messages).toEqual(['a: x'])
-  })
+  it.each(['inventory_ignore_extensions = .off', '[inventory]\nignore_patterns = ^b'])(
+    'skips inventories: %j',
+    async (setting) => {
+      const dir = temporaryFolder({
+        'ansible.cfg': `[defaults]\ninventory = hosts\n${setting}`,
+        'hosts/a': 'a',
+        'hosts/b.off': 'b',
+      })
+      expect((await play(on('all', 'x'), { dir, hosts: 0 })).messages).toEqual(['a: x'])
+    },
+  )
 })
 
 it("filters facts by Ansible's names", async () => {

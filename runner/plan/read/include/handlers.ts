@@ -12,7 +12,10 @@ export function onlyHandlers(nodes: readonly PlanNode[], reader: Reader): Handle
     if (node.kind === 'block' && isJinja(node.span.file)) return onlyHandlers(node.block, reader)
     // As in Ansible, only a task that notifies it fails.
     const flush = { message: 'flush_handlers cannot be a handler', severity: 'warning' } as const
-    const block = { message: 'a block cannot be a handler', hint: 'put the tasks into a file, and include_tasks it' }
+    const block = {
+      message: 'a block cannot be a handler',
+      hint: 'put the tasks into a file, and include_tasks it',
+    }
     reader.report({ code: 'structure', span: node.span, ...(node.kind === 'meta' ? flush : block) })
     return []
   })

@@ -7,7 +7,14 @@ const files = {
 }
 
 function run(task: object, args: string[] = []) {
-  const vars = { deep: '{{ none_such }}', word: 'a', no: 'false', code: '1 == 2', rows: [{ k: 1 }], some: ['{{ 1 if false }}', 2] }
+  const vars = {
+    deep: '{{ none_such }}',
+    word: 'a',
+    no: 'false',
+    code: '1 == 2',
+    rows: [{ k: 1 }],
+    some: ['{{ 1 if false }}', 2],
+  }
   return play(JSON.stringify([{ hosts: 'all', gather_facts: false, vars, tasks: [task] }]), { files, args })
 }
 
@@ -47,7 +54,10 @@ it.each([
   ["lookup('ini', 'a', file='twice.ini', section='s')", 'occurs twice'],
   ["lookup('ini', 'a', file='twice.ini', section='t', case_sensitive=true)", 'no section t'],
 ])('%s fails', async (value, message) => {
-  expect(await run({ debug: { msg: `{{ ${value} }}` } })).toMatchObject({ exitCode: 2, stdout: expect.stringContaining(message) })
+  expect(await run({ debug: { msg: `{{ ${value} }}` } })).toMatchObject({
+    exitCode: 2,
+    stdout: expect.stringContaining(message),
+  })
 })
 
 it('reads the text of a condition in braces as a boolean, and never as a condition', async () => {
@@ -59,11 +69,16 @@ it('reads the text of a condition in braces as a boolean, and never as a conditi
 it('takes ansible_user from the keyword, then from the option', async () => {
   const debug = { msg: '{{ ansible_user }}' }
   expect((await run({ debug }, ['-u', 'ops'])).messages).toEqual(['h1: ops'])
-  expect((await run({ debug, remote_user: '{{ ansible_user }}2' }, ['-u', 'ops'])).messages).toEqual(['h1: ops2'])
+  expect((await run({ debug, remote_user: '{{ ansible_user }}2' }, ['-u', 'ops'])).messages).toEqual([
+    'h1: ops2',
+  ])
 })
 
 it('leaves out undefined candidates of with_first_found', async () => {
-  const ran = await run({ debug: { msg: '{{ item | basename }}' }, with_first_found: [{ files: ['{{ deep }}.ini', 'a.ini'] }] })
+  const ran = await run({
+    debug: { msg: '{{ item | basename }}' },
+    with_first_found: [{ files: ['{{ deep }}.ini', 'a.ini'] }],
+  })
   expect(ran.messages).toEqual(['h1: a.ini'])
 })
 
