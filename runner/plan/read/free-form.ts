@@ -61,13 +61,25 @@ function wordNode(raw: string, node: ScalarNode): ScalarNode {
   return { ...node, value: text === raw && !isJinja(node.span.file) ? resolvePlain(raw).value : text, raw }
 }
 
-const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' }
+const escapes: Readonly<Record<string, string>> = {
+  a: '\x07',
+  b: '\b',
+  f: '\f',
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  v: '\v',
+}
 
 /** In Jinja, `content="a\n"` ends with a line break, as in Ansible. */
 function wordText(raw: string, { span }: ScalarNode): string {
   const text = unquoted(raw)
   return isJinja(span.file)
-    ? text.replace(/\\([\\'"nrt])/g, (_, sign: string) => escapes[sign] ?? sign)
+    ? text.replace(
+        /\\(?:([\\'"abfnrtv])|x([\da-fA-F]{2})|u([\da-fA-F]{4}))/g,
+        (_, sign?: string, x?: string, u?: string) =>
+          sign === undefined ? String.fromCharCode(Number.parseInt(x ?? u!, 16)) : (escapes[sign] ?? sign),
+      )
     : text
 }
 

@@ -41,6 +41,19 @@ test('a line, its package, and no line again', async () => {
   expect(await sh('ls /etc/apt/sources.list.d; true')).not.toContain('lab.list')
 })
 
+test('a real package is installed although another one provides its name', async () => {
+  const repo = 'deb [trusted=yes] file:/srv/apt ./'
+  await converges('apt_repository', { repo, filename: 'lab' })
+  await sh(`cp -r /root/deb /root/other && cd /root
+    sed -i 's/lab-repo/lab-other\\nProvides: lab-repo, lab-virtual/' other/DEBIAN/control
+    dpkg-deb -b other other.deb && dpkg -i other.deb`)
+  expect((await play('apt', { name: 'lab-virtual' }, false)).change).toBeUndefined()
+  await converges('apt', { name: 'lab-repo' })
+  expect(await sh('dpkg-query -W lab-repo')).toContain('1.0')
+  await sh('dpkg --purge lab-repo lab-other')
+  await converges('apt_repository', { repo, state: 'absent' })
+})
+
 test('a repository that cannot be fetched leaves nothing behind', async () => {
   const before = await sh('cat /etc/apt/sources.list; ls /etc/apt/sources.list.d')
   const error = await play('apt_repository', { repo: 'deb file:/srv/nowhere ./' }, true).catch((e) => e)

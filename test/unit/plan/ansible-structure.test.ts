@@ -202,3 +202,8 @@ it("filters facts by Ansible's names", async () => {
   const that = `['ansible_memtotal_mb > 0', "'ansible_memtotal_mb' in r.ansible_facts", 'r.ansible_facts.ansible_mounts is undefined']`
   expect((await play(tasks(`${setup}, assert: { that: ${that} }`))).exitCode).toBe(0)
 })
+
+it("decodes Python's escapes in key=value", async () => {
+  const files = { 'a.yml': String.raw`- debug: msg="\b \\b \x41\u00e9 \d"` }
+  expect((await play(tasks('import_tasks: a.yml'), { files })).messages).toEqual(['h1: \b \\b Aé \\d'])
+})

@@ -28,6 +28,14 @@ ask_fetched() {
   fi
   printf 'fetched %s\n' "$(printf '%s' "$told" | grep -c .)"
 }
+# The names that installed packages provide. A real package of such a name wins, as in apt-get.
+ask_provided() {
+  provided=$(dpkg-query -W -f '\${db:Status-Status} \${Provides}\\n' | sed -n 's/^installed //p' | tr , '\\n' | sed 's/^ *//; s/[ (:].*//')
+  for virtual; do
+    printf '%s\\n' "$provided" | grep -qxF -- "$virtual" || continue
+    apt-cache policy -- "$virtual" | grep -q '^  Candidate: [^(]' || printf 'provides %s\\n' "$virtual"
+  done
+}
 ask_apt() {
   newest=0
   for stamp in /var/lib/apt/periodic/update-success-stamp /var/lib/apt/lists/partial /var/lib/apt/lists; do
@@ -44,7 +52,7 @@ ask_apt() {
     [ "$status" -le 1 ] || { echo "dpkg-query failed ($status)" >&2; exit 1; }
     printf '%s\\n' "$known"
     if [ "$(printf '%s\\n' "$known" | grep -c '^package installed ')" -lt $# ]; then
-      dpkg-query -W -f '\${db:Status-Status} \${Provides}\\n' | sed -n 's/^installed \\(..*\\)/provides \\1/p'
+      ask_provided "$@"
     fi
     if [ "$latest" = yes ]; then
       eval "apt-cache $probe_options policy -- \\"\\$@\\"" || exit 1

@@ -73,6 +73,8 @@ const differences: Readonly<Record<string, unknown>> = {
   n: true,
   s: true,
   "'x' if yes_ else ''": true,
+  // It takes this in a variable, but not as an argument; earlier releases took both.
+  '{{ "yes" if no_ }}': '',
 }
 
 describe.each(Object.keys(render) as Kind[])('%s as ansible-core renders them', (kind) => {
