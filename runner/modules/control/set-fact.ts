@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { bool } from '../kit/schema.js'
 import { defineControl } from './control.js'
 
 export const setFactModule = defineControl({
@@ -9,8 +10,7 @@ export const setFactModule = defineControl({
   },
   args: z
     .looseObject({
-      cacheable: z
-        .boolean()
+      cacheable: bool
         .optional()
         .describe('Accepted for compatibility: variables are never kept after the run.'),
     })

@@ -1,9 +1,7 @@
 import type { Difference } from '../../events.js'
 import type { AnyModule, ResultFields } from './module.js'
 
-/**
- * A result as Ansible's tasks expect it: a mode with special bits has a leading zero, and in diff mode there is `diff`.
- */
+/** A result as Ansible's tasks expect it. In diff mode it has `diff`. */
 export function asAnsibleReturns(
   module: Pick<AnyModule, 'ansibleDiff' | 'ansibleFields'>,
   own: ResultFields,
@@ -11,13 +9,10 @@ export function asAnsibleReturns(
   isDiffMode: boolean,
 ): ResultFields {
   const fields = module.ansibleFields ? { ...own, ...module.ansibleFields(own, differences) } : own
-  const { mode } = fields
-  const result =
-    typeof mode === 'string' && /^[1-7][0-7]{3}$/.test(mode) ? { ...fields, mode: `0${mode}` } : fields
-  if (!isDiffMode) return result
-  if (module.ansibleDiff) return { ...result, diff: module.ansibleDiff(differences, fields) }
+  if (!isDiffMode) return fields
+  if (module.ansibleDiff) return { ...fields, diff: module.ansibleDiff(differences, fields) }
   const diff = differences.map(withHeaders)
-  return diff.length === 0 ? result : { diff, ...result }
+  return diff.length === 0 ? fields : { diff, ...fields }
 }
 
 /** `Module.ansibleDiff` of modules whose `diff` is one text before and after, not a list. */

@@ -16,7 +16,7 @@ const shellFor = ({ shells = ['busybox'] }: Case) =>
 describe.concurrent('cases', () => {
   for (const { module: name, cases } of readCases(folder))
     for (const one of cases.filter(({ needs }) => needs === undefined))
-      test.concurrent(`${name}: ${one.name}`, { timeout: 20_000 }, async () => {
+      test.concurrent(`${name}: ${one.name}`, async () => {
         const on = bench(one, shellFor(one))
         try {
           await playCase(name, one, on)

@@ -82,6 +82,10 @@ it('leaves out undefined candidates of with_first_found', async () => {
   expect(ran.messages).toEqual(['h1: a.ini'])
 })
 
+it('takes cacheable as a word', async () => {
+  expect((await run({ set_fact: 'cacheable=no a={{ 1 }}' })).exitCode).toBe(0)
+})
+
 it('tells that a task timed out', async () => {
   const failed_when = 'r is not timedout or r.timedout.period != 1'
   expect((await run({ command: 'sleep 30', timeout: 1, register: 'r', failed_when })).exitCode).toBe(0)
