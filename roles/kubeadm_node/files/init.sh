@@ -20,9 +20,16 @@ END
   mv pki/encryption.new pki/encryption.yaml
 fi
 
-# A failed attempt may have had other settings, and its components keep their ports.
-rm -f ./*.conf pki/apiserver.crt pki/apiserver.key
-if [ -z "$(components)" ]; then ignored=$1; else ignored=all; fi
-kubeadm init --config tsplay/init.yaml --skip-token-print --skip-phases=show-join-command "--ignore-preflight-errors=$ignored"
+for attempt in 1 2 3; do
+  # A failed attempt may have had other settings, and its components keep their ports.
+  rm -f ./*.conf pki/apiserver.crt pki/apiserver.key
+  if [ -z "$(components)" ]; then ignored=$1; else ignored=all; fi
+  if { said=$(kubeadm init --config tsplay/init.yaml --skip-token-print --skip-phases=show-join-command \
+    "--ignore-preflight-errors=$ignored" 2>&1 >&3); } 3>&1; then break; fi
+  printf '%s\n' "$said" >&2
+  # A load balancer may close its connections when the API becomes ready, and kubeadm does not repeat every request.
+  printf '%s\n' "$said" | grep -qE '^error.*(EOF|connection reset by peer|connection lost)$' || exit 1
+  [ "$attempt" -lt 3 ] || exit 1
+done
 wait_for_components
 keep_manifests

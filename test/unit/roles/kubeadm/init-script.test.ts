@@ -1,0 +1,29 @@
+import { spawnSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { expect, it } from 'vitest'
+import { temporaryFolder } from '../../../support/playbook.js'
+
+const script = readFileSync(new URL('../../../../roles/kubeadm_node/files/init.sh', import.meta.url), 'utf8')
+
+/** Runs init.sh in an empty directory. The first calls of kubeadm fail with the message. */
+function run(message: string, failures: number) {
+  const functions = `cd() { :; }; systemctl() { :; }; components() { :; }; wait_for_components() { :; }
+keep_manifests() { echo done; }
+kubeadm() { echo init | tee -a calls; [ "$(wc -l <calls)" -gt ${failures} ] || { echo "$message" >&2; return 1; }; }
+`
+  const options = { cwd: temporaryFolder(), env: { ...process.env, message }, encoding: 'utf8' } as const
+  const { status, stdout, stderr } = spawnSync('sh', ['-ec', functions + script, 'sh', '', 'plain'], options)
+  return { status, lines: stdout.trim().split('\n').join(), stderr }
+}
+
+const cut = 'error execution phase upload-config/kubelet: Patch "https://192.0.2.5:8443/api": unexpected EOF'
+
+it('repeats kubeadm init after a closed connection, at most twice', () => {
+  expect(run(cut, 1)).toMatchObject({ status: 0, lines: 'init,init,done' })
+  expect(run(cut, 3)).toMatchObject({ status: 1, lines: 'init,init,init' })
+})
+
+it('does not repeat it after another error', () => {
+  const message = 'error execution phase preflight: port 6443 is in use'
+  expect(run(message, 1)).toEqual({ status: 1, lines: 'init', stderr: `${message}\n` })
+})
