@@ -15,10 +15,10 @@ if ! cmp -s package-lock.json node_modules/.tsplay-lock 2>/dev/null; then
   cp package-lock.json node_modules/.tsplay-lock
 fi
 
-# Shells that scripts are tested under, their linter, one for XML, and the programs that the disk modules run.
+# Shells that scripts are tested under, their linter, one for XML, and the programs that stat and the disk modules run.
 wanted=
 for pair in shellcheck:shellcheck busybox:busybox-static dash:dash xmllint:libxml2-utils \
-  parted:parted mkfs.ext4:e2fsprogs mkfs.xfs:xfsprogs; do
+  file:file parted:parted mkfs.ext4:e2fsprogs mkfs.xfs:xfsprogs; do
   PATH=$PATH:/usr/sbin:/sbin command -v "${pair%%:*}" >/dev/null 2>&1 || wanted="$wanted ${pair#*:}"
 done
 if [ -n "$wanted" ]; then

@@ -78,7 +78,7 @@ ln -sf /usr/lib/cargo/bin/sudo /usr/bin/sudo`,
 ]
 
 /** What the cases use and not every host has. */
-const packages = 'unzip xz-utils zstd bzip2 cron busybox'
+const packages = 'file unzip xz-utils zstd bzip2 cron busybox'
 const files = readCases(fileURLToPath(new URL('../../cases', import.meta.url)))
 
 const runsOn = ({ shells, needs }: Case, { shell, systemd }: Kind) => {
