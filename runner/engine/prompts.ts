@@ -31,7 +31,7 @@ function hashed({ hashing, span }: Prompt, answer: unknown): unknown {
   }
 }
 
-/** @throws InputError where nobody can answer and there is no default */
+/** @throws InputError if there is no terminal and no default */
 async function askFor(run: Run, prompt: Prompt, text: string, fallback: unknown): Promise<unknown> {
   try {
     const answer = await askTwice(run, prompt, text)

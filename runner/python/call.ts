@@ -114,7 +114,7 @@ function prepare({ ansible, name, path }: PythonModule['python'], known: Map<str
   }
 }
 
-/** The user who runs the module writes the file, so an unprivileged one can read it, and nobody else. */
+/** Uploads the archive as the user who runs the module. Only that user can read it. */
 async function send(host: ApplyHost, { archive }: Packed): Promise<string> {
   const path = `/tmp/.tsplay.${randomBytes(12).toString('hex')}${lastingSuffix}`
   await host.upload(Buffer.from(archive, 'base64'), path)

@@ -5,8 +5,7 @@ import { asAnsibleReturns } from '../../modules/kit/ansible-result.js'
 import { withHomes } from '../../modules/kit/homes.js'
 import { withHostPaths } from '../../modules/kit/host-paths.js'
 import { type AnyModule, type ApplyHost, HostError, ModuleFailure } from '../../modules/kit/module.js'
-import type { Action } from '../../plan/plays.js'
-import { isPythonModule, type PythonModule } from '../../python/modules.js'
+import { isPythonModule } from '../../python/modules.js'
 import { formatPosition } from '../../source.js'
 import { ConnectError } from '../../transport/transport.js'
 import type { Applier } from './applier.js'
@@ -30,12 +29,13 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
     if (effective.runOnce) refuseAlone(context)
     const { action } = context.task
     const values = action.args.evaluate(scope)
-    if (action.kind === 'control') return controlAttempt(context, action, values, scope, effective, label)
+    if (action.kind === 'control')
+      return deferredAttempt(runControl.bind(null, context, action, values, scope), effective, label)
     if (effective.checkMode && isSkippedCommand(context, values))
       return overAttempt(skippedCommand(label, effective))
     if (action.module.probeHasEffects) context.run.effects.before('effect')
     if (isPythonModule(action.module))
-      return pythonAttempt(context, action.module, values, scope, effective, label)
+      return deferredAttempt(runPython.bind(null, context, action.module, values, scope), effective, label)
     const background = backgroundOf(context.task, scope)
     const host = await openHost(context, scope, effective, background !== undefined)
     const homes = effective.delegate === undefined ? context.host.homes : new Map()
@@ -73,35 +73,13 @@ function overAttempt(outcome: ItemOutcome, failed = false): Attempt {
   return failed ? { effective, finish, failed } : { effective, finish, reads: [] }
 }
 
-function controlAttempt(
-  context: TaskRun,
-  action: Extract<Action, { kind: 'control' }>,
-  values: unknown,
-  scope: Scope,
+/** An item without a probe: all of its work happens in its turn. */
+function deferredAttempt(
+  work: (effective: Effective) => Promise<ItemOutcome>,
   effective: Effective,
   label: string | undefined,
 ): Attempt {
-  const finish = async (): Promise<ItemOutcome> => ({
-    ...(await runControl(context, action, values, scope, effective)),
-    label,
-    effective,
-  })
-  return { effective, finish: () => guarded(label, effective, finish) }
-}
-
-function pythonAttempt(
-  context: TaskRun,
-  module: PythonModule,
-  values: unknown,
-  scope: Scope,
-  effective: Effective,
-  label: string | undefined,
-): Attempt {
-  const finish = async (): Promise<ItemOutcome> => ({
-    ...(await runPython(context, module, values, scope, effective)),
-    label,
-    effective,
-  })
+  const finish = async (): Promise<ItemOutcome> => ({ ...(await work(effective)), label, effective })
   return { effective, finish: () => guarded(label, effective, finish) }
 }
 

@@ -57,7 +57,7 @@ export function lateReader(task: MappingNode, context: ParseContext, reader: Rea
   return onlyWarning(reader)
 }
 
-/** Filters and tests that the arguments are certain to use, and that nobody has. */
+/** Reports unknown filters and tests that the arguments are certain to use. */
 export function checkFunctions(node: Node, reader: Reader): void {
   if (node.kind === 'mapping') for (const { value } of node.entries) checkFunctions(value, reader)
   else if (node.kind === 'sequence') for (const item of node.items) checkFunctions(item, reader)

@@ -16,7 +16,7 @@ const stripOption = /^--strip(?:-components)?=(\d{1,3})$/
 
 const withValue = /^--(?:strip(?:-components)?|exclude|add-file)$/
 
-/** What the words of `extra_opts` select, those that tar itself shall get, and those that are not supported. */
+/** Splits `extra_opts` into member filters, options for tar, and unsupported options. */
 export function readOptions(words: readonly string[]): Selection & { passed: string[]; unknown: string[] } {
   const found = { strip: 0, include: [] as string[], exclude: [] as string[] }
   const [passed, unknown] = [[] as string[], [] as string[]]
