@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
 import { combine } from 'tsplay/kit'
-import type { NodeObject, Taint, Text } from '../lib/types.js'
+import type { Hosts, HostVars, NodeObject, Taint, Text } from '../lib/types.js'
 
 /** All labels of a node; `null` removes one. `k3s_node_labels` wins over the variables for single labels. */
 export const kubeWantedLabels = pure(
@@ -16,6 +16,22 @@ export const kubeWantedLabels = pure(
       input.k3s_region === null ? {} : { 'topology.kubernetes.io/region': input.k3s_region },
       input.kube_own_labels,
       input.k3s_node_labels,
+    ),
+)
+
+/** The zone that the inventory gives each of these hosts, or null. */
+export const kubeZones = pure(
+  (
+    hosts: Hosts,
+    hostvars: HostVars<{ k3s_zone?: Text; k3s_node_labels?: Readonly<Record<string, unknown>> }>,
+    label: string,
+  ) =>
+    Object.fromEntries(
+      hosts.map((host) => {
+        const { k3s_zone: own = null, k3s_node_labels: labels = {} } = hostvars[host]!
+        const zone = Object.hasOwn(labels, label) ? labels[label] : own
+        return [host, zone === null ? null : String(zone)]
+      }),
     ),
 )
 

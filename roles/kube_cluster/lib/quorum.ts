@@ -25,3 +25,14 @@ export function restartProblem(name: string, nodes: readonly Member[]): string |
     ? undefined
     : `etcd also needs ${down.join(', ')}, which is not Ready or does not vote yet`
 }
+
+/** Warns of each zone without which etcd has no quorum. `zones` has one entry for each member; null if its zone is not known. */
+export function zoneWarnings(zones: readonly (string | null)[]): string[] {
+  const { length: members } = zones
+  if (members < 2) return []
+  return [...new Set(zones)].flatMap((zone) => {
+    const held = zones.filter((other) => other === zone).length
+    if (zone === null || members - held >= quorumOf(members)) return []
+    return `zone ${zone} has ${held} of ${members} etcd members, so the cluster stops if it fails: spread the servers over three zones`
+  })
+}

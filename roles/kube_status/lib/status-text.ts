@@ -74,6 +74,7 @@ export function statusLines(
       driver === null ? null : `${driver}${runtime === options.distribution ? '' : ` (${runtime})`}`,
     ),
     ...common('firewall', hosts, ({ firewall }) => firewall),
+    ...status.warnings.map((warning) => `warning: ${warning}`),
     ...end,
   ]
 }

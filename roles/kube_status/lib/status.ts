@@ -1,5 +1,6 @@
 import { X509Certificate } from 'node:crypto'
 import { hostOf as findHost, type InventoryHost } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
+import { zoneWarnings } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 
 /** The data that this run has collected from a host. */
 export interface HostView {
@@ -51,7 +52,7 @@ export interface ClusterItem {
 
 const roleLabel = 'node-role.kubernetes.io/'
 
-function nodeOf({ metadata, spec, status }: ClusterItem, voters: StatusRequest['voters']) {
+function nodeOf({ metadata, spec, status }: ClusterItem, { voters, zones }: StatusRequest) {
   const condition = (type: string) => status?.conditions?.find((found) => found.type === type)?.status
   const votes = condition('EtcdIsVoter')
   return {
@@ -60,6 +61,7 @@ function nodeOf({ metadata, spec, status }: ClusterItem, voters: StatusRequest['
     ready: condition('Ready') === 'True',
     voter: votes === undefined ? (voters?.[metadata.name] ?? null) : votes === 'True',
     cordoned: spec?.unschedulable === true,
+    zone: (zones && metadata.labels?.[zones.label]) ?? null,
     version: status?.nodeInfo?.kubeletVersion ?? null,
     roles: Object.keys(metadata.labels ?? {})
       .filter((label) => label.startsWith(roleLabel))
@@ -165,6 +167,10 @@ export interface StatusRequest {
   readonly agentless?: readonly { readonly learner: boolean; readonly healthy: boolean }[]
   /** Whether each node votes in etcd, if its conditions do not tell. */
   readonly voters?: Readonly<Record<string, boolean>>
+  /** The label with the zone of a node, and the zones of the etcd servers in the inventory. */
+  readonly zones?:
+    | { readonly label: string; readonly etcd: Readonly<Record<string, string | null>> }
+    | undefined
   readonly minDays: number
   readonly now: Date
 }
@@ -172,8 +178,7 @@ export interface StatusRequest {
 /** The state of a cluster and its differences from the inventory. status.yaml writes it as JSON. */
 export function statusOf(request: StatusRequest) {
   const { cluster, items, asked, now } = request
-  const nodes =
-    items?.filter(({ kind }) => kind === 'Node').map((item) => nodeOf(item, request.voters)) ?? null
+  const nodes = items?.filter(({ kind }) => kind === 'Node').map((item) => nodeOf(item, request)) ?? null
   const hosts = request.hosts.map((view) => hostOf(view, nodes, request))
   const unlisted = (nodes ?? [])
     .filter((node) => findHost(node, request.others ?? []) === null)
@@ -200,6 +205,7 @@ export function statusOf(request: StatusRequest) {
     hosts,
     nodes_not_in_inventory: unlisted,
     pods_not_running: pods,
+    warnings: zoneWarnings(memberZones(nodes ?? [], request)),
     problems: [
       ...(items === null && asked ? [noAnswer(hosts, request.distribution)] : []),
       ...hosts.flatMap((host) =>
@@ -212,6 +218,16 @@ export function statusOf(request: StatusRequest) {
       ...pods.map(({ name, state }) => `pod ${name}: ${state}`),
     ],
   }
+}
+
+/** The zone of each etcd member: the label of its node, or the zone in the inventory if it is no node. */
+function memberZones(nodes: readonly Node[], { hosts, agentless = [], zones }: StatusRequest) {
+  const etcd = zones?.etcd ?? {}
+  const listed = hosts.filter(({ host, look, isNode }) => host in etcd && look !== null && !isNode)
+  return [
+    ...nodes.filter(({ voter }) => voter !== null).map(({ zone }) => zone),
+    ...agentless.map((_, at) => etcd[listed[at]?.host ?? ''] ?? null),
+  ]
 }
 
 function noAnswer(hosts: readonly ReturnType<typeof hostOf>[], distribution: string): string {

@@ -48,6 +48,15 @@ export const kubeStatusModule = defineControl({
       .record(z.string(), bool)
       .default({})
       .describe('Whether each node votes in etcd, if its conditions do not tell.'),
+    zones: z
+      .strictObject({
+        label: text.describe('The label with the zone of a node.'),
+        etcd: z
+          .record(z.string(), text.nullable())
+          .describe('The zone of each etcd server in the inventory.'),
+      })
+      .optional()
+      .describe('Where the zones of the etcd members are.'),
     etcd: bool.default(false).describe('Whether the inventory describes a cluster with etcd.'),
     min_days: int.default(30).describe('Report certificates that expire within this number of days.'),
     database: bool.default(false).describe('Whether the cluster uses an external database.'),
@@ -66,6 +75,7 @@ export const kubeStatusModule = defineControl({
     database,
     agentless,
     voters,
+    zones,
     etcd,
   }) {
     const items = said === null ? null : (JSON.parse(said) as { items: ClusterItem[] }).items
@@ -78,6 +88,7 @@ export const kubeStatusModule = defineControl({
       items,
       agentless,
       voters,
+      zones,
       asked,
       minDays,
       now: new Date(),

@@ -1,8 +1,12 @@
+import { zoneWarnings } from 'tsplay/roles/kube_cluster/lib/quorum.js'
+
 export interface ClusterPlan {
   readonly etcd: boolean
   /** How many servers store etcd's data. */
   readonly voters: number
   readonly is_new: boolean
+  /** The zone of each of these servers. */
+  readonly zones: readonly (string | null)[]
 }
 
 /** Problems of the cluster that the inventory describes. */
@@ -15,7 +19,8 @@ export function clusterProblems(cluster: ClusterPlan): readonly string[] {
 
 /** Warnings about the cluster. */
 export function clusterWarnings(cluster: ClusterPlan): readonly string[] {
-  return !cluster.is_new && hasEvenQuorum(cluster) ? [evenQuorum(cluster.voters)] : []
+  const even = !cluster.is_new && hasEvenQuorum(cluster) ? [evenQuorum(cluster.voters)] : []
+  return [...even, ...zoneWarnings(cluster.zones)]
 }
 
 const hasEvenQuorum = ({ etcd, voters }: ClusterPlan): boolean => etcd && voters % 2 === 0

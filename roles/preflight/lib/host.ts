@@ -25,6 +25,7 @@ export interface HostIdentity {
   readonly machine_id: string | null
   /** Of the interface of the default route. */
   readonly mac: string | null
+  readonly product_uuid: string | null
   /** How far its clock is ahead of the controller's, in milliseconds. */
   readonly clock_ms: number
 }
@@ -74,6 +75,15 @@ export function identityProblems(
         ]),
   ]
 }
+
+/** Finds hosts whose firmware reports the same UUID. */
+export const sameMachines = (own: HostIdentity, all: readonly HostIdentity[]): readonly string[] =>
+  all
+    .filter(({ host, product_uuid: id }) => id !== null && id === own.product_uuid && host !== own.host)
+    .map(
+      ({ host }) =>
+        `identity: ${host} has the same product_uuid, ${own.product_uuid}, as clones do: give the machine a new UUID in its hypervisor`,
+    )
 
 const isNodeName = (name: string): boolean =>
   name.length <= 253 && /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/.test(name)

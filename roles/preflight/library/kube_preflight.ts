@@ -3,7 +3,7 @@ import { bool, int, text } from 'tsplay/kit'
 import { cgroupProblem } from 'tsplay/roles/kube_cluster/lib/cgroups.js'
 import { clusterProblems, clusterWarnings } from '../lib/cluster.js'
 import { findingProblems } from '../lib/findings.js'
-import { identityProblems, type PreflightFacts, systemProblems } from '../lib/host.js'
+import { identityProblems, type PreflightFacts, sameMachines, systemProblems } from '../lib/host.js'
 import { familyProblems, networkProblems } from '../lib/networks.js'
 
 const texts = z.array(text)
@@ -12,6 +12,7 @@ const identity = z.strictObject({
   node_name: text.describe('Name of the node in the cluster.'),
   machine_id: text.nullable().describe('The content of /etc/machine-id.'),
   mac: text.nullable().describe('MAC address of the default interface.'),
+  product_uuid: text.nullable().default(null).describe('The UUID of the machine; null in a container.'),
   clock_ms: z.number().describe('How far the clock of the host is ahead of the controller, in milliseconds.'),
 })
 
@@ -52,6 +53,7 @@ const args = z.strictObject({
       release: text.nullable().describe('The release to install; null if it is not known.'),
       etcd: bool.describe('Whether the cluster stores its data in etcd.'),
       voters: int.describe('Number of etcd members.'),
+      zones: z.array(text.nullable()).default([]).describe('The zone of each etcd member.'),
       is_new: bool.describe('Whether this run creates the cluster.'),
       nodes: int.describe('Number of nodes after the change.'),
       cluster_cidrs: texts.describe('`cluster-cidr`'),
@@ -87,8 +89,11 @@ export const kubePreflightModule = defineControl({
       service: cluster.service_cidrs,
       managerArgs: cluster.manager_args,
     }
+    // Nodes that work with one UUID keep working.
+    const clones = sameMachines(given.identity, given.others)
     const problems = [
       ...identityProblems(given.identity, given.others, role ? [] : given.taken, limits),
+      ...(role ? [] : clones),
       ...systemProblems(facts, limits, { server: host.server, distribution: cluster.distribution }),
       ...(cgroup === null ? [] : [`cgroup: ${cgroup}`]),
       ...given.problems,
@@ -105,6 +110,7 @@ export const kubePreflightModule = defineControl({
     ]
     const warnings = [
       ...given.warnings,
+      ...(role && !given.skip.includes('identity') ? clones : []),
       ...clusterWarnings(cluster),
       ...(host.server && service !== 'active' && facts.cpu.count < 2
         ? ['a server with one CPU is slow']

@@ -13,6 +13,7 @@ preflight_identity:
   node_name: <%= kube_node_name %>
   machine_id: <%= facts.machine_id %>
   mac: <%= facts.network.interfaces.find(link => link.name === facts.network.default_ipv4.interface)?.mac ?? null %>
+  product_uuid: <%= kubeProductUuid(facts) %>
   clock_ms: <%= facts.time.offset_ms %>
 
 # Nodes that a new one connects to, without those whose firewall this run will open.
@@ -56,6 +57,8 @@ preflight_cluster:
   release: <%= kube_release %>
   etcd: <%= kube_has_etcd %>
   voters: <%= kube_etcd_servers.length %>
+  # One host gives the warning.
+  zones: "<%= inventory_hostname === ansible_play_hosts[0] ? Object.values(kube_etcd_zones) : [] %>"
   is_new: <%= preflight_new_cluster %>
   nodes: <%= preflight_count %>
   cluster_cidrs: <%= kube_networks.pods %>

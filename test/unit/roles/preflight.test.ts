@@ -14,6 +14,8 @@ const facts = {
   cpu: { count: 4 },
   memory: { total_mb: 4000, swap_mb: 0 },
   raspberry_pi: null as string | null,
+  firmware: {} as { product_uuid?: string },
+  virtualization: 'kvm',
   time: { offset_ms: 0 },
   network: {
     default_ipv4: { interface: 'eth0' as string | null },
@@ -33,11 +35,16 @@ interface Host {
 }
 
 /** What is said against each host: server s and agents a and b, as different as a test makes them. */
-function problems(given: Partial<Record<'s' | 'a' | 'b', Host>>, vars: Record<string, unknown> = {}) {
+function problems(
+  given: Partial<Record<'s' | 'a' | 'b', Host>>,
+  vars: Record<string, unknown> = {},
+  field: 'problems' | 'warnings' = 'problems',
+  groups = { server: ['s'], agent: ['a', 'b'] },
+) {
   const hostOf = (name: 's' | 'a' | 'b') => ({
     vars: { ...vars, ...given[name]?.vars },
     magic: {
-      groups: { server: ['s'], agent: ['a', 'b'] },
+      groups,
       ansible_play_hosts: ['s', 'a', 'b'],
       facts: { ...facts, hostname: name, ...given[name]?.facts },
     },
@@ -52,7 +59,7 @@ function problems(given: Partial<Record<'s' | 'a' | 'b', Host>>, vars: Record<st
     const findings = (hosts[host] as Given).vars?.preflight_look as { stdout_lines: string[] } | undefined
     const all = { ...own, others, findings: findings?.stdout_lines ?? [] }
     const result = kubePreflightModule.run(kubePreflightModule.args.parse(all), {} as never)
-    return (result as { fields: { problems: string[] } }).fields.problems
+    return (result as { fields: Record<typeof field, string[]> }).fields[field]
   }
   return { s: check('s'), a: check('a'), b: check('b') }
 }
@@ -169,6 +176,51 @@ it('refuses hosts that share a name, a MAC address or a machine-id, on either si
     `identity: ${other} has the same MAC address, 52:54:00:00:00:01`,
   ]
   expect(problems({ s: clone, b: clone })).toEqual({ s: said('b'), a: [], b: said('s') })
+})
+
+const uuid = '4c4c4544-0042-3510-8054-b4c04f564433'
+
+it('refuses a new host with the product_uuid of another, and warns an installed one', () => {
+  const node = {
+    firmware: { product_uuid: uuid },
+    k3s: { role: 'agent', service: 'active', installed: null },
+  }
+  const hosts = { a: { facts: node }, b: { facts: { firmware: { product_uuid: uuid.toUpperCase() } } } }
+  const said = (other: string) => [
+    expect.stringContaining(`identity: ${other} has the same product_uuid, ${uuid}`),
+  ]
+  expect(problems(hosts)).toEqual({ ...fine, b: said('a') })
+  expect(problems(hosts, {}, 'warnings')).toEqual({ ...fine, a: said('b') })
+  expect(problems(hosts, { preflight_skip: ['identity'] })).toEqual(fine)
+})
+
+it.each([
+  ['systemd-nspawn', uuid],
+  ['lxc', uuid],
+  ['docker', uuid],
+  ['none', '03000200-0400-0500-0006-000700080009'],
+  ['none', '00000000-0000-0000-0000-000000000000'],
+])('ignores the product_uuid of two hosts in %s with %s', (virtualization, product_uuid) => {
+  const host = { facts: { virtualization, firmware: { product_uuid } } }
+  expect(problems({ a: host, b: host })).toEqual(fine)
+})
+
+it('warns once if a zone holds the majority of etcd', () => {
+  const zones = (a: object, b: object) =>
+    problems(
+      { s: { vars: { k3s_zone: 'x' } }, a: { vars: { ...a } }, b: { vars: { ...b } } },
+      {},
+      'warnings',
+      { server: ['s', 'a', 'b'], agent: [] },
+    )
+  const warned = { ...fine, s: [expect.stringMatching(/^zone x has 2 of 3 etcd members/)] }
+  expect(zones({ k3s_zone: 'x' }, { k3s_zone: 'y' })).toEqual(warned)
+  expect(zones({ k3s_zone: 'z', k3s_node_labels: { 'topology.kubernetes.io/zone': 'x' } }, {})).toEqual(
+    warned,
+  )
+  expect(zones({ k3s_zone: 'y' }, { k3s_zone: 'z' })).toEqual(fine)
+  expect(zones({}, {})).toEqual(fine)
+  expect(problems({}, { k3s_zone: 'x' }, 'warnings')).toEqual(fine)
 })
 
 it.each([

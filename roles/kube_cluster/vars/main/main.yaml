@@ -43,3 +43,5 @@ kube_kubelet_driver: <%= kubeKubeletDriver({ kube_kubelet }) %>
 kube_cgroup_driver: <%= kubeCgroupDriver({ cgroup_driver, kube_own_runtime, kube_kubelet_driver, kube_own_facts }) %>
 
 kube_wanted_labels: <%= kubeWantedLabels({ k3s_zone, k3s_zone_label, k3s_region, kube_own_labels, k3s_node_labels }) %>
+# The zone of each server that is a member of etcd.
+kube_etcd_zones: "<%= kubeZones(kube_has_etcd ? kube_etcd_servers : [], hostvars, k3s_zone_label) %>"

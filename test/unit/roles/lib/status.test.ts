@@ -113,3 +113,20 @@ it('does not call servers dead that --limit leaves out', () => {
     's1: k3s is inactive',
   ])
 })
+
+it('warns of a zone with the majority of etcd, by the labels of nodes and the inventory of other members', () => {
+  const member = (name: string, zone: string) =>
+    node(name, { Ready: true, EtcdIsVoter: true }, { metadata: { name, labels: { zone } } })
+  const withZone = (zone: string) =>
+    statusOf({
+      ...{ distribution: 'k3s', cluster: 'c', asked: true, minDays: 30, now: new Date(0) },
+      hosts: [view('s1'), view('s2'), view('s3', { isNode: false })],
+      items: [member('s1', 'a'), member('s2', 'b')],
+      agentless: [{ learner: false, healthy: true }],
+      zones: { label: 'zone', etcd: { s1: null, s2: null, s3: zone } },
+    })
+  expect(withZone('c').warnings).toEqual([])
+  expect(statusLines(withZone('b'), { distribution: 'k3s', asked: true, database: false }).slice(-2)).toEqual(
+    [expect.stringMatching(/^warning: zone b has 2 of 3 etcd members/), 'no problems'],
+  )
+})

@@ -1,0 +1,15 @@
+import { pure } from 'tsplay'
+
+/** The names that systemd-detect-virt and the runtimes give to containers. */
+const containers = /^(systemd-nspawn|lxc.*|openvz|docker|podman|oci|rkt|wsl|proot|pouch|container-other)$/
+/** The values of boards whose maker has set none. */
+const placeholders =
+  /^([0-]+|[f-]+|03000200-0400-0500-0006-000700080009|00020003-0004-0005-0006-000700080009)$/
+
+/** The UUID that identifies a machine, or null. A container sees that of its host. */
+export const kubeProductUuid = pure(
+  ({ firmware, virtualization }: { firmware?: { product_uuid?: string }; virtualization?: string }) => {
+    const id = firmware?.product_uuid?.toLowerCase()
+    return !id || placeholders.test(id) || containers.test(virtualization ?? '') ? null : id
+  },
+)
