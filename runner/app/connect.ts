@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto'
-import { hostname, userInfo } from 'node:os'
+import { hostname } from 'node:os'
 import { type Connections, createConnections } from '../engine/host/connections.js'
 import { createTransport, type TransportOptions } from '../transport/index.js'
+import { loginName } from '../transport/login.js'
 import type { HostLock } from '../transport/session/host-lock.js'
 import type { AppOptions } from './options/options.js'
 
@@ -22,7 +23,7 @@ function lockOf({ check, lockWaitSeconds, playbooks }: AppOptions): HostLock | u
   if (check) return undefined
   const now = new Date()
   const since = now.toISOString().replace(/\.\d+Z$/, 'Z')
-  const owner = `${userInfo().username}@${hostname()}, pid ${process.pid}, since ${since}: ${playbooks.join(' ')}`
+  const owner = `${loginName()}@${hostname()}, pid ${process.pid}, since ${since}: ${playbooks.join(' ')}`
   const run = `${now.getTime()}-${randomBytes(8).toString('hex')}`
   return { run, owner, waitSeconds: lockWaitSeconds }
 }

@@ -1,4 +1,5 @@
-import { homedir, userInfo } from 'node:os'
+import { homedir } from 'node:os'
+import { loginName } from './login.js'
 import { type ConnectionOptions, HostConnection } from './session/connection.js'
 import { localRemote } from './session/local.js'
 import { configFiles } from './ssh/config/files.js'
@@ -23,7 +24,7 @@ export interface TransportOptions extends ConnectionOptions {
 
 /** The transport of a run: each target over SSH or, with connection local, on the controller itself. */
 export function createTransport(options: TransportOptions = {}): Transport {
-  const login = userInfo().username
+  const login = loginName()
   // A dry run has no lock, and removes nothing.
   const session = { ...options, sweeps: options.lock !== undefined }
   const warn = onceEach(options.warn ?? (() => undefined))
