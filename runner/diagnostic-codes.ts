@@ -5,6 +5,8 @@ export interface CodeDoc {
   readonly solution: string
   /** Files with the mistake, by name. `site.yaml` is run with `inventory.yaml`. */
   readonly files: Readonly<Record<string, string>>
+  /** The options of that run. */
+  readonly options?: string
   /** The first line that tsplay prints for it. */
   readonly prints: string
 }
@@ -171,6 +173,14 @@ export const diagnosticCodes = {
     solution: '[Custom modules](custom-modules.md) describes what such a file exports.',
     files: { 'library/greet.js': 'exports.salute = 1\n' },
     prints: 'library/greet.js:1:1: error: library/greet.js exports no module [library]',
+  },
+  shard: {
+    meaning: 'A play would mean something else in shards, because its hosts depend on each other.',
+    solution: 'Run it without shards. [Large fleets](large-fleets.md) lists what shards refuse.',
+    files: { 'site.yaml': '- hosts: all\n  serial: 1\n  tasks:\n    - ping:\n' },
+    options: '--shard 1/2',
+    prints:
+      "site.yaml:2:11: error: 'serial' cannot run in shards: each shard would run a batch at the same time [shard]",
   },
 } as const satisfies Readonly<Record<string, CodeDoc>>
 

@@ -82,8 +82,16 @@ export type RunEvent =
       readonly check: boolean
       readonly diff: boolean
       readonly playbooks: readonly string[]
+      /** `I/N` of `--shard`. */
+      readonly shard?: string | undefined
     }
-  | { readonly type: 'play_started'; readonly play: string; readonly hosts: readonly string[] }
+  | {
+      readonly type: 'play_started'
+      readonly play: string
+      readonly hosts: readonly string[]
+      /** In a shard: the position of the play in the playbook, from 0. */
+      readonly index?: number | undefined
+    }
   | {
       readonly type: 'batch_started'
       readonly hosts: readonly string[]

@@ -44,6 +44,8 @@ export function createRun(plan: Plan, options: AppOptions, context: ProcessConte
       failOnChange: options.failOnChange,
       forks: options.forks,
       limit: options.limit,
+      shard: options.shard,
+      isInPod: context.pod !== undefined,
       tags: options.tags,
       skipTags: options.skipTags,
       forceHandlers: options.forceHandlers,

@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../errors.js'
 import type { Reporter } from '../events.js'
+import type { Plan } from '../plan/plays.js'
 import type { Files } from '../syntax/files.js'
 import type { Ask } from '../transport/transport.js'
 
@@ -21,6 +22,8 @@ export interface ProcessContext {
   readonly warn?: ((warning: Diagnostic) => void) | undefined
   /** How a person is asked; the terminal unless given. */
   readonly ask?: Ask | undefined
+  /** In a pod of `--on kubernetes`. `checkPlan` throws an InputError unless the plan is that of the controller. */
+  readonly pod?: { checkPlan(plan: Plan): void } | undefined
   /** What Ctrl-C does: called where it was the answer to a question. */
   readonly interrupt: () => void
   /** First interrupt: start nothing new but `always` sections. */

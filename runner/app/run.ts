@@ -1,7 +1,10 @@
 import { setMaxListeners } from 'node:events'
+import type { Run } from '../engine/context.js'
 import { createConnections } from '../engine/host/connections.js'
 import { playHosts } from '../engine/play/play.js'
 import { executeRun } from '../engine/run.js'
+import { checkShards } from '../engine/shard/check.js'
+import { hostsIn } from '../engine/shard/split.js'
 import { type Diagnostic, formatDiagnostic, InputError, usage } from '../errors.js'
 import type { Emit } from '../events.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
@@ -95,10 +98,14 @@ async function planAndRun(options: AppOptions, sources: Sources, context: Proces
   if (options.inventories.length === 0 && !options.syntaxCheck && !needsNoInventory(whole))
     throw usage('no inventory given', `tsplay -i inventory.yaml ${options.playbooks.join(' ')}`)
   const warn = context.warn ?? ((warning) => context.stderr.write(`${formatDiagnostic(warning)}\n`))
-  const allWarnings = [...options.warnings, ...warnings]
-  for (const warning of allWarnings) warn(warning)
-  tellPrograms(allWarnings, options, context)
+  const tell = (found: readonly Diagnostic[]): void => {
+    for (const warning of found) warn(warning)
+    tellPrograms(found, options, context)
+  }
+  tell([...options.warnings, ...warnings])
   const plan = select(whole, options)
+  context.pod?.checkPlan(plan)
+  if (options.shard) tell(checkShards(idleRun(plan, options, context), 'process', files))
   if (options.syntaxCheck) {
     for (const text of pythonNotice(plan, python)) context.stderr.write(`${text}\n`)
     return exitCodes.ok
@@ -133,7 +140,7 @@ export const planOptionsOf = (options: AppOptions, files: Files, cwd: string): P
 function looksAtAll(options: AppOptions): boolean {
   const { syntaxCheck, listHosts, listTasks, listTags, tags, skipTags, startAtTask } = options
   const isChoice = tags.length > 0 || skipTags.length > 0 || startAtTask !== undefined
-  return syntaxCheck || listHosts || listTasks || listTags || isChoice
+  return syntaxCheck || listHosts || listTasks || listTags || isChoice || options.shard !== undefined
 }
 
 /** What the command line leaves of the plan. @throws InputError for a tag or a task that is not there */
@@ -211,14 +218,19 @@ function isShipped({ plays }: Plan, files: Files): boolean {
   return plays.every(({ playbookDir }) => playbookDir === folder)
 }
 
-function listing(plan: Plan, options: AppOptions, context: ProcessContext): string {
-  const run = createRun(plan, options, context, {
+/** A run that only evaluates patterns. */
+function idleRun(plan: Plan, options: AppOptions, context: ProcessContext): Run {
+  return createRun(plan, options, context, {
     ask: askTerminal,
     redactor: createRedactor(),
     emit: () => undefined,
     connections: createConnections(createTransport(), context.abort),
     passwords: { connection: undefined, become: undefined },
   })
-  const hosts = options.listHosts ? (play: Play) => playHosts(run, play) : undefined
+}
+
+function listing(plan: Plan, options: AppOptions, context: ProcessContext): string {
+  const run = idleRun(plan, options, context)
+  const hosts = options.listHosts ? (play: Play) => hostsIn(options.shard, playHosts(run, play)) : undefined
   return listPlan(plan, { hosts, tasks: options.listTasks, tags: options.listTags })
 }

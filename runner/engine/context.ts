@@ -1,7 +1,7 @@
 import type { Emit } from '../events.js'
 import type { Effects } from '../expression/compiled.js'
 import type { RunStore } from '../modules/kit/run-store.js'
-import type { Plan, Play } from '../plan/plays.js'
+import type { Plan, PlanNode, Play } from '../plan/plays.js'
 import type { Redactor } from '../secrets/redact.js'
 import type { Secret } from '../secrets/secret.js'
 import type { Ask, HostKeyPolicy } from '../transport/transport.js'
@@ -14,6 +14,7 @@ import type { Limit } from './limits.js'
 import type { StepGate } from './play/step-gate.js'
 import type { Progress } from './resume/progress.js'
 import type { LiveInventory } from './run-inventory.js'
+import type { Shard } from './shard/split.js'
 import type { Appliers } from './task/applier.js'
 
 /** What the command line says about a run. */
@@ -26,6 +27,9 @@ export interface RunOptions {
   /** How many hosts work at once. */
   readonly forks: number
   readonly limit?: string | undefined
+  /** The part of the selected hosts that this process runs on. */
+  readonly shard?: Shard | undefined
+  readonly isInPod?: boolean | undefined
   readonly tags: readonly string[]
   readonly skipTags: readonly string[]
   /** Handlers that were notified run on hosts that failed, unless the play says otherwise. */
@@ -73,6 +77,18 @@ export interface TrialGuard {
   onLook(host: string, ask: (variables: object) => unknown, answer: unknown): void
 }
 
+/** In a shard: see shard/guard.ts. */
+export interface ShardGuard {
+  /** For a magic variable that leaves out failed hosts. @throws EvaluationError */
+  refuseLiveHosts(name: string): never
+  /** For an include that is read during the run. @throws InputError */
+  checkIncluded(nodes: readonly PlanNode[]): void
+  /** The run in which one host reads the variables of another. */
+  lookingAt(run: Run, reader: HostRun, other: HostRun): Run
+  /** In that run: for each name that is asked for. @throws EvaluationError */
+  checkRead?(name: string): void
+}
+
 /** What is shared by everything of one run. */
 export interface Run {
   readonly plan: Plan
@@ -98,6 +114,7 @@ export interface Run {
   /** What an earlier run has done, where this one continues it, and what this one records of itself. */
   readonly progress?: Progress | undefined
   readonly trial?: TrialGuard | undefined
+  readonly shard?: ShardGuard | undefined
   /** Of what is begun before its turn: see play/prefetch.ts. */
   readonly onVariable?: OnVariable | undefined
   /** First interrupt: no new task starts but those of `always` sections. */

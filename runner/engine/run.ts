@@ -9,8 +9,19 @@ import { withCurrentVars } from '../plan/read/vars-files.js'
 import type { Files } from '../syntax/files.js'
 import type { Run } from './context.js'
 import { createControllers } from './controller.js'
-import { batchOf, failHosts, limitsOf, type PlayLimits, patternOf, playHosts, runPlay } from './play/play.js'
+import {
+  activeHosts,
+  batchOf,
+  failHosts,
+  limitsOf,
+  type PlayLimits,
+  patternOf,
+  playHosts,
+  runPlay,
+} from './play/play.js'
 import { askAll, inputErrors } from './prompts.js'
+import { createShardGuard } from './shard/guard.js'
+import { hostsIn, shardName } from './shard/split.js'
 import { connectionPasswords, hideVariables } from './task/redact.js'
 import { taskScope } from './variables/scope.js'
 
@@ -19,23 +30,24 @@ import { taskScope } from './variables/scope.js'
  * questions that nobody can answer.
  * @throws InputError before the first task, or before a play for which an earlier one has written `vars_files` with a mistake
  */
-export async function executeRun(run: Run, files: Files): Promise<ExitCode> {
+export async function executeRun(whole: Run, files: Files): Promise<ExitCode> {
   const started = performance.now()
-  const { plays } = run.plan
-  const hosts = inputErrors(() => plays.map((_, index) => knownHosts(run, index)))
-  const limits = inputErrors(() => plays.map((play) => limitsOf(run, play)))
-  if (hosts.every((names) => names?.length === 0)) throw noHosts(run)
-  const answers = new Map<string, unknown>()
-  for (const play of plays) await askAll(run, play, answers)
+  const { hosts, limits, answers } = await beforeRun(whole)
+  const { shard } = whole.options
+  const run = shard ? { ...whole, shard: createShardGuard(whole, hosts) } : whole
   run.emit({
     type: 'run_started',
     check: run.options.check,
     diff: run.options.diff,
     playbooks: run.plan.playbooks,
+    ...(shard && { shard: shardName(shard) }),
   })
   const { played, isComplete } = await runPlays(run, hosts, limits, answers, files)
   const stats = Object.fromEntries(
-    [...run.hosts].filter(([name]) => played.has(name)).map(([name, host]) => [name, host.stats]),
+    hostsIn(
+      shard,
+      [...run.hosts.keys()].filter((name) => played.has(name)),
+    ).map((name) => [name, run.hosts.get(name)!.stats]),
   )
   const exitCode = run.stop.aborted ? exitCodes.interrupted : exitCodeOf(Object.values(stats), run.options)
   run.emit({
@@ -48,6 +60,17 @@ export async function executeRun(run: Run, files: Files): Promise<ExitCode> {
     custom: run.customStats.summary(),
   })
   return exitCode
+}
+
+/** The hosts and limits of each play, and the answers to all prompts. @throws InputError */
+async function beforeRun(run: Run) {
+  const { plays } = run.plan
+  const hosts = inputErrors(() => plays.map((_, index) => knownHosts(run, index)))
+  const limits = inputErrors(() => plays.map((play) => limitsOf(run, play)))
+  if (hosts.every((names) => names?.length === 0)) throw noHosts(run)
+  const answers = new Map<string, unknown>()
+  for (const play of plays) await askAll(run, play, answers)
+  return { hosts, limits, answers }
 }
 
 /**
@@ -100,7 +123,7 @@ async function runPlays(
     }
     const names = hostsByNow(run, play, hosts[index])
     for (const name of names) played.add(name)
-    const active = names.map((name) => run.hosts.get(name)!).filter(({ state }) => state === 'active')
+    const active = activeHosts(run, names)
     if (run.stop.aborted) return { played, isComplete: false }
     if (names.length === 0) {
       const pattern = patternOf(run, play)
@@ -112,7 +135,7 @@ async function runPlays(
     hideSecrets(run, play, names)
     if (active.length === 0) continue
     if (problem) failHosts(run, active, problem)
-    const given = { playVars: answers, ...limits[index]! }
+    const given = { index, playVars: answers, ...limits[index]! }
     if (problem || (await runPlay(run, play, names, given, controllers)).aborted) {
       reportSkipped(run, index)
       return { played, isComplete: false }

@@ -127,3 +127,6 @@ export class EvaluationError extends Error {
 
 /** A template in Jinja used a variable or a member that is undefined. */
 export class UndefinedValueError extends EvaluationError {}
+
+/** A value exists, but must not be read here. No default takes its place. */
+export class RefusedValueError extends EvaluationError {}

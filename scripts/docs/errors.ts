@@ -15,9 +15,9 @@ site.yaml:3:25: error: nothing defines the variable 'colour' [undefined-variable
 ${codes.map(([code, doc]) => entry(code, doc)).join('\n')}`
 }
 
-function entry(code: string, { meaning, solution, files, prints }: CodeDoc): string {
+function entry(code: string, { meaning, solution, files, options, prints }: CodeDoc): string {
   const examples = Object.entries(files).map(
     ([name, text]) => `\`\`\`${name.split('.').at(-1)}\n# ${name}\n${text}\`\`\`\n`,
   )
-  return `## ${code}\n${meaning}\n\n${solution}\n\n${examples.join('')}\`\`\`\n${prints}\n\`\`\`\n`
+  return `## ${code}\n${meaning}\n\n${solution}\n\n${examples.join('')}${options ? `With \`${options}\`:\n` : ''}\`\`\`\n${prints}\n\`\`\`\n`
 }

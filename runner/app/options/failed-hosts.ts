@@ -7,9 +7,9 @@ import { journalFolder } from './journal-folder.js'
  * `--limit @failed`: the hosts that failed in the last run that is recorded, one a line.
  * @throws InputError if no run is recorded, no host failed, or the last run was interrupted
  */
-export function failedHosts(journal: string | undefined): string {
+export function failedHosts(journal: string | undefined, shard?: string): string {
   const folder = journal ?? journalFolder()
-  const [run] = folder === undefined || folder === 'none' ? [] : journalRuns(folder)
+  const run = folder === undefined || folder === 'none' ? undefined : lastRun(folder, shard)
   if (folder === undefined || run === undefined)
     throw problem('no run is recorded', 'name the hosts: --limit host1,host2')
   const end = readJournal(folder, run).find((event) => event.type === 'run_finished')
@@ -19,6 +19,16 @@ export function failedHosts(journal: string | undefined): string {
   if (failed.length === 0)
     throw problem(`no host failed in the last run (${run})`, 'no hosts are left to retry')
   return failed.map(([name]) => name).join('\n')
+}
+
+/** Shards on one machine share the journal: each passes over the runs of the others. */
+function lastRun(folder: string, shard: string | undefined): string | undefined {
+  return journalRuns(folder).find((run) => {
+    const other = readJournal(folder, run).find((event) => event.type === 'run_started')?.shard
+    if (other === undefined || other === shard) return true
+    if (other.split('/')[1] === shard?.split('/')[1]) return false
+    throw problem(`the last run (${run}) was only shard ${other}`, 'retry each shard with its own --shard')
+  })
 }
 
 function problem(why: string, hint: string): InputError {

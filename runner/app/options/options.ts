@@ -1,4 +1,5 @@
 import type { parseArgs } from 'node:util'
+import { shardName } from '../../engine/shard/split.js'
 import type { Diagnostic } from '../../errors.js'
 import { InputError } from '../../errors.js'
 import { becomeMethods } from '../../transport/transport.js'
@@ -11,6 +12,7 @@ import {
   type Read,
   reportFiles,
   seconds,
+  shardNumbers,
   sshArguments,
   wholeNumber,
 } from './values.js'
@@ -109,6 +111,15 @@ const execution = {
     help: 'seconds to wait for a host that another run has locked (30)',
     as: 'lockWaitSeconds',
     read: wholeNumber(30),
+  },
+} as const satisfies Record<string, OptionRow>
+
+const sharding = {
+  shard: {
+    type: 'string',
+    value: 'I/N',
+    help: 'run on the Ith of N parts of the selected hosts',
+    read: shardNumbers,
   },
 } as const satisfies Record<string, OptionRow>
 
@@ -217,7 +228,7 @@ const output = {
 } as const satisfies Record<string, OptionRow>
 
 /** What each option gives a run. */
-const runOptions = { ...selection, ...execution, ...connecting, ...becoming, ...output }
+const runOptions = { ...selection, ...execution, ...sharding, ...connecting, ...becoming, ...output }
 
 export const optionTable = { ...runOptions, ...vaultOptions }
 
@@ -225,6 +236,7 @@ export const optionTable = { ...runOptions, ...vaultOptions }
 export const optionGroups = {
   'Hosts and tasks': selection,
   Run: execution,
+  'Large fleets': sharding,
   SSH: connecting,
   'Become another user': becoming,
   Vault: vaultOptions,
@@ -249,6 +261,7 @@ type LaterField =
   | 'resume'
   | 'keepConnectionsSeconds'
   | 'noPrefetch'
+  | 'shard'
 
 /** The checked options of a run: a field for each option, and what follows from several. */
 export interface AppOptions extends Omit<RunFields, LaterField>, Partial<Pick<RunFields, LaterField>> {
@@ -286,11 +299,12 @@ export function readOptions(
         : written
     return [fieldOf(name, row), value]
   })
+  const run = Object.fromEntries(fields) as RunFields
   const options: AppOptions = {
-    ...(Object.fromEntries(fields) as RunFields),
+    ...run,
     playbooks: positionals,
     extraVars: new Map(),
-    limit: readLimit(values.limit, values.journal),
+    limit: readLimit(values.limit, values.journal, run.shard && shardName(run.shard)),
     ansible,
     vault: values,
     warnings: [...ansible.warnings, ...problems.filter(({ severity }) => severity === 'warning')],

@@ -1,3 +1,4 @@
+import type { Shard } from '../../engine/shard/split.js'
 import type { Diagnostic } from '../../errors.js'
 import { EvaluationError } from '../../expression/compiled.js'
 import { parseSshArgs } from '../../inventory/ssh-args.js'
@@ -32,6 +33,18 @@ const positive: ReadText<number | undefined> = (given, name, problems) => {
   if (given === undefined) return undefined
   if (/^[1-9]\d*$/.test(given)) return Number(given)
   problems.push({ code: 'option', message: `${name} must be a whole number above zero, not '${given}'` })
+  return undefined
+}
+
+/** `2/3` */
+export const shardNumbers: ReadText<Shard | undefined> = (given, name, problems) => {
+  if (given === undefined) return undefined
+  const [index = 0, count = 0] = /^(\d{1,6})\/(\d{1,6})$/.exec(given)?.slice(1).map(Number) ?? []
+  if (index >= 1 && index <= count) return { index, count }
+  problems.push({
+    code: 'option',
+    message: `${name} must be I/N with I from 1 to N, such as 2/3, not '${given}'`,
+  })
   return undefined
 }
 

@@ -83,6 +83,7 @@ function lastRun(folder: string, now: StartLine): string {
     const lines = readProgress(folder, run) as ResumeLine[] | undefined
     const start = lines?.[0]
     if (start?.type === 'start') {
+      if (isOtherShard(start, now)) continue
       if (isSame(start, now)) return run
       const end = lines!.at(-1)
       const hasChanged = end?.type !== 'end' || end.changed
@@ -112,6 +113,10 @@ function namedRun(folder: string, wanted: string): string {
 
 const isSame = (a: StartLine, b: StartLine): boolean =>
   a.playbooks.join() === b.playbooks.join() && a.inventories.join() === b.inventories.join()
+
+/** Such a run had other hosts. */
+const isOtherShard = ({ shard: a }: StartLine, { shard: b }: StartLine): boolean =>
+  a !== b && a?.split('/')[1] === b?.split('/')[1]
 
 const problem = (why: string, hint: string): InputError =>
   new InputError([{ code: 'option', message: `--resume: ${why}`, hint }])

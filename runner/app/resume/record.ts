@@ -3,6 +3,7 @@ import { comparePaths } from '../../engine/play/walk.js'
 import { inventoryDigest } from '../../engine/resume/fingerprint.js'
 import { createProgress, type Progress } from '../../engine/resume/progress.js'
 import { checksOf, type ResumeLine, resumeVersion, type StartLine } from '../../engine/resume/start.js'
+import { shardName } from '../../engine/shard/split.js'
 import type { Reporter, RunEvent } from '../../events.js'
 import type { Plan } from '../../plan/plays.js'
 import {
@@ -64,6 +65,7 @@ function startOf({ plan, options, cwd }: Request): StartLine {
     inventories: inventories.map((each) => (each.includes(',') ? each : resolve(cwd, each))),
     inventory: inventoryDigest(plan.inventory),
     limit,
+    shard: options.shard && shardName(options.shard),
     tags,
     skipTags,
     startAtTask,

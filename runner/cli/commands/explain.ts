@@ -80,12 +80,12 @@ export async function explainCommand(argv: readonly string[], world: CommandWorl
 }
 
 /** The entry of docs/errors.md, without Markdown. */
-function explainCode({ meaning, solution, files, prints }: CodeDoc): string {
+function explainCode({ meaning, solution, files, options, prints }: CodeDoc): string {
   const text = `${meaning}\n${solution}`.replace(/\[([^\]]+)\]\(([^)]+)\)/g, '$1 (docs/$2)')
   const example = Object.entries(files).map(
     ([name, lines]) => `\n${name}:\n${lines.replace(/^(?=.)/gm, '  ')}`,
   )
-  return `${text}\n${example.join('')}\n${prints}\n`
+  return `${text}\n${example.join('')}\n${options ? `With ${options}:\n` : ''}${prints}\n`
 }
 
 /** What the tasks of a role see beside the play's variables, for each place that the role has in a play. */

@@ -43,7 +43,7 @@ export function performInclude(
         hideVariables(run, (view) => scopeIn(view).extend(layers), names)
       const scope = scopeIn(run)
       const condition = !task.loop && firstFalse(task.keywords.when, scope, 'when')
-      if (!condition) iterations = roundsOf(hide, include, scope, host)
+      if (!condition) iterations = roundsOf(hide, checked(run, include), scope, host)
     }
     if (iterations.length === 0) status = 'skipped'
   } catch (error) {
@@ -62,6 +62,18 @@ export function performInclude(
   if (status === 'failed' && !step.rescuable) host.state = 'failed'
   if (status === 'failed' && step.rescuable) host.failure = { task: info.name, result: items[0]?.result }
   return { failed: status === 'failed', iterations }
+}
+
+/** In a shard, tasks that are read only now are checked now. */
+function checked({ shard }: Run, include: Include): Include {
+  const { load } = include
+  if (!shard || !load) return include
+  const read: typeof load.read = (names) => {
+    const included = load.read(names)
+    shard.checkIncluded(included.children)
+    return included
+  }
+  return { ...include, load: { ...load, read } }
 }
 
 /** What `register` keeps of an include, by Ansible's names: it says whether it was left out. */

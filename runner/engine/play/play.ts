@@ -7,6 +7,7 @@ import type { HostOrder, Play, Task } from '../../plan/plays.js'
 import type { Batch, Run } from '../context.js'
 import type { ControllerFactory } from '../controller.js'
 import { createHostRun, type HostRun } from '../host/host.js'
+import { hostsIn } from '../shard/split.js'
 import { failedItem } from '../task/item.js'
 import { asFlag, describe, titleOf } from '../task/keywords.js'
 import { taskScope } from '../variables/scope.js'
@@ -71,23 +72,31 @@ export function batchOf(play: Play): Batch {
 /** What is known of a play's batches before any host is in sight. */
 export type PlayLimits = Pick<Batch, 'forceHandlers' | 'maxFailPercentage'>
 
+/** The hosts of a play that this process still runs on. */
+export function activeHosts({ options, hosts }: Run, names: readonly string[]): HostRun[] {
+  return hostsIn(options.shard, names)
+    .map((name) => hosts.get(name)!)
+    .filter(({ state }) => state === 'active')
+}
+
 /** Runs a play over all of its batches. Stops after a batch in which every host failed (Ansible's rule). */
 export async function runPlay(
   run: Run,
   play: Play,
   names: readonly string[],
-  given: PlayLimits & Pick<Batch, 'playVars'>,
+  given: PlayLimits & Pick<Batch, 'playVars'> & { readonly index: number },
   controllers: ControllerFactory,
 ): Promise<StrategyResult> {
   const started = performance.now()
   const playName = titleOf(play.name, [playScope(run, play)]) ?? patternOf(run, play)
-  const active = names.map((name) => run.hosts.get(name)!).filter((host) => host.state === 'active')
+  const active = activeHosts(run, names)
   const scope = taskScope(
     run,
     { ...batchOf(play), allHosts: names, hosts: active },
     createHostRun('localhost'),
   )
-  run.emit({ type: 'play_started', play: playName, hosts: active.map((host) => host.name) })
+  const index = run.options.shard && { index: given.index }
+  run.emit({ type: 'play_started', play: playName, hosts: active.map((host) => host.name), ...index })
   const cut = batchesOf(run, play, active, names.length, scope)
   const batches = (cut ?? []).map(
     (hosts): Batch => ({ ...batchOf(play), ...given, playName, allHosts: names, hosts }),
@@ -162,7 +171,8 @@ async function runBatch(run: Run, batch: Batch, controllers: ControllerFactory):
   const result = await runStrategy(run, { ...batch, play }, stepper)
   for (const host of batch.hosts) host.notified.clear()
   const noneLeft = batch.hosts.every((host) => host.state === 'failed' || host.state === 'unreachable')
-  return result.aborted || noneLeft
+  // Other shards may have hosts left.
+  return result.aborted || (noneLeft && !run.shard)
 }
 
 /** The task that gathers facts first: on hosts whose facts this run does not know yet, or on all if asked to. */

@@ -11,6 +11,8 @@ export interface StartLine {
   /** All hosts, groups and variables, in a few characters. */
   readonly inventory: string
   readonly limit?: string | undefined
+  /** `I/N` */
+  readonly shard?: string | undefined
   readonly tags: readonly string[]
   readonly skipTags: readonly string[]
   readonly startAtTask?: string | undefined
@@ -54,6 +56,7 @@ function checkOf(value: unknown): string {
  */
 export function differentOptions(run: StartLine, now: StartLine, hidden: ReadonlySet<string>): string[] {
   const choices = [
+    ['--shard', run.shard ?? '', now.shard ?? ''],
     ['--tags', run.tags.join(), now.tags.join()],
     ['--skip-tags', run.skipTags.join(), now.skipTags.join()],
     ['--start-at-task', run.startAtTask ?? '', now.startAtTask ?? ''],

@@ -1,12 +1,11 @@
 import type { Scope } from '../../expression/compiled.js'
 import { mayBeAnsible } from '../../expression/language.js'
 import type { ApplyHost } from '../../modules/kit/module.js'
-import type { Task } from '../../plan/plays.js'
 import type { Target } from '../../transport/transport.js'
 import { createHostRun } from '../host/host.js'
 import { createRemote } from '../host/remote.js'
 import { taskScope } from '../variables/scope.js'
-import { connectionOf, type Effective, environmentOf, neverChanges } from './keywords.js'
+import { connectionOf, type Effective, environmentOf, readsOnly } from './keywords.js'
 import type { TaskRun } from './task-run.js'
 
 /**
@@ -58,12 +57,6 @@ export async function openHost(
 export function scopeOfTarget({ run, batch, host, task }: TaskRun, scope: Scope, name: string): Scope {
   if (name === host.name) return scope
   return taskScope(run, batch, run.hosts.get(name) ?? createHostRun(name), { role: task.role })
-}
-
-/** A few modules need no lock either. */
-function readsOnly(task: Task): boolean {
-  const { action } = task
-  return (action.kind === 'module' && action.module.ignoresLock) || neverChanges(task)
 }
 
 /** A script that must answer in time has no more time to connect. */

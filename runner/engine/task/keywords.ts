@@ -27,6 +27,12 @@ export function neverChanges({ changedWhen }: Pick<Task, 'changedWhen'>): boolea
   return changedWhen?.some(({ constant }) => constant?.value === false) ?? false
 }
 
+/** Whether a task needs no lock on its host. */
+export function readsOnly(task: Task): boolean {
+  const { action } = task
+  return (action.kind === 'module' && action.module.ignoresLock) || neverChanges(task)
+}
+
 export function evaluateKeywords(
   keywords: Keywords,
   scope: Scope,

@@ -7,7 +7,7 @@ import type { LoadedInventory } from '../../inventory/index.js'
 import type { RoleInfo } from '../../plan/plays.js'
 import type { Layer } from '../../vars/layers.js'
 import { collectionOf, type MagicName } from '../../vars/magic.js'
-import type { HostScope, Magic } from '../../vars/scope.js'
+import { allNames, type HostScope, type Magic } from '../../vars/scope.js'
 import type { Batch, Run } from '../context.js'
 import { createHostRun, type HostRun } from '../host/host.js'
 import { ansibleDefaults } from './defaults.js'
@@ -33,7 +33,7 @@ interface Place {
   readonly host: HostRun
   readonly parts: ScopeParts
   /** What can be named for another host. */
-  scopeOf(other: HostRun): HostScope
+  scopeOf(other: HostRun, run?: Run): HostScope
 }
 
 type Computed = (place: Place) => unknown
@@ -69,7 +69,7 @@ const always: Readonly<Record<AlwaysName, Computed>> = {
   ansible_dependent_role_names: ({ batch }) => batch.play.roleNames.dependencies,
   ansible_role_names: ({ batch }) => [...new Set(Object.values(batch.play.roleNames).flat())],
   ansible_play_name: ({ batch }) => batch.playName,
-  ansible_play_hosts: ({ run, batch }) => alive(run, batch.allHosts),
+  ansible_play_hosts: ({ run, batch }) => alive(run, batch.allHosts, 'ansible_play_hosts'),
   ansible_play_hosts_all: ({ batch }) => batch.allHosts,
   ansible_play_batch: hostsOfBatch,
   play_hosts: hostsOfBatch,
@@ -96,8 +96,8 @@ export class MagicOfPlace implements Magic, Place {
     private readonly createScope: (run: Run, batch: Batch, host: HostRun, parts?: ScopeParts) => HostScope,
   ) {}
 
-  scopeOf(other: HostRun): HostScope {
-    return this.createScope(this.run, this.batch, other)
+  scopeOf(other: HostRun, run = this.run): HostScope {
+    return this.createScope(run, this.batch, other)
   }
 
   get(name: string): (() => unknown) | undefined {
@@ -146,7 +146,8 @@ function own<T>(table: Readonly<Record<string, T | undefined>>, name: string): T
   return Object.hasOwn(table, name) ? table[name] : undefined
 }
 
-function alive(run: Run, hosts: readonly string[]): string[] {
+function alive(run: Run, hosts: readonly string[], variable: MagicName): string[] {
+  run.shard?.refuseLiveHosts(variable)
   const gone: ReadonlySet<string> = new Set(['failed', 'unreachable'])
   return hosts.filter((name) => !gone.has(run.hosts.get(name)?.state ?? 'alive'))
 }
@@ -155,6 +156,7 @@ function hostsOfBatch({ run, batch }: Place): string[] {
   return alive(
     run,
     batch.hosts.map(({ name }) => name),
+    'ansible_play_batch',
   )
 }
 
@@ -202,16 +204,19 @@ function hostVariables(place: Place): object {
         markVolatile()
         // The controller has variables before any play runs on it.
         const implicit = name === 'localhost' ? createHostRun(name) : undefined
-        return implicit && viewOf(run, implicit, place.scopeOf(implicit))
+        return implicit && viewOf(place, implicit)
       }
-      const view = views.get(name) ?? viewOf(run, other, place.scopeOf(other))
+      const view = views.get(name) ?? viewOf(place, other)
       views.set(name, view)
       return view
     },
   })
 }
 
-function viewOf({ trial }: Run, host: HostRun, scope: HostScope): object {
+function viewOf(place: Place, host: HostRun): object {
+  const run = place.run.shard?.lookingAt(place.run, place.host, host) ?? place.run
+  const { trial, shard } = run
+  const scope = place.scopeOf(host, run)
   let known: ReadonlySet<string> | undefined
   const all = (): ReadonlySet<string> => {
     known ??= new Set(scope.names())
@@ -219,11 +224,13 @@ function viewOf({ trial }: Run, host: HostRun, scope: HostScope): object {
   }
   return lazyObject({
     names() {
+      shard?.checkRead?.(allNames)
       const names = [...all()]
       trial?.onLook(host.name, Reflect.ownKeys, names)
       return names
     },
     has(name) {
+      shard?.checkRead?.(name)
       // So that `'facts' in hostvars[host]` tells whether they were gathered: reading them fails where they were not.
       const isThere = name === 'facts' ? host.facts !== undefined : all().has(name)
       if (name === 'facts') lookedForElsewhere(host.name, name, isThere)

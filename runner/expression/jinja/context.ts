@@ -1,7 +1,7 @@
 import { dirname } from 'node:path'
 import type { SourceFile, Span } from '../../source.js'
 import { localNames } from '../../transport/transport.js'
-import { EvaluationError, type Scope } from '../compiled.js'
+import { EvaluationError, RefusedValueError, type Scope } from '../compiled.js'
 import { isLazy, reveal, seal } from '../data.js'
 import { fromYaml } from '../helpers/data.js'
 import { defaultPrefix, hostVarsName, ownFactsName, varsName } from '../javascript/names.js'
@@ -161,7 +161,7 @@ function factsIn<T>(read: () => T): T | undefined {
   try {
     return read()
   } catch (error) {
-    if (error instanceof EvaluationError) return undefined
+    if (error instanceof EvaluationError && !(error instanceof RefusedValueError)) return undefined
     throw error
   }
 }

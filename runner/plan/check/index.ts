@@ -1,4 +1,5 @@
 import { didYouMean, type Report } from '../../errors.js'
+import type { Compiled } from '../../expression/compiled.js'
 import { ForbiddenEffects } from '../../expression/effects.js'
 import type { Files } from '../../syntax/files.js'
 import { extraLayer } from '../../vars/extra.js'
@@ -199,6 +200,11 @@ export function namesUsedBy(
 }
 
 function checkTask(task: Task, names: Known, report: Report): void {
+  checkNames(valuesOf(task), names, report)
+}
+
+/** The values of a task, without the keywords that it can inherit. */
+export function valuesOf(task: Task): (Compiled | undefined)[] {
   const { action, loopControl } = task
   const alone = [
     ...[task.name, task.loop, task.retries, task.delay, task.async, task.poll],
@@ -206,8 +212,7 @@ function checkTask(task: Task, names: Known, report: Report): void {
   ]
   const conditions = action.kind === 'control' ? Object.values(action.conditions) : []
   const lists = [loopControl.breakWhen, task.notify, task.changedWhen, task.failedWhen, task.until]
-  checkNames(alone, names, report)
-  for (const list of [action.parts, ...conditions, ...lists]) if (list) checkNames(list, names, report)
+  return [alone, action.parts, ...conditions, ...lists].flat()
 }
 
 function checkKeywords(keywords: Keywords, names: Known, report: Report): void {

@@ -10,7 +10,10 @@ import { temporaryFolder } from '../../support/playbook.js'
 const codes = Object.entries<CodeDoc>(diagnosticCodes)
 
 /** What a terminal shows of files, and the lines of JSON that programs read. */
-async function check({ files }: CodeDoc, output: string): Promise<{ stderr: string; stdout: string }> {
+async function check(
+  { files, options }: CodeDoc,
+  output: string,
+): Promise<{ stderr: string; stdout: string }> {
   const cwd = temporaryFolder({
     'inventory.yaml': 'all: { hosts: { web: { ansible_connection: local } } }\n',
     'site.yaml': '- hosts: all\n  tasks: [{ ping: }]\n',
@@ -19,7 +22,15 @@ async function check({ files }: CodeDoc, output: string): Promise<{ stderr: stri
   const [stdout, stderr]: string[][] = [[], []]
   try {
     await runApp(
-      parseOptions(['-i', join(cwd, 'inventory.yaml'), '--output', output, '--check', 'site.yaml']),
+      parseOptions([
+        '-i',
+        join(cwd, 'inventory.yaml'),
+        '--output',
+        output,
+        '--check',
+        'site.yaml',
+        ...(options?.split(' ') ?? []),
+      ]),
       {
         stdout: { write: (text: string) => stdout!.push(text) },
         stderr: { write: (text: string) => stderr!.push(text) },

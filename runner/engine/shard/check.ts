@@ -1,0 +1,77 @@
+import { type Diagnostic, InputError, usage } from '../../errors.js'
+import { EvaluationError } from '../../expression/compiled.js'
+import type { Play } from '../../plan/plays.js'
+import type { Files } from '../../syntax/files.js'
+import type { Run } from '../context.js'
+import { playHosts } from '../play/play.js'
+import { nodeProblems, playProblems, type ShardPlace } from './keywords.js'
+import { readProblems, resultsOf } from './results.js'
+
+const mostShown = 5
+
+/**
+ * Refuses the plays that would mean something else in shards. It looks at all selected hosts, so all shards decide alike.
+ * @returns warnings
+ * @throws InputError with the places
+ */
+export function checkShards(run: Run, place: ShardPlace, files: Files): Diagnostic[] {
+  const { plan, options } = run
+  if (plan.playbooks.length > 1)
+    throw usage(
+      'shards run one playbook: a failure in it would not stop the next one in other shards',
+      'run the playbooks one after the other',
+    )
+  const selected = plan.plays
+    .map((play) => ({ play, hosts: hostsOf(run, play) }))
+    .filter(({ hosts }) => hosts?.length !== 0)
+  const given = { results: resultsOf(selected.map(({ play }) => play)), extraVars: options.extraVars }
+  const problems = selected.flatMap(({ play }) => {
+    const own = playProblems(play)
+    if (own.length > 0) return own
+    return [
+      ...nodeProblems([...play.nodes, ...play.handlers], place),
+      ...readProblems(play, plan, given, files),
+    ]
+  })
+  if (problems.length > 0) throw new InputError(shortened(problems))
+  return orderWarnings(selected)
+}
+
+/** Undefined where only the run can tell. */
+function hostsOf(run: Run, play: Play): readonly string[] | undefined {
+  try {
+    return playHosts(run, play)
+  } catch (error) {
+    if (error instanceof InputError || error instanceof EvaluationError) return undefined
+    throw error
+  }
+}
+
+/** Tasks inherit keywords, so most places are found many times. */
+export function shortened(problems: readonly Diagnostic[]): Diagnostic[] {
+  const keyOf = ({ message, span }: Diagnostic) => `${message} ${span?.file.path} ${span?.start}`
+  const distinct = [...new Map(problems.map((problem) => [keyOf(problem), problem])).values()]
+  if (distinct.length <= mostShown + 1) return distinct
+  const message = `${distinct.length - mostShown} more places cannot run in shards`
+  return [...distinct.slice(0, mostShown), { code: 'shard', message }]
+}
+
+/** Each host keeps its own order of plays. A play for further hosts may rely on more than that. */
+function orderWarnings(
+  plays: readonly { readonly play: Play; readonly hosts: readonly string[] | undefined }[],
+): Diagnostic[] {
+  const later = plays.slice(1).find(({ hosts = [] }, index) => {
+    const earlier = new Set(plays[index]!.hosts)
+    return hosts.some((host) => !earlier.has(host))
+  })
+  if (!later) return []
+  return [
+    {
+      code: 'shard',
+      severity: 'warning',
+      message: 'shards do not wait for each other: this play may start before the previous one has ended',
+      span: later.play.hosts.span,
+      hint: 'if it depends on the hosts of that play, run the two plays with separate commands',
+    },
+  ]
+}

@@ -1,0 +1,47 @@
+import { type Diagnostic, InputError } from '../../errors.js'
+import { RefusedValueError } from '../../expression/compiled.js'
+import { tasksOf } from '../../plan/check/index.js'
+import { allNames } from '../../vars/scope.js'
+import type { Run, ShardGuard } from '../context.js'
+import { shortened } from './check.js'
+import { nodeProblems } from './keywords.js'
+import { foreignResult, liveHostsProblem, resultsOf, resultsOfTasks } from './results.js'
+
+function refuse({ message, hint }: Diagnostic): never {
+  throw new RefusedValueError(message, undefined, hint)
+}
+
+/**
+ * Refuses during the run what check.ts cannot know. Hosts of the same shard are refused too, so the split does not decide the outcome.
+ * @param hosts those of each play, in all shards
+ */
+export function createShardGuard(
+  { plan, options }: Run,
+  hosts: readonly (readonly string[] | undefined)[],
+): ShardGuard {
+  const selected = new Set(hosts.flat())
+  const results = resultsOf(plan.plays.filter((_, index) => hosts[index]?.length !== 0))
+  const guard: ShardGuard = {
+    refuseLiveHosts: (name) => refuse(liveHostsProblem(name)),
+    checkIncluded(nodes) {
+      const problems = nodeProblems(nodes, options.isInPod ? 'pod' : 'process')
+      if (problems.length > 0) throw new InputError(shortened(problems))
+      for (const name of resultsOfTasks(nodes.flatMap(tasksOf))) results.add(name)
+    },
+    lookingAt(run, reader, { name: other }) {
+      if (other === reader.name || !selected.has(other)) return run
+      const checkRead = (name: string): void => {
+        if (name === allNames) refuse(foreignResult('hostvars', other))
+        // The names that tasks compute are known from the host that reads.
+        if (results.has(name) || reader.variables.has(name) || reader.included.has(name))
+          refuse(foreignResult(name, other))
+      }
+      const onVariable = (name: string): void => {
+        run.onVariable?.(name)
+        if (name !== allNames) checkRead(name)
+      }
+      return { ...run, onVariable, shard: { ...guard, checkRead } }
+    },
+  }
+  return guard
+}

@@ -1,0 +1,95 @@
+import type { Diagnostic } from '../../errors.js'
+import { booleanOf } from '../../expression/booleans.js'
+import type { Compiled } from '../../expression/compiled.js'
+import { localNames } from '../../inventory/inventory.js'
+import type { Keywords, MetaAction, PlanNode, Play, Task } from '../../plan/plays.js'
+import type { Span } from '../../source.js'
+import { readsOnly } from '../task/keywords.js'
+
+/** Where the shards run: in processes that the user starts, or in pods. */
+export type ShardPlace = 'process' | 'pod'
+
+const withoutShards =
+  'run this play without shards, or move its work for each host into another playbook'
+
+export function refusal(what: string, why: string, span: Span | undefined): Diagnostic {
+  return { code: 'shard', message: `${what} cannot run in shards: ${why}`, span, hint: withoutShards }
+}
+
+const reasons = {
+  serial: 'each shard would run a batch at the same time',
+  max_fail_percentage: 'a shard does not see the failures of other shards',
+  any_errors_fatal: 'a failure would not stop the other shards',
+  run_once: 'the task would run once in each shard',
+  throttle: 'each shard would have its own limit',
+  delegate_facts: 'other shards would not get the facts',
+}
+
+/** A keyword counts unless it is known to be off. */
+function keywordProblems(
+  values: { readonly [K in keyof typeof reasons]?: Compiled | undefined },
+): Diagnostic[] {
+  return Object.entries(reasons).flatMap(([name, why]) => {
+    const value = values[name as keyof typeof reasons]
+    const isOff =
+      name !== 'max_fail_percentage' && value?.constant && booleanOf(value.constant.value) === false
+    return value && !isOff ? [refusal(`'${name}'`, why, value.span)] : []
+  })
+}
+
+/** The keywords of the play that tie its hosts to each other. */
+export function playProblems({ serial, maxFailPercentage, keywords, span }: Play): Diagnostic[] {
+  return keywordProblems({ ...keywords, serial: serial[0], max_fail_percentage: maxFailPercentage }).map(
+    // ansible.cfg can set a keyword.
+    (problem) => ({ ...problem, span: problem.span ?? span }),
+  )
+}
+
+const metaReasons: Partial<Record<MetaAction, string>> = {
+  end_play: 'the other shards would continue',
+  end_batch: 'the other shards would continue',
+  clear_host_errors: 'it would not reach the hosts of other shards',
+}
+
+const moduleReasons: Readonly<Record<string, string>> = {
+  add_host: 'other shards would not get the host',
+  group_by: 'the group would lack the hosts of other shards',
+  pause: 'the other shards would not wait',
+}
+
+const podReasons: Readonly<Record<string, string>> = {
+  fetch: 'the files would be lost with the pods',
+  set_stats: 'each pod would have its own values',
+}
+
+/** The tasks that tie hosts to each other. An include with a computed name is checked when it is read. */
+export function nodeProblems(nodes: readonly PlanNode[], place: ShardPlace): Diagnostic[] {
+  return nodes.flatMap((node): Diagnostic[] => {
+    if (node.kind === 'block') return nodeProblems([...node.block, ...node.rescue, ...node.always], place)
+    if (node.kind === 'include')
+      return [...keywordProblems(node.task.keywords), ...nodeProblems(node.children, place)]
+    if (node.kind === 'task') return [...keywordProblems(node.keywords), ...taskProblems(node, place)]
+    const why = metaReasons[node.action]
+    return why ? [refusal(`'meta: ${node.action}'`, why, node.span)] : []
+  })
+}
+
+function taskProblems(task: Task, place: ShardPlace): Diagnostic[] {
+  const { name } = task.action.module
+  const why = moduleReasons[name] ?? (place === 'pod' ? podReasons[name] : undefined)
+  if (why) return [refusal(`'${name}'`, why, task.span)]
+  if (task.action.kind === 'control') return []
+  const local = onController(task.keywords)
+  if (local && place === 'pod')
+    return [refusal('a task on the controller', 'it would run in a pod', local.span)]
+  const { delegate_to: delegate } = task.keywords
+  return delegate && !local && !readsOnly(task)
+    ? [refusal("'delegate_to'", 'the shards would lock each other out of that host', delegate.span)]
+    : []
+}
+
+/** The keyword that sends a task to the controller. */
+function onController({ delegate_to: delegate, connection }: Keywords): Compiled | undefined {
+  if (localNames.has(String(delegate?.constant?.value))) return delegate
+  return /(?:^|\.)local$/.test(String(connection?.constant?.value)) ? connection : undefined
+}

@@ -1,0 +1,102 @@
+import type { Diagnostic } from '../../errors.js'
+import type { Compiled } from '../../expression/compiled.js'
+import { factNameOf } from '../../expression/jinja/facts.js'
+import { isJinja } from '../../expression/language.js'
+import { givesFacts } from '../../modules/facts/groups.js'
+import { allTasks, namesSetBy, valuesOf } from '../../plan/check/index.js'
+import { inventoryLayers } from '../../plan/check/inventory.js'
+import { templateOf } from '../../plan/check/template.js'
+import type { Plan, Play, Task } from '../../plan/plays.js'
+import type { Files } from '../../syntax/files.js'
+import type { Layer } from '../../vars/layers.js'
+import { stackOf } from '../../vars/stack.js'
+import { refusal } from './keywords.js'
+
+/** The variables that these tasks give a host. A shard has them only for its own hosts. */
+export function resultsOfTasks(tasks: readonly Task[]): string[] {
+  return [
+    ...namesSetBy(tasks),
+    ...(tasks.some(({ action }) => givesFacts(action.module.name)) ? ['facts'] : []),
+  ]
+}
+
+export function resultsOf(plays: readonly Play[]): Set<string> {
+  const gathers = plays.some(({ gatherFacts }) => gatherFacts !== false)
+  return new Set([...resultsOfTasks(plays.flatMap(allTasks)), ...(gathers ? ['facts'] : [])])
+}
+
+export const foreignResult = (name: string, host = 'another host', span?: Diagnostic['span']): Diagnostic =>
+  refusal(`reading '${name}' of ${host}`, 'a shard has the facts and results of its own hosts only', span)
+
+/** The magic variables that leave out failed hosts. */
+const liveHosts = ['ansible_play_hosts', 'ansible_play_batch', 'play_hosts']
+
+export const liveHostsProblem = (name: string, span?: Diagnostic['span']): Diagnostic => ({
+  ...refusal(`reading '${name}'`, 'a shard does not see the failures of other shards', span),
+  hint: 'ansible_play_hosts_all has the hosts of all shards',
+})
+
+/** `hostvars[HOST].NAME`, `hostvars[HOST]['NAME']`, `hostvars.HOST.NAME` and `map('extract', hostvars, 'NAME')`. */
+const member =
+  /\bhostvars(?:\.\w+|\[(?!\s*inventory_hostname\s*\])(?:[^[\]]|\[[^\]]*\])+\]|(?<=extract['"],\s*hostvars),\s*\[?(?=\s*['"]))(?:\??\.|\[?\s*['"])(\w+)/g
+
+/** The variables that a value may read. Jinja lists only those that it certainly reads, so its text is searched. */
+function namesIn({ names, span, constant }: Compiled): ReadonlySet<string> {
+  if (constant || !span) return names
+  const text = span.file.text.slice(span.start, span.end)
+  const code = text.match(/\{[{%][\s\S]*?[%}]\}/g)?.join() ?? (isJinja(span.file) ? text : '')
+  return new Set([...names, ...(code.match(/(?<![\w.'"])[a-z_]\w*/gi) ?? [])])
+}
+
+/** What a value reads of other hosts, as far as its text tells. The guard of the run finds the rest. */
+function readsOfValue(value: Compiled, results: ReadonlySet<string>): Diagnostic[] {
+  const { span, place } = value
+  const names = namesIn(value)
+  const live = liveHosts.filter((name) => names.has(name))
+  const problems = live.map((name) => liveHostsProblem(name, place?.(name) ?? span))
+  if (!names.has('hostvars') || !span) return problems
+  for (const { 0: text, 1: name = '', index } of span.file.text
+    .slice(span.start, span.end)
+    .matchAll(member)) {
+    const isFact = name === 'ansible_facts' || factNameOf(name) !== undefined
+    const start = span.start + index
+    if (results.has(name) || (isFact && results.has('facts')))
+      problems.push(foreignResult(name, undefined, { ...span, start, end: start + text.length }))
+  }
+  return problems
+}
+
+/** The places where the tasks of a play, their templates, and the variables that they use read the results of other hosts. */
+export function readProblems(
+  play: Play,
+  { inventory }: Plan,
+  given: { readonly results: ReadonlySet<string>; readonly extraVars: ReadonlyMap<string, unknown> },
+  files: Files,
+): Diagnostic[] {
+  const ofInventory = templatesIn(inventoryLayers(inventory))
+  const seen = new Set<Compiled>()
+  const visit = (value: Compiled | undefined, layers: readonly Layer[]): Diagnostic[] => {
+    if (!value || seen.has(value)) return []
+    seen.add(value)
+    const used = [...namesIn(value)]
+      .filter((name) => !given.extraVars.has(name))
+      .flatMap((name) => [stackOf(layers).winnerOf(name)?.variable.value, ...(ofInventory.get(name) ?? [])])
+    return [...readsOfValue(value, given.results), ...used.flatMap((each) => visit(each, layers))]
+  }
+  return allTasks(play).flatMap((task) => {
+    const layers = [...play.layers, ...task.layers]
+    const template = templateOf(task, play.playbookDir, files, () => undefined)
+    const { when, environment } = task.keywords
+    return [...valuesOf(task), ...when, ...environment, template].flatMap((value) => visit(value, layers))
+  })
+}
+
+/** The values that are not constant, by name. */
+function templatesIn(layers: Iterable<Layer>): Map<string, Compiled[]> {
+  const found = new Map<string, Compiled[]>()
+  for (const [name, { value }] of [...layers].flatMap(({ vars }) => [...vars])) {
+    if (value.constant) continue
+    if (!found.get(name)?.push(value)) found.set(name, [value])
+  }
+  return found
+}

@@ -1,0 +1,196 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { shardOf } from '../../../../runner/engine/shard/split.js'
+import { play, temporaryFolder } from '../../../support/playbook.js'
+
+const book = (tasks: string, keywords = '') =>
+  `- hosts: all\n  gather_facts: false\n${keywords && `  ${keywords}\n`}  tasks:\n    - ${tasks}\n`
+
+const inShard = (text: string, shard: string, options: Parameters<typeof play>[1] = {}) =>
+  play(text, { hosts: 6, ...options, args: ['--shard', shard, ...(options.args ?? [])] })
+
+const hosts = ['h1', 'h2', 'h3', 'h4', 'h5', 'h6']
+const hostsOf = (index: number, count: number) => hosts.filter((host) => shardOf(host, count) === index)
+
+describe('the split', () => {
+  it('is fixed, so that shards of different releases and machines agree', () => {
+    expect(hosts.map((host) => shardOf(host, 3))).toMatchInlineSnapshot(`
+      [
+        1,
+        2,
+        1,
+        3,
+        2,
+        1,
+      ]
+    `)
+  })
+
+  it('is even for many hosts', () => {
+    const sizes = Array.from({ length: 10 }, () => 0)
+    for (let n = 0; n < 10_000; n++) sizes[shardOf(`node-${n}`, 10) - 1]!++
+    expect(Math.max(...sizes) / Math.min(...sizes)).toBeLessThan(1.2)
+  })
+
+  it('runs each host once, with the results of one process', async () => {
+    const text = book(
+      'debug: { msg: "<%= [groups.web, ansible_play_hosts_all, hostvars.h1.own + own].join() %>" }',
+    )
+    const whole = await play(text, { hosts: 6 })
+    const shards = await Promise.all([1, 2, 3].map((index) => inShard(text, `${index}/3`)))
+    expect(shards.flatMap(({ messages }) => messages).sort()).toEqual(whole.messages.toSorted())
+    expect(shards.flatMap(({ stats }) => Object.entries(stats)).sort()).toEqual(Object.entries(whole.stats))
+  })
+
+  it('keeps a host in its shard under --limit, and lists it there', async () => {
+    const [first] = hostsOf(2, 2)
+    expect(Object.keys((await inShard(book('debug:'), '2/2', { args: ['-l', first!] })).stats)).toEqual([
+      first,
+    ])
+    const { stdout } = await inShard(book('debug:'), '2/2', { args: ['--list-hosts'] })
+    expect(stdout.match(/\bh\d\b/g)).toEqual(hostsOf(2, 2))
+  })
+
+  it('exits with 0 for an empty shard, and with 6 if no host matches at all', async () => {
+    const empty = `${(shardOf('h1', 2) % 2) + 1}/2`
+    expect(await inShard(book('fail:'), empty, { hosts: 1 })).toMatchObject({ exitCode: 0, trace: [] })
+    expect((await inShard(book('debug:'), empty, { args: ['-l', 'x*'] })).exitCode).toBe(6)
+  })
+
+  it('continues when all its hosts of one play have failed', async () => {
+    const [bad, good] = hostsOf(1, 2)
+    const text = `${book('fail:').replace('all', `${bad},${hostsOf(2, 2)[0]}`)}${book('debug: { msg: next }')}`
+    const ran = await inShard(text, '1/2')
+    expect(ran.messages).toContain(`${good}: next`)
+    expect(ran.stderr).toMatch(/play.yaml:5:10: warning: shards do not wait for each other/)
+  })
+
+  it.each(['0/2', '3/2', '1', '1/0', 'a/b', '1/2/3'])('refuses --shard %s', async (shard) => {
+    expect((await inShard(book('debug:'), shard)).stderr).toContain('must be I/N with I from 1 to N')
+  })
+})
+
+describe('before it connects, a shard refuses', () => {
+  const result = 'set_fact: { seen: 1 }\n    - '
+  it.each([
+    ["3:11: error: 'serial'", book('debug:', 'serial: 2')],
+    ["3:24: error: 'max_fail_percentage'", book('debug:', 'max_fail_percentage: 0')],
+    ["3:21: error: 'any_errors_fatal'", book('debug:', 'any_errors_fatal: true')],
+    ["4:27: error: 'run_once'", book('{ debug:, run_once: true }')],
+    ["4:27: error: 'run_once'", book('{ debug:, run_once: "<%= own > 9 %>" }')],
+    ["4:27: error: 'throttle'", book('{ debug:, throttle: 2 }')],
+    ["3:34: error: 'run_once'", book('debug:', 'handlers: [{ debug:, run_once: 1, name: h }]')],
+    ["4:29: error: 'delegate_to'", book('{ ping:, delegate_to: h1 }')],
+    ["4:7: error: 'meta: end_play'", book('meta: end_play')],
+    ["4:7: error: 'group_by'", book('group_by: { key: k }')],
+    ["4:7: error: 'add_host'", book('add_host: { name: k }')],
+    ["4:25: error: reading 'ansible_play_hosts'", book('debug: { msg: <%= ansible_play_hosts %> }')],
+    ["5:25: error: reading 'seen' of another host", book(`${result}debug: { msg: <%= hostvars.h1.seen %> }`)],
+    [
+      "5:25: error: reading 'seen'",
+      book(`${result}debug: { msg: "{{ hostvars[groups['web'][0]]['seen'] }}" }`),
+    ],
+    [
+      "error: reading 'seen'",
+      book(`${result}debug: { msg: "{{ groups.web | map('extract', hostvars, 'seen') }}" }`),
+    ],
+    [
+      "3:18: error: reading 'seen'",
+      book(`${result}debug: { msg: <%= v %> }`, 'vars: { v: <%= hostvars.h1.seen %> }'),
+    ],
+    [
+      "error: reading 'ansible_hostname'",
+      book('setup:\n    - debug: { msg: "{{ hostvars.h1.ansible_hostname }}" }'),
+    ],
+  ])('%s', async (message, text) => {
+    const ran = await inShard(text, '1/2')
+    expect(ran.stderr).toContain(message)
+    expect(ran).toMatchObject({ exitCode: 1, events: [] })
+  })
+
+  it('a template that reads the results of another host', async () => {
+    const files = { 't.j2': 'a\n{% for h in groups.web %}{{ hostvars[h].seen }}{% endfor %}' }
+    const ran = await inShard(book(`${result}template: { src: t.j2, dest: /nowhere/t }`), '1/2', { files })
+    expect(ran.stderr).toContain("t.j2:2:29: error: reading 'seen' of another host")
+  })
+
+  it('also if it is empty, and with --syntax-check', async () => {
+    const ran = await inShard(book('debug:', 'serial: 1'), '7/999', { args: ['--syntax-check'] })
+    expect(ran.exitCode).toBe(1)
+  })
+
+  it('several playbooks', async () => {
+    expect((await inShard(book('debug:'), '1/2', { args: ['play.yaml'] })).stderr).toContain('one playbook')
+  })
+
+  it.each([
+    ['keywords that are off', book('{ debug:, run_once: no }', 'serial: 0'), []],
+    ['its own results', book(`${result}debug: { msg: "<%= hostvars[inventory_hostname].seen %>" }`), []],
+    ['variables of the inventory', book(`${result}debug: { msg: "{{ hostvars.h1.own ~ seen }}" }`), []],
+    ['a delegate that is only read', book('{ ping:, delegate_to: h1, changed_when: false }'), []],
+    ['the controller', book('{ ping:, delegate_to: localhost }'), []],
+    [
+      'tasks that the tags leave out',
+      book('debug:\n    - { debug:, run_once: true, tags: t }'),
+      ['--skip-tags=t'],
+    ],
+    ['plays without hosts', book('debug:') + book('debug:', 'serial: 1').replace('all', 'x*'), []],
+  ])('nothing for %s', async (_, text, args) => {
+    expect(await inShard(text, '1/2', { args })).toMatchObject({ exitCode: 0, stderr: '' })
+  })
+})
+
+describe('during the run, a task fails', () => {
+  it.each([
+    ['a computed name', `<%= hostvars.h1['se' + 'en'] ?? 0 %>`, "'seen' of h1"],
+    ['a test', `<%= 'seen' in hostvars.h1 %>`, "'seen' of h1"],
+    ['a default', `{{ hostvars.h1['se' ~ 'en'] | default(0) }}`, "'seen' of h1"],
+    ['a fact with a default', `{{ hostvars.h1['ansible_' ~ 'hostname'] | default(0) }}`, "'facts' of h1"],
+    ['a variable that uses a result', '<%= hostvars.h1.derived %>', "'seen' of h1"],
+    ['a variable that uses hostvars', '<%= hostvars.h1.mine %>', "'seen' of h1"],
+    ['all variables', '<%= Object.keys(hostvars.h1) %>', "'hostvars' of h1"],
+    ['the hosts that are left', `<%= vars['ansible_play_' + 'hosts'] %>`, "'ansible_play_hosts'"],
+  ])('that reads another host through %s', async (_, value, message) => {
+    const vars = `vars: { derived: "<%= vars.seen ?? 0 %>", mine: "<%= hostvars[inventory_hostname].seen %>" }`
+    const tasks = `set_fact: { seen: 1 }\n    - setup: { gather_subset: '!all' }\n    - debug: { msg: "${value}" }`
+    const files = { 'group_vars/all.yaml': vars.replace('vars: ', '') }
+    // h1 is in this shard, and has the value.
+    const ran = await inShard(book(tasks), '1/1', { hosts: 2, files })
+    expect(ran.stats.h2).toMatchObject({ failed: 1 })
+    expect(ran.stdout).toContain(`reading ${message} cannot run in shards`)
+  })
+
+  it('that includes a file with run_once, before any task of that file', async () => {
+    const dir = temporaryFolder()
+    const files = { '1.yaml': `- file: { path: ${dir}/made, state: touch }\n- { debug:, run_once: true }\n` }
+    const ran = await inShard(book('include_tasks: <%= own %>.yaml'), '1/1', { hosts: 1, files, dir })
+    expect(ran.stdout).toContain("1.yaml:2:23: error: 'run_once' cannot run in shards")
+    expect([ran.exitCode, existsSync(join(dir, 'made'))]).toEqual([2, false])
+  })
+})
+
+describe('shards with one journal', () => {
+  const text = book(
+    `debug: { msg: first }\n    - fail:\n      when: "!vars.fixed && own !== ${hostsOf(1, 2)[0]![1]}"`,
+  )
+  const start = async () => {
+    const dir = temporaryFolder()
+    const run = (...args: string[]) => play(text, { dir, hosts: 6, args: ['--journal', `${dir}/j`, ...args] })
+    for (const shard of ['1/2', '2/2']) await run('--shard', shard)
+    return run
+  }
+
+  it('retry their own failed hosts', async () => {
+    const run = await start()
+    const ran = await run('--shard', '1/2', '--limit', '@failed', '-e', 'fixed=1')
+    expect(Object.keys(ran.stats)).toEqual(hostsOf(1, 2).slice(1))
+    expect((await run('--limit', '@failed')).stderr).toContain('was only shard 1/2')
+  })
+
+  it('resume their own run', async () => {
+    const run = await start()
+    expect(await run('--shard', '1/2', '--resume')).toMatchObject({ exitCode: 2, messages: [] })
+    expect((await run('--resume')).stderr).toContain('give --shard "1/2"')
+  })
+})
