@@ -12,6 +12,7 @@
       assert:
         that: k3s_answering.length > 0
         fail_msg: "no server answers, so the kubeconfig would not work: run status.yaml"
+      run_once: true
 
     - include_role: { name: k3s_kubeconfig }
       when: inventory_hostname === k3s_answering[0]

@@ -30,7 +30,7 @@ export const processTests = [
   'plan/{keywords,planted-mistakes}.test.ts',
   'python/**',
   'report/files.test.ts',
-  'roles/{command-line,flags,images,inventories,node-prep,remove-scripts,reset,restore,runtimes}.test.ts',
+  'roles/{command-line,flags,images,inventories,node-prep,remove-scripts,reset,restore,runtimes,shards}.test.ts',
   'schema/schema.test.ts',
   'secrets/every-byte.test.ts',
   'transport/session/**',

@@ -37,7 +37,7 @@ export const kubeadmHostCheck = pure(
         'system: kubeadm_install: packages needs apt, dnf or yum: use binaries',
     ]
     const isSinglePoint =
-      endpoint === input.inventory_hostname && input.kubeadm_servers.length > 1 && facts.kubeadm.role === null
+      endpoint === input.inventory_hostname && input.kubeadm_servers.length > 1 && !facts.kubeadm.holds_ports
     return {
       problems: problems.filter((problem) => problem !== false),
       warnings: isSinglePoint

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { watchDisks } from './disks.js'
-import { changes, failures, play, readInventory, writeInventory } from './play.js'
+import { changedTasks, changes, failures, play, readInventory, writeInventory } from './play.js'
 
 const servers = ['server-1', 'server-2', 'server-3']
 const nodes = [...servers, 'agent-1', 'agent-2']
@@ -225,10 +225,18 @@ describe('the reset', () => {
     expect(changes(await play(lab.inventoryPath, 'reset', '-e', 'confirm=tsplay-lab'))).toEqual(none)
   })
 
-  it('is followed by a new cluster', async () => {
+  it('is followed by a new cluster, on hosts that shards have prepared', async () => {
+    const shards = await Promise.all(
+      ['1/2', '2/2'].map((shard) => play(lab.inventoryPath, 'prepare', '--shard', shard)),
+    )
+    expect(shards.map(failures)).toEqual(['', ''])
+    expect(shards.flatMap(({ stats }) => Object.keys(stats)).sort()).toEqual([...nodes].sort())
     const made = await play(lab.inventoryPath, 'cluster')
     expect(failures(made)).toBe('')
     expect(await ready()).toEqual([...nodes].sort())
+    const repeated = changedTasks(made).filter((task) => shards.flatMap(changedTasks).includes(task))
+    expect(repeated).toEqual([])
+    expect(changes(await play(lab.inventoryPath, 'prepare', '--shard', '1/1'))).toEqual(none)
   })
 })
 

@@ -26,7 +26,7 @@ kubeadm_units: [kubelet]
 
 kubeadm_paths:
   config: /etc/kubernetes/tsplay
-  config_file: /etc/kubernetes/tsplay/state
+  config_file: /etc/kubernetes/kubelet.conf
   bin: "<%= kubeadm_install === 'packages' ? '/usr/bin' : kubeadm_bin_dir %>"
   host_record: /etc/kubernetes/tsplay/host
   kubeconfig: /etc/kubernetes/admin.conf

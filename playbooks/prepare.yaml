@@ -1,0 +1,25 @@
+# The work of cluster.yaml that each host needs for itself: packages, kernel settings, the container runtime, binaries and images.
+# It can run in shards. It starts no node, and a host that is a node only gets the binaries and images.
+# yaml-language-server: $schema=.schemas/playbook.schema.json
+- name: Prepare the hosts
+  hosts: <%= kube_hosts %>
+  become: true
+  gather_facts: true
+  roles: [kube_distribution]
+  tasks:
+    # Shards that look up a channel could get different releases.
+    - name: Check that the inventory names the release
+      assert:
+        that: kube_requested_release !== null
+        fail_msg: set <%= kube_distribution %>_version, so that all hosts get the same release
+        quiet: true
+
+    - name: Refuse a host of another distribution
+      fail: { msg: "this host has <%= kube_other_distribution %>, but the inventory is for <%= kube_distribution %>" }
+      when: kube_other_distribution !== null
+
+    - import_role: { name: k3s_binary, tasks_from: prepare }
+      when: kube_distribution === 'k3s'
+
+    - import_role: { name: kubeadm_install, tasks_from: prepare }
+      when: kube_distribution === 'kubeadm'

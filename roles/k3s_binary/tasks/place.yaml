@@ -1,0 +1,22 @@
+- import_tasks: location.yaml
+
+- name: Create the directory of the binary
+  file: { path: <%= k3s_bin_dir %>, state: directory }
+  when: facts.k3s.installed === null
+
+- include_tasks: folder.yaml
+  when: airgap_dir !== null
+
+# A host that has the release asks nobody for it.
+- include_tasks: download.yaml
+  when: airgap_dir === null && (k3s_release === null || facts.k3s.installed !== k3s_release)
+
+# Where another release runs, k3s_service switches to this one when it restarts the node.
+- name: Make this release the installed one
+  file: { path: <%= k3s_binary_path %>, src: <%= k3s_release_path %>, state: hard, force: true }
+  when: facts.k3s.installed === null && k3s_release_path !== k3s_binary_path
+
+- import_tasks: links.yaml
+
+- name: Record that k3s is installed
+  set_fact: { k3s_at_hand: true }
