@@ -11,8 +11,9 @@ import { readHostKey } from './host-key.js'
 import { readIniInventory } from './ini-source.js'
 import type { Addition, LoadedInventory } from './inventory.js'
 import { type InventoryPlugins, readPlugin, readVarsPlugins } from './plugin-source.js'
-import { isProgram, readProgram } from './program.js'
+import { isProgram, readProgram, readTerraform } from './program.js'
 import { RangeSyntaxError } from './ranges.js'
+import { terraformIn } from './terraform.js'
 import { readVarsFolders } from './vars-files.js'
 import { createInventory } from './view.js'
 import { readYamlInventory } from './yaml-source.js'
@@ -124,8 +125,8 @@ function readPath(source: string, draft: Draft, options: InventoryOptions): stri
   return source
 }
 
-/** Names that Ansible passes over in a folder of inventories: always, and unless ansible.cfg names other endings. */
-const neverRead = /^\.|^(?:host_vars|group_vars|vars_plugins)$/
+/** Names that Ansible passes over in a folder of inventories: always, and unless ansible.cfg names other endings. A backup of a state has former hosts. */
+const neverRead = /^\.|^(?:host_vars|group_vars|vars_plugins)$|\.tfstate(?:\.\d+)?\.backup$/
 export const ignoredEndings = /(?:~|\.(?:pyc|pyo|swp|bak|rpm|md|txt|rst|orig|cfg|retry))$/
 
 /** The inventories of a folder and of those in it, by name. */
@@ -160,7 +161,9 @@ function readSource(path: string, draft: Draft, options: InventoryOptions): void
     report({ code: 'inventory', message: `${path} is not executable`, hint })
     return
   }
-  if (isIni(file)) readIniInventory(file, draft, report)
+  const terraform = terraformIn(file.text)
+  if (terraform) readTerraform(terraform, path, files, draft, report)
+  else if (isIni(file)) readIniInventory(file, draft, report)
   else readYamlFile(file, draft, options)
 }
 

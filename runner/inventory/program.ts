@@ -11,13 +11,12 @@ import { foreignVariableProblem } from '../vars/variables.js'
 import { addChild, addHost, type Draft, groupOf } from './builder.js'
 import { groupNameProblem, readPriority } from './group-names.js'
 import { nameProblem } from './host-key.js'
+import { isObject, isTerraform, type Json, translateTerraform } from './terraform.js'
 
 /** How long an inventory program may take for one answer, in milliseconds. */
 const timeoutMs = 60_000
 /** The longest answer, in bytes. */
 const maxBytes = 50 * 1024 * 1024
-
-type Json = Readonly<Record<string, unknown>>
 
 interface Program {
   readonly files: Files
@@ -47,7 +46,14 @@ export function isProgram(path: string, files: Files): boolean {
  */
 export function readProgram(path: string, files: Files, draft: Draft, report: Report): void {
   const answer = ask({ path, files, draft, report, hosts: new Set() }, ['--list'])
-  if (answer) readAnswer(answer, path, files, draft, report)
+  if (answer) (isTerraform(answer) ? readTerraform : readAnswer)(answer, path, files, draft, report)
+}
+
+/** The outputs or the state of Terraform, from a file or a program. They are data, too. */
+export function readTerraform(json: Json, path: string, files: Files, draft: Draft, report: Report): void {
+  const result = translateTerraform(json)
+  if ('answer' in result) readAnswer(result.answer, path, files, draft, report)
+  else for (const problem of result.problems) report({ code: 'inventory', message: `${path}: ${problem}` })
 }
 
 /** The answer to `--list`, of a program or of a plugin. */
@@ -176,8 +182,4 @@ function compileValue(value: unknown, { path, files, report }: Program): Compile
   files.adopt?.(file)
   const node = parseYamlData(file, report)
   return node ? compileNode(node, report, { jinja: 'data' }) : constant(null)
-}
-
-function isObject(value: unknown): value is Json {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }

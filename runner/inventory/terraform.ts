@@ -1,0 +1,125 @@
+/** Translates the outputs or the state of Terraform and OpenTofu to the answer of an inventory program. */
+
+export type Json = Readonly<Record<string, unknown>>
+
+export function isObject(value: unknown): value is Json {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
+}
+
+interface Group {
+  readonly hosts: unknown[]
+  readonly children: unknown[]
+  vars: Json
+}
+
+interface Found {
+  readonly groups: Map<string, Group>
+  readonly hostvars: Map<string, Json>
+  /** They name places, never values. */
+  readonly problems: string[]
+}
+
+const isOutput = (value: unknown) => isObject(value) && 'sensitive' in value && 'type' in value
+const objects = (value: unknown): Json[] => (Array.isArray(value) ? value.filter(isObject) : [])
+
+export function isTerraform(json: Json): boolean {
+  const values = Object.values(json)
+  return (
+    typeof json.lineage === 'string' ||
+    typeof json.format_version === 'string' ||
+    (values.length > 0 && values.every(isOutput))
+  )
+}
+
+/** The document in the text of a file; `undefined` if it is anything else. */
+export function terraformIn(text: string): Json | undefined {
+  if (!/^\s*\{/.test(text) || !/"(?:lineage|format_version|sensitive)"/.test(text)) return undefined
+  try {
+    const json = JSON.parse(text) as Json
+    return isTerraform(json) ? json : undefined
+  } catch {
+    // The reader of YAML reports the position.
+    return undefined
+  }
+}
+
+/** Reads the output `inventory`, and the resources `ansible_host` and `ansible_group` of a state. */
+export function translateTerraform(json: Json): { answer: Json } | { problems: readonly string[] } {
+  const isState = typeof json.lineage === 'string'
+  const pull = 'use the output of `output -json` or `state pull`'
+  if (typeof json.format_version === 'string') return { problems: [`\`show -json\` is not read: ${pull}`] }
+  if (isState && 'encrypted_data' in json) return { problems: [`the state is encrypted: ${pull}`] }
+  if (isState && json.version !== 4) return { problems: [`only version 4 of the state is read: ${pull}`] }
+
+  const found: Found = { groups: new Map(), hostvars: new Map(), problems: [] }
+  const outputs = !isState ? json : isObject(json.outputs) ? json.outputs : {}
+  if (isObject(outputs.inventory)) readGroups(outputs.inventory.value, 'inventory', found)
+  if (isState) for (const resource of objects(json.resources)) readResource(resource, found)
+  if (found.problems.length === 0 && found.hostvars.size === 0)
+    found.problems.push(
+      `no hosts in an output named inventory${isState ? ' or in ansible_host resources' : ''}; ` +
+        `the outputs are: ${Object.keys(outputs).join(', ') || 'none'}. Define the hosts, and run apply`,
+    )
+  if (found.problems.length > 0) return { problems: found.problems }
+  const hostvars = Object.fromEntries(found.hostvars)
+  return { answer: { ...Object.fromEntries(found.groups), _meta: { hostvars } } }
+}
+
+function groupOf(name: string, { groups }: Found): Group {
+  const group = groups.get(name) ?? { hosts: [], children: [], vars: {} }
+  groups.set(name, group)
+  return group
+}
+
+/** Null is how Terraform omits a value. */
+function mapOf(value: unknown, place: string, found: Found): Json {
+  if (isObject(value)) return value
+  if (value !== null && value !== undefined) found.problems.push(`${place} must be a map`)
+  return {}
+}
+
+function addHost(name: unknown, group: string, vars: Json, place: string, found: Found): void {
+  if (typeof name !== 'string' || name === '') found.problems.push(`${place} has a host without a name`)
+  // SSH would then try the name of the host, which may be another machine.
+  else if (vars.ansible_host === null || vars.ansible_host === '')
+    found.problems.push(`${place}: ansible_host of ${name} is empty. Check that the machine has an address`)
+  else {
+    groupOf(group, found).hosts.push(name)
+    found.hostvars.set(name, { ...found.hostvars.get(name), ...vars })
+  }
+}
+
+/** Groups as in a YAML inventory. A list is short for the hosts of a group. Returns their names. */
+function readGroups(value: unknown, parent: string, found: Found): string[] {
+  return Object.entries(mapOf(value, parent, found)).map(([name, body]) => {
+    const [place, group] = [`${parent}.${name}`, groupOf(name, found)]
+    const { hosts, children, vars, ...rest } = Array.isArray(body) ? { hosts: body } : mapOf(body, place, found)
+    for (const key of Object.keys(rest))
+      found.problems.push(`${place}.${key} is unknown: a group has hosts, children and vars`)
+    if (Array.isArray(hosts)) for (const host of hosts) addHost(host, name, {}, place, found)
+    else
+      for (const [host, own] of Object.entries(mapOf(hosts, `${place}.hosts`, found)))
+        addHost(host, name, mapOf(own, `${place}.hosts.${host}`, found), place, found)
+    group.children.push(...readGroups(children, `${place}.children`, found))
+    group.vars = { ...group.vars, ...mapOf(vars, `${place}.vars`, found) }
+    return name
+  })
+}
+
+function readResource({ mode, type, name, instances }: Json, found: Found): void {
+  if (mode !== 'managed' || (type !== 'ansible_host' && type !== 'ansible_group')) return
+  const place = `${type}.${name}`
+  // A deposed instance has been replaced, and waits for its deletion.
+  for (const { attributes } of objects(instances).filter(({ deposed }) => deposed === undefined)) {
+    const { name, groups, children, variables } = mapOf(attributes, place, found)
+    const vars = mapOf(variables, `${place}.variables`, found)
+    if (type === 'ansible_host')
+      for (const group of Array.isArray(groups) && groups.length > 0 ? groups : ['all'])
+        addHost(name, String(group), vars, place, found)
+    else {
+      const group = groupOf(String(name), found)
+      group.children.push(...(Array.isArray(children) ? children : []))
+      group.vars = { ...group.vars, ...vars }
+    }
+  }
+}
