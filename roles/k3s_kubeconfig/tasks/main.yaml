@@ -10,17 +10,7 @@
   no_log: true
   when: k3s_admin_file.text !== undefined
   block:
-    - name: Create the directory of the kubeconfig
-      file: { path: <%= dirname(kubeconfig) %>, state: directory }
-
-    - name: Check whether there is a kubeconfig
-      stat: { path: <%= kubeconfig %>, follow: true }
-      register: k3s_kubeconfig_stat
-
-    - name: Read the present kubeconfig
-      slurp: { src: <%= kubeconfig %> }
-      when: k3s_kubeconfig_stat.stat?.exists === true
-      register: k3s_kubeconfig_now
+    - import_tasks: read.yaml
 
     - name: Add the cluster to its data
       k3s_kubeconfig:
@@ -31,15 +21,4 @@
         use: <%= use_context %>
       register: k3s_kubeconfig_new
 
-    - name: Write the kubeconfig
-      copy:
-        content: "<%= toYaml(k3s_kubeconfig_new.kubeconfig) + '\\n' %>"
-        dest: <%= kubeconfig %>
-        mode: '0600'
-        follow: true
-        backup: true
-      when: toYaml(k3s_kubeconfig_new.kubeconfig) !== toYaml(k3s_kubeconfig_old)
-
-    - name: Restrict the kubeconfig to its owner
-      file: { path: <%= kubeconfig %>, mode: '0600' }
-      when: k3s_kubeconfig_stat.stat?.exists === true
+    - import_tasks: write.yaml

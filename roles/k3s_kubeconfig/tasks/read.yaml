@@ -1,0 +1,14 @@
+# Gives k3s_kubeconfig_old.
+- name: Read the kubeconfig of the controller
+  delegate_to: localhost
+  become: false
+  no_log: true
+  block:
+    - name: Check whether there is a kubeconfig
+      stat: { path: <%= kubeconfig %>, follow: true }
+      register: k3s_kubeconfig_stat
+
+    - name: Read the present kubeconfig
+      slurp: { src: <%= kubeconfig %> }
+      when: k3s_kubeconfig_stat.stat?.exists === true
+      register: k3s_kubeconfig_now

@@ -1,0 +1,21 @@
+# After read.yaml. Writes k3s_kubeconfig_new.kubeconfig.
+- name: Write the kubeconfig of the controller
+  delegate_to: localhost
+  become: false
+  no_log: true
+  block:
+    - name: Create the directory of the kubeconfig
+      file: { path: <%= dirname(kubeconfig) %>, state: directory }
+
+    - name: Write the kubeconfig
+      copy:
+        content: "<%= toYaml(k3s_kubeconfig_new.kubeconfig) + '\\n' %>"
+        dest: <%= kubeconfig %>
+        mode: '0600'
+        follow: true
+        backup: true
+      when: toYaml(k3s_kubeconfig_new.kubeconfig) !== toYaml(k3s_kubeconfig_old)
+
+    - name: Restrict the kubeconfig to its owner
+      file: { path: <%= kubeconfig %>, mode: '0600' }
+      when: k3s_kubeconfig_stat.stat?.exists === true
