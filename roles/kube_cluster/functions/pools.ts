@@ -15,3 +15,9 @@ export const kubePoolSizes = pure(
     return [...new Map(declared.map(([pool, size]) => [`${pool}=${size}`, { pool, size }])).values()]
   },
 )
+
+/** An old node stays while its successors join, and leaves later in the same run. */
+export const kubeStaying = pure(({ groups }: { groups: Readonly<Record<string, Hosts>> }) => {
+  const leaving = new Set(groups.kube_leave)
+  return (groups.kube_stay ?? []).filter((host) => !leaving.has(host))
+})

@@ -1,6 +1,9 @@
 - name: Prepare the hosts that leave
   any_errors_fatal: true
   block:
+    - include_tasks: await-successors.yaml
+      when: kube_remove_successors.length > 0
+
     - include_role: { name: kube_node, tasks_from: before }
       vars: { k3s_node_action: remove }
       when: k3s_before_node !== null && kube_leaving_host_answers
@@ -25,6 +28,10 @@
       run_once: true
       ignore_errors: true
       register: kube_drained
+
+    # A drain can take minutes.
+    - include_tasks: await-successors.yaml
+      when: kube_remove_successors.length > 0
 
     - name: Stop the service on the hosts that leave
       script: "service.sh <%= kube_removal.stop_first ? 'stop' : 'hold' %> <%= kube_units.map(quote).join(' ') %>"

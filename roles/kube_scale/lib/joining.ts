@@ -1,5 +1,6 @@
 import type { ClusterNode, InventoryHost } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import { isOlder, type Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
+import { withReason } from 'tsplay/roles/kube_remove/lib/removal.js'
 
 export interface JoinRequest {
   readonly nodes: readonly ClusterNode[]
@@ -43,3 +44,6 @@ export function joinAddress(
   const [first] = answering
   return hosts.find(({ name }) => name === first)?.addresses[0] ?? endpoint
 }
+
+export const silentServers = (servers: readonly string[], errors: Readonly<Record<string, string>>): string =>
+  `none of the servers answers (${servers.map((name) => withReason(name, errors)).join(', ')}): build the cluster with cluster.yaml, or start its servers with start.yaml`

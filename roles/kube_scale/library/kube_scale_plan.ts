@@ -10,9 +10,9 @@ import {
 } from 'tsplay/roles/kube_cluster/lib/cluster-args.js'
 import { choosePool } from 'tsplay/roles/kube_remove/lib/pool.js'
 import { beyondSize, sizesProblem } from 'tsplay/roles/kube_remove/lib/pool-sizes.js'
-import { withReason } from 'tsplay/roles/kube_remove/lib/removal.js'
-import { joinAddress, joinProblem } from '../lib/joining.js'
+import { joinAddress, joinProblem, silentServers } from '../lib/joining.js'
 import { reportPools } from '../lib/pool-report.js'
+import { planJoins } from '../lib/replacement.js'
 import { planScale, type ScalePlan } from '../lib/scale.js'
 
 export const kubeScalePlanModule = defineControl({
@@ -45,6 +45,15 @@ export const kubeScalePlanModule = defineControl({
     external_database: bool.default(false).describe('Whether the cluster uses an external database.'),
     endpoint: text.default('').describe('`api_endpoint`'),
     prune: bool.default(false).describe('Also remove nodes that are not in the inventory.'),
+    replacement: z
+      .looseObject({
+        old: z.array(text).describe('The hosts to replace.'),
+        successors: z.array(text).describe('The hosts that are the pool afterwards.'),
+      })
+      .optional()
+      .describe(
+        'The result of `kube_replacement_plan`. Its successors join, and no node of the pool leaves.',
+      ),
     report: bool.default(false).describe('Only show the nodes.'),
   }),
   readOnly: true,
@@ -66,10 +75,7 @@ export const kubeScalePlanModule = defineControl({
     if (conflict !== undefined) throw refusal(conflict)
     if (answers === undefined) return {}
     const view = viewOf(answers, hosts)
-    if (view.answering.length === 0)
-      throw refusal(
-        `none of the servers answers (${servers.map((name) => withReason(name, rest.errors)).join(', ')}): build the cluster with cluster.yaml, or start its servers with start.yaml`,
-      )
+    if (view.answering.length === 0) throw refusal(silentServers(servers, rest.errors))
     const lines = reportPools({ ...view, groups, serverGroup, agentGroup, agents, pool })
     if (rest.report) return { fields: { lines }, says: lines }
     const unwanted = beyondSize(
@@ -77,13 +83,15 @@ export const kubeScalePlanModule = defineControl({
       groups,
       view.nodes.flatMap(({ host }) => host ?? []),
     )
-    const plan = planScale({
-      ...view,
-      ...chosen,
-      unwanted,
-      limit: rest.limit,
-      replicas: replicas ?? undefined,
-    })
+    const plan = rest.replacement
+      ? planJoins(rest.replacement, view.nodes)
+      : planScale({
+          ...view,
+          ...chosen,
+          unwanted,
+          limit: rest.limit,
+          replicas: replicas ?? undefined,
+        })
     const { release, external_database: externalDatabase } = rest
     const problem = joinProblem({ ...view, join: plan.join, servers, release, externalDatabase })
     if (problem !== undefined) throw refusal(problem)

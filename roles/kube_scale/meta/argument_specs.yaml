@@ -5,3 +5,4 @@ argument_specs:
       k3s_scale_pool: { type: str, description: 'The group of agents to resize. Default: the whole inventory.' }
       k3s_scale_replicas: { type: int, description: 'Number of hosts of the pool that should be nodes. Default: all.' }
       k3s_scale_prune: { type: bool, default: false, description: Remove nodes that are not in the inventory. }
+      k3s_scale_old: { type: list, elements: str, default: [], description: 'For replace.yaml: the hosts or groups to replace.' }

@@ -10,6 +10,7 @@
     limit: "<%= vars.ansible_limit ? ansible_play_hosts_all : omit %>"
     pool: <%= k3s_scale_pool %>
     replicas: <%= k3s_scale_replicas %>
+    replacement: <%= vars.kube_replacement ?? omit %>
     prune: <%= k3s_scale_prune %>
     release: <%= kube_requested_release %>
     external_database: <%= kube_external_database %>

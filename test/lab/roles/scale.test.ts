@@ -209,3 +209,18 @@ describe('a node that the inventory does not know', () => {
     expect(await cluster()).toEqual(['agent-1 Ready', 'server-1 Ready'])
   })
 })
+
+describe('replace.yaml', () => {
+  it('joins the new host before the old node leaves, and skips an old host that is down', async () => {
+    const data = readInventory(lab)
+    const { server, agent } = data.k3s_cluster.children
+    agent.hosts['server-3'] = server.hosts['server-3']!
+    server.hosts = { 'server-1': server.hosts['server-1']! }
+    const words = ['pool=agent', 'old=agent-1,agent-2', 'replicas=1'].flatMap((word) => ['-e', word])
+    const run = await play(writeInventory(lab, 'replaced', data), 'replace', ...words)
+    expect(wrong(run)).toBe('')
+    expect(await cluster()).toEqual(['server-1 Ready', 'server-3 Ready'])
+    expect(run.output).toMatch(/2 of 2 nodes Ready: agent-1, server-3/)
+    expect((await lab.exec('agent-1', 'ls -d /etc/rancher')).code).not.toBe(0)
+  })
+})

@@ -21,7 +21,7 @@ kube_joining: <%= groups.kube_join ?? [] %>
 kube_joining_servers: <%= kube_joining.filter(host => groups[server_group].includes(host)) %>
 kube_joining_agents: <%= kube_joining.filter(host => !groups[server_group].includes(host)) %>
 kube_leaving: <%= groups.kube_leave ?? [] %>
-kube_staying: <%= groups.kube_stay ?? [] %>
+kube_staying: <%= kubeStaying({ groups }) %>
 kube_future_nodes: <%= [...kube_joining, ...kube_staying] %>
 # Joining hosts are checked together with the nodes that stay.
 kube_checked_nodes: "<%= kube_joining.length > 0 ? kube_future_nodes : [] %>"

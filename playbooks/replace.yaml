@@ -1,0 +1,69 @@
+# Replaces the old nodes of a pool with other hosts of its group. The pool never has fewer Ready nodes than its size.
+#   tsplay -i inventory.yaml replace.yaml -e pool=gpu -e old=gpu_2024                  the size is in k3s_pool_sizes
+#   tsplay -i inventory.yaml replace.yaml -e pool=gpu -e old=gpu-1,gpu-2 -e replicas=2
+# After an interruption, the same command continues. -e force=true continues if draining takes too long.
+# yaml-language-server: $schema=.schemas/playbook.schema.json
+- import_playbook: kubeadm/kubespray.yaml
+
+- name: Plan the replacement
+  hosts: <%= kube_hosts %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  vars: &request
+    k3s_scale_pool: <%= vars.pool ?? null %>
+    k3s_scale_replicas: <%= vars.replicas ?? null %>
+    k3s_scale_old: <%= String(vars.old ?? '').split(/[\s,]+/).filter(name => name !== '') %>
+    k3s_remove_force: <%= toBool(vars.force ?? false) %>
+  tasks:
+    - import_role: { name: kube_scale, tasks_from: check-replacement }
+    - import_role: { name: kube_scale, tasks_from: plan-replacement }
+
+    - import_role: { name: kube_remove, tasks_from: check-host }
+      when: kube_leaving_node !== null
+
+# With the plan above, it joins the successors and removes no node of the pool.
+- import_playbook: scale.yaml
+
+- name: Remove the old nodes from the cluster
+  hosts: <%= kube_hosts %>
+  become: true
+  gather_facts: false
+  vars: *request
+  tasks:
+    - import_role: { name: kube_scale, tasks_from: plan-replacement }
+      any_errors_fatal: true
+
+    - meta: end_play
+      when: kube_removal.leave.length === 0
+
+    - name: Group the hosts that leave
+      group_by: { key: kube_leave }
+      when: kube_leaving_node !== null
+
+    - import_role: { name: kube_remove, tasks_from: remove-nodes }
+      vars: { kube_remove_successors: <%= kube_replacement.successor_nodes %> }
+
+- name: Close the firewalls to the old nodes
+  hosts: "<%= kube_leaving.length > 0 ? kube_future_nodes : [] %>"
+  become: true
+  gather_facts: false
+  tasks:
+    - import_role: { name: kube_remove, tasks_from: update-firewall }
+
+- name: Uninstall Kubernetes from the old hosts
+  hosts: <%= kube_leaving %>
+  become: true
+  gather_facts: false
+  tasks:
+    - import_role: { name: kube_scale, tasks_from: uninstall }
+
+- import_playbook: kubeadm/routes.yaml
+
+- name: Show the result of the replacement
+  hosts: <%= kube_hosts %>
+  become: true
+  gather_facts: false
+  tasks:
+    - import_role: { name: kube_remove, tasks_from: report }
+    - import_role: { name: kube_remove, tasks_from: check-removed }

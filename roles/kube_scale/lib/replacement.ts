@@ -1,0 +1,107 @@
+import type { ClusterNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
+import { choosePool, type PoolRequest } from 'tsplay/roles/kube_remove/lib/pool.js'
+import { type PoolSizes, sizesProblem } from 'tsplay/roles/kube_remove/lib/pool-sizes.js'
+import { planScale, type ScalePlan } from './scale.js'
+
+type Node = Pick<ClusterNode, 'name' | 'host' | 'ready' | 'cordoned'>
+
+export interface ReplacementRequest extends PoolRequest {
+  readonly sizes: PoolSizes
+  /** Names of hosts and groups. */
+  readonly old: readonly string[]
+}
+
+/** A pool, divided by the inventory alone. */
+export interface DividedPool {
+  readonly size: number
+  readonly old: readonly string[]
+  readonly others: readonly string[]
+}
+
+export interface Replacement {
+  readonly old: readonly string[]
+  /** The hosts that are the pool afterwards. */
+  readonly successors: readonly string[]
+}
+
+/** The size is never taken from the cluster: an interrupted run leaves more nodes than the pool had. */
+export function dividePool(request: ReplacementRequest): DividedPool | { problem: string } {
+  const { groups, pool, sizes } = request
+  if (pool === null || request.old.length === 0)
+    return { problem: 'name the pool and its old hosts: add -e pool=GROUP -e old=GROUP or -e old=HOST,HOST' }
+  const chosen = choosePool(request)
+  if ('problem' in chosen) return chosen
+  const size = request.replicas ?? sizes.find(([name]) => name === pool)?.[1]
+  if (size === undefined)
+    return { problem: `the size of ${pool} is not known: set k3s_pool_sizes, or add -e replicas=NUMBER` }
+  const conflict = sizesProblem(sizes, { ...request, replicas: size })
+  if (conflict !== undefined) return { problem: conflict }
+
+  const inPool = new Set(chosen.candidates)
+  const hostsOf = (name: string) =>
+    (Object.hasOwn(groups, name) ? groups[name]! : [name]).filter((host) => inPool.has(host))
+  const unknown = request.old.filter((name) => hostsOf(name).length === 0)
+  if (unknown.length > 0)
+    return {
+      problem: `old: ${unknown.join(', ')} names no host of ${pool}. Old hosts must stay in the inventory until they are replaced`,
+    }
+  const old = new Set(request.old.flatMap(hostsOf))
+  const others = chosen.candidates.filter((host) => !old.has(host))
+  if (others.length < size)
+    return {
+      problem: `${pool} has the size ${size}, but only ${others.length} hosts that are not old: add ${size - others.length} to the group`,
+    }
+  return { size, old: [...old], others }
+}
+
+const byHost = (nodes: readonly Node[]) => new Map(nodes.map((node) => [node.host, node]))
+
+/** Nodes keep their places, working ones first. Other hosts fill the rest in inventory order. */
+export function chooseSuccessors({ size, others }: DividedPool, nodes: readonly Node[]): string[] {
+  const nodeOf = byHost(nodes)
+  const rank = (host: string) => {
+    const node = nodeOf.get(host)
+    return node === undefined ? 3 : !node.ready ? 2 : node.cordoned ? 1 : 0
+  }
+  return others.toSorted((a, b) => rank(a) - rank(b)).slice(0, size)
+}
+
+/**
+ * Why the successors cannot take the pods of the old nodes.
+ * @param active the hosts of the run that have not failed
+ * @param joined whether all successors should be nodes by now
+ */
+export function successorsProblem(
+  { old, successors }: Replacement,
+  nodes: readonly Node[],
+  active: readonly string[],
+  joined: boolean,
+): string | undefined {
+  const [nodeOf, inRun] = [byHost(nodes), new Set(active)]
+  const leaving = old.filter((host) => nodeOf.has(host))
+  const cordoned = successors.filter((host) => nodeOf.get(host)?.cordoned)
+  if (cordoned.length > 0 && leaving.length > 0)
+    return `cordoned nodes cannot take pods: ${cordoned.join(', ')}. Uncordon them, or add them to old`
+  if (joined) {
+    const failed = successors.filter((host) => !nodeOf.has(host) || !inRun.has(host))
+    return failed.length > 0
+      ? `these hosts have not joined, or have failed: ${failed.join(', ')}. Correct the cause or add them to old, and repeat the command`
+      : undefined
+  }
+  const excluded = [...successors, ...leaving].filter((host) => !inRun.has(host))
+  return excluded.length > 0
+    ? `--limit excludes ${excluded.join(', ')}: add the pool to the limit`
+    : undefined
+}
+
+/** The first half of a replacement: the successors join, and no node leaves. */
+export function planJoins({ old, successors }: Replacement, nodes: readonly Node[]): ScalePlan {
+  const [nodeOf, isOld] = [byHost(nodes), new Set(old)]
+  const plan = planScale({ nodes, candidates: successors })
+  return {
+    ...plan,
+    // The host of an old node that is not Ready may be gone.
+    stay: plan.stay.filter((host) => !isOld.has(host) || nodeOf.get(host)!.ready),
+    idle: old.filter((host) => !nodeOf.has(host)),
+  }
+}

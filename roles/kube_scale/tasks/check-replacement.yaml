@@ -1,0 +1,11 @@
+# Before any host is contacted.
+- name: Check the pool and its old hosts
+  kube_replacement_plan:
+    hosts: <%= kube_scale_hosts %>
+    groups: <%= groups %>
+    server_group: <%= server_group %>
+    sizes: <%= kube_declared_sizes %>
+    pool: <%= k3s_scale_pool %>
+    replicas: <%= k3s_scale_replicas %>
+    old: <%= k3s_scale_old %>
+  run_once: true
