@@ -1,5 +1,12 @@
 /** What the shipped roles import from `tsplay/kit`. Unlike `tsplay`, it may change in any release. */
-export { cidrContains, cidrCount, cidrsOverlap, ipVersion, isCidr } from '../expression/helpers/addresses.js'
+export {
+  cidrContains,
+  cidrCount,
+  cidrHost,
+  cidrsOverlap,
+  ipVersion,
+  isCidr,
+} from '../expression/helpers/addresses.js'
 export { text as helperText } from '../expression/helpers/argument.js'
 export { readFile } from '../expression/helpers/controller.js'
 export { combine, fromYaml, toYaml } from '../expression/helpers/data.js'
@@ -25,7 +32,7 @@ export {
   word,
 } from '../modules/kit/schema.js'
 export { shellScript, yesNo } from '../modules/kit/script.js'
-export { joinExpandedWords, joinWords, splitShellWords } from '../modules/kit/shell-words.js'
+export { isCommand, joinExpandedWords, joinWords, splitShellWords } from '../modules/kit/shell-words.js'
 export { withoutEffect } from '../modules/kit/without-effect.js'
 export { service } from '../modules/services/service.js'
 export { sharedCalls } from '../transport/shared-calls.js'

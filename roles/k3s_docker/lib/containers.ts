@@ -1,0 +1,29 @@
+import { cidrHost } from 'tsplay/kit'
+import { firstServer, type NodeSpec } from './plan.js'
+import type { Settings } from './request.js'
+
+export const clusterLabel = 'tsplay.k3s.cluster'
+export const settingsLabel = 'tsplay.k3s.settings'
+
+const isLoopback = (address: string): boolean => /^(?:127\.|localhost$)/.test(address)
+
+/** The arguments of `docker` that start a node. Addresses are fixed, because etcd and flannel need the same ones after a restart. */
+export function runArguments(cluster: string, subnet: string, settings: Settings, node: NodeSpec): string[] {
+  const { address, port, publish, image, servers } = settings
+  const isFirst = node.name === firstServer(cluster)
+  const api = `${isLoopback(address) ? `${address.replace('localhost', '127.0.0.1')}:` : ''}${port}:6443`
+  const docker = [
+    ...['run', '--detach', '--privileged', '--restart=unless-stopped', '--tmpfs=/run', '--tmpfs=/var/run'],
+    ...[`--name=${node.name}`, `--hostname=${node.name}`, `--label=${clusterLabel}=${cluster}`],
+    `--network=${cluster}`,
+    `--ip=${cidrHost(subnet, node.number + (node.role === 'server' ? 1 : 10))}`,
+    ...(isFirst ? [api, ...publish].map((each) => `--publish=${each}`) : ['--env=K3S_TOKEN']),
+  ]
+  const join = isFirst
+    ? servers > 1
+      ? ['--cluster-init']
+      : []
+    : [`--server=https://${firstServer(cluster)}:6443`]
+  const own = node.role === 'server' ? [`--tls-san=${address}`, ...settings.server_args] : settings.agent_args
+  return [...docker, ...settings.run_args, image, node.role, ...join, ...own]
+}

@@ -1,0 +1,123 @@
+import { ModuleFailure, type ProbeHost } from 'tsplay'
+import { joinWords, mustRun, outputLines, outputText, readJson, shellScript } from 'tsplay/kit'
+import { clusterLabel, settingsLabel } from './containers.js'
+import { type Container, type Found, firstServer } from './plan.js'
+import type { Settings } from './request.js'
+
+const command = shellScript('k3s-docker', 'apply', ['words'], 'eval "docker $words" </dev/null')
+
+// The token is never an argument, and does not leave the host.
+const joining = shellScript(
+  'k3s-docker-join',
+  'apply',
+  ['server', 'words'],
+  `K3S_TOKEN=$(docker exec "$server" cat /var/lib/rancher/k3s/server/token) || exit 1
+export K3S_TOKEN
+eval "docker $words" </dev/null`,
+)
+
+const waiting = shellScript(
+  'k3s-docker-wait',
+  'probe',
+  ['server', 'container', 'object', 'limit'],
+  `restarts() { docker inspect --format '{{.RestartCount}}' "$container"; }
+give_up() { echo "$1. The end of its log:" >&2; docker logs --tail 4 "$container" 2>&1 | cut -c 1-400 >&2; exit 1; }
+end=$(($(date +%s) + limit))
+before=$(restarts) || exit 1
+until docker exec "$server" kubectl --request-timeout=10s get --raw "$object" >/dev/null 2>&1; do
+  now=$(restarts) || exit 1
+  [ "$now" -lt $((before + 3)) ] || give_up 'k3s ends again and again'
+  [ "$(date +%s)" -lt "$end" ] || give_up "it has not answered within $limit s"
+  sleep 1
+done`,
+)
+
+const clock = shellScript('k3s-docker-clock', 'probe', [], 'date +%s')
+
+/** Runs docker, and returns the lines that it prints. @param doing what failed, for the message */
+export async function docker(host: ProbeHost, doing: string, words: readonly string[]): Promise<string[]> {
+  const script = command({ words: joinWords(words) }, { timeoutMs: 1_800_000 })
+  return outputLines((await mustRun(host, script, doing)).stdout)
+}
+
+export const succeeds = async (host: ProbeHost, words: readonly string[]): Promise<boolean> =>
+  (await host.run(command({ words: joinWords(words) }, { timeoutMs: 60_000 }))).code === 0
+
+export const runJoining = (host: ProbeHost, cluster: string, name: string, words: readonly string[]) =>
+  mustRun(
+    host,
+    joining({ server: firstServer(cluster), words: joinWords(words) }, { timeoutMs: 600_000 }),
+    `start ${name}`,
+  )
+
+/** Waits until the API has an object, and fails early if the container that should bring it crashes. */
+export function awaitObject(
+  host: ProbeHost,
+  cluster: string,
+  container: string,
+  object: string,
+  limit: number,
+) {
+  const values = { server: firstServer(cluster), container, object, limit: String(limit) }
+  return mustRun(host, waiting(values, { timeoutMs: (limit + 60) * 1000 }), `start ${container}`)
+}
+
+/** Seconds since 1970 on the host. */
+export const timeOf = async (host: ProbeHost): Promise<number> =>
+  Number(outputText((await host.query(clock({}))).stdout))
+
+export const kubectl = (cluster: string): string[] => ['exec', firstServer(cluster), 'kubectl']
+
+export async function readNodes(host: ProbeHost, cluster: string): Promise<Found['nodes']> {
+  const words = joinWords([...kubectl(cluster), '--request-timeout=20s', 'get', 'nodes', '--no-headers'])
+  const { code, stdout } = await host.run(command({ words }, { timeoutMs: 60_000 }))
+  if (code !== 0) return null
+  const rows = outputLines(stdout).map((line) => line.split(/\s+/))
+  return new Map(rows.map(([name, status]) => [name!, status ?? '']))
+}
+
+const containerFormat = `{{.Names}}|{{.State}}|{{.Label "${clusterLabel}"}}|{{.Ports}}`
+
+export function parseContainer(line: string): Container {
+  const [name = '', state = '', cluster = '', published = ''] = line.split('|')
+  const ports = [...published.matchAll(/:(\d+)(?:-(\d+))?->[\d-]+\/tcp/g)].flatMap(
+    ([, first, last = first]) =>
+      Array.from({ length: Number(last) - Number(first) + 1 }, (_, at) => Number(first) + at),
+  )
+  return { name, state, cluster, ports }
+}
+
+interface Network {
+  readonly Labels: Readonly<Record<string, string>> | null
+  readonly IPAM: { readonly Config: readonly { readonly Subnet: string }[] | null }
+}
+
+export async function readNetwork(host: ProbeHost, name: string): Promise<Found['network']> {
+  const names = await docker(host, 'list the networks', ['network', 'ls', '--format={{.Name}}'])
+  if (!names.includes(name)) return null
+  const printed = await docker(host, `read the network ${name}`, ['network', 'inspect', name])
+  const [{ Labels: labels, IPAM: addresses }] = readJson('docker', printed.join('\n')) as [Network]
+  const settings = labels?.[settingsLabel]
+  return {
+    cluster: labels?.[clusterLabel] ?? '',
+    subnet: addresses.Config?.find(({ Subnet: subnet }) => subnet.includes('.'))?.Subnet ?? '',
+    ...(settings ? { settings: readJson('docker', settings) as Settings } : {}),
+  }
+}
+
+/** Reads containers and network. It does not ask the cluster. */
+export async function readHost(host: ProbeHost, cluster: string): Promise<Found> {
+  const words = joinWords(['ps', '--all', `--format=${containerFormat}`])
+  const { code, stdout, stderr } = await host.run(command({ words }, { timeoutMs: 60_000 }))
+  if (code !== 0)
+    throw new ModuleFailure(
+      `Docker does not answer: ${outputText(stderr)}`,
+      {},
+      'install and start Docker. The user must be in the group docker; otherwise add --become',
+    )
+  return {
+    containers: outputLines(stdout).map(parseContainer),
+    network: await readNetwork(host, cluster),
+    nodes: null,
+  }
+}

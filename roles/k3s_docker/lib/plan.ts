@@ -1,0 +1,124 @@
+import { givenSettings, type Request, refusal, type Settings } from './request.js'
+
+export interface Container {
+  readonly name: string
+  /** As Docker names it. `created`: it has never started. */
+  readonly state: string
+  /** Empty if tsplay has not made it. */
+  readonly cluster: string
+  /** Its TCP ports on the host. */
+  readonly ports: readonly number[]
+}
+
+/** What a Docker host has. */
+export interface Found {
+  readonly containers: readonly Container[]
+  /** The network with the name of the cluster. It has no settings until its subnet is fixed. */
+  readonly network: { readonly cluster: string; readonly subnet: string; readonly settings?: Settings } | null
+  /** The nodes of the cluster, with their status as kubectl shows it; null if the API does not answer. */
+  readonly nodes: ReadonlyMap<string, string> | null
+}
+
+export interface NodeSpec {
+  readonly name: string
+  readonly role: 'server' | 'agent'
+  /** From 1. */
+  readonly number: number
+}
+
+export interface Plan {
+  readonly settings: Settings
+  /** No container has run yet, so the network is made anew. */
+  readonly fresh: boolean
+  readonly wanted: readonly NodeSpec[]
+  /** Containers that an interrupted run has made, and not started. */
+  readonly discard: readonly string[]
+  readonly start: readonly Container[]
+  readonly create: readonly NodeSpec[]
+  /** Agents beyond the wanted number, the last first. */
+  readonly surplus: readonly string[]
+  /** Nodes without a container. */
+  readonly stale: readonly string[]
+}
+
+export const firstServer = (cluster: string): string => `${cluster}-server-1`
+
+export const containersOf = (cluster: string, { containers }: Found): Container[] =>
+  containers.filter((container) => container.cluster === cluster)
+
+const specs = (cluster: string, role: NodeSpec['role'], length: number): NodeSpec[] =>
+  Array.from({ length }, (_, at) => ({ name: `${cluster}-${role}-${at + 1}`, role, number: at + 1 }))
+
+const numberOf = (name: string): number => Number(/-agent-(\d+)$/.exec(name)?.[1] ?? 0)
+
+/** A new container has another node password, so k3s accepts it only after its former node is deleted. Nodes of other machines stay. */
+export function staleNodes(
+  cluster: string,
+  nodes: Iterable<string>,
+  containers: readonly string[],
+): string[] {
+  const isOwn = new RegExp(`^${cluster}-(?:server|agent)-\\d+$`)
+  return [...nodes].filter((name) => isOwn.test(name) && !containers.includes(name))
+}
+
+const recreate = 'remove the cluster with -e k3s_docker_state=absent, and create it again'
+
+function settingsOf(request: Request, { network }: Found, fresh: boolean): Settings {
+  const [given, stored] = [givenSettings(request), network?.settings]
+  if (fresh) {
+    const defaults = { servers: 1, port: 6443, publish: [], server_args: [], agent_args: [], run_args: [] }
+    const { image, ...rest } = { ...defaults, address: request.default_address, ...stored, ...given }
+    if (image === undefined) throw refusal('a new cluster needs a release: add -e k3s_version=v1.34.2+k3s1')
+    return { image, ...rest }
+  }
+  if (stored === undefined) throw refusal(`the network ${request.name} is gone: ${recreate}`)
+  const differing = (Object.keys(given) as (keyof Settings)[])
+    .filter((key) => JSON.stringify(given[key]) !== JSON.stringify(stored[key]))
+    // Arguments may be secret.
+    .map((key) => (key.endsWith('_args') ? `other ${key}` : `${key} ${JSON.stringify(stored[key])}`))
+  if (differing.length > 0)
+    throw refusal(
+      `${request.name} has ${differing.join(', ')}, and only the number of agents can change: ${recreate}`,
+    )
+  return stored
+}
+
+/** @throws ModuleFailure if the request is not possible on this host */
+export function planCluster(request: Request, found: Found): Plan {
+  const { name } = request
+  if (found.network !== null && found.network.cluster !== name)
+    throw refusal(`Docker has a network ${name} that tsplay has not made: set another k3s_docker_name`)
+  const own = containersOf(name, found)
+  const used = own.filter(({ state }) => state !== 'created')
+  const usedNames = used.map((container) => container.name)
+  const fresh = used.length === 0
+  const settings = settingsOf(request, found, fresh)
+  if (!fresh && !usedNames.includes(firstServer(name)))
+    throw refusal(`the container ${firstServer(name)} is gone: ${recreate}`)
+
+  const agents = request.agents ?? Math.max(0, ...own.map((container) => numberOf(container.name)))
+  const wanted = [...specs(name, 'server', settings.servers), ...specs(name, 'agent', agents)]
+  const isWanted = (container: Container) => wanted.some((spec) => spec.name === container.name)
+  for (const other of found.containers.filter(({ cluster }) => cluster !== name)) {
+    if (isWanted(other))
+      throw refusal(
+        `Docker has a container ${other.name} that is not of this cluster: set another k3s_docker_name`,
+      )
+    if (other.ports.includes(settings.port))
+      throw refusal(
+        `the container ${other.name} uses port ${settings.port}: ${fresh ? 'set another k3s_docker_port' : 'stop it'}`,
+      )
+  }
+  return {
+    settings,
+    fresh,
+    wanted,
+    discard: own.filter(({ state }) => state === 'created').map((container) => container.name),
+    start: used.filter((container) => isWanted(container) && container.state !== 'running'),
+    create: wanted.filter((spec) => !usedNames.includes(spec.name)),
+    surplus: usedNames
+      .filter((each) => numberOf(each) > agents)
+      .toSorted((a, b) => numberOf(b) - numberOf(a)),
+    stale: staleNodes(name, found.nodes?.keys() ?? [], usedNames),
+  }
+}

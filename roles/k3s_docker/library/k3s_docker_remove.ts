@@ -1,0 +1,30 @@
+import { defineModule, z } from 'tsplay'
+import { readHost } from '../lib/docker.js'
+import { containersOf } from '../lib/plan.js'
+import { requestArgument } from '../lib/request.js'
+import { removeContainers, removeNetwork } from '../lib/steps.js'
+
+export const k3sDockerRemoveModule = defineModule({
+  name: 'k3s_docker_remove',
+  doc: {
+    summary: 'Remove a k3s cluster of Docker containers',
+    description:
+      'Removes the containers, volumes and network that `k3s_docker_cluster` has made. The image stays.',
+    examples: ['- k3s_docker_remove: { name: dev }'],
+  },
+  args: z.strictObject({ name: requestArgument.shape.name }),
+  probe: (host, { name }) => readHost(host, name),
+  diff({ name }, found) {
+    const containers = containersOf(name, found).map((container) => container.name)
+    const network = found.network?.cluster === name
+    const summary = [...containers, ...(network ? [`the network ${name}`] : [])].map(
+      (each) => `remove ${each}`,
+    )
+    return summary.length > 0 ? { summary, data: { containers, network } } : undefined
+  },
+  async apply(host, { name }, { data }) {
+    await removeContainers(host, data.containers)
+    if (data.network) await removeNetwork(host, name)
+    return {}
+  },
+})

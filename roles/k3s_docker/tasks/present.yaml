@@ -1,0 +1,54 @@
+# First, so that a damaged file stops the run before a change.
+- import_role: { name: k3s_kubeconfig, tasks_from: read }
+
+- name: Check the kubeconfig of the controller
+  assert:
+    that: typeof k3s_kubeconfig_old === 'object' && !Array.isArray(k3s_kubeconfig_old)
+    fail_msg: "<%= kubeconfig %> is not a kubeconfig: name another file with -e kubeconfig=FILE. Nothing was changed"
+
+- name: Start the containers
+  k3s_docker_cluster: { cluster: <%= k3s_docker_request %>, shrink: <%= ansible_check_mode %>, timeout: <%= k3s_docker_timeout %> }
+  register: k3s_docker
+
+- name: Finish the cluster
+  when: "!(ansible_check_mode && k3s_docker.changed)"
+  block:
+    - name: Wait until the nodes are Ready
+      k8s_wait:
+        node: <%= item.name %>
+        ready: true
+        since: <%= item.since ?? omit %>
+        without_network: <%= k3s_docker.without_network %>
+        kubectl: <%= k3s_docker.kubectl %>
+        timeout: <%= k3s_docker_timeout %>
+      loop: <%= k3s_docker.nodes %>
+      loop_control: { label: <%= item.name %> }
+
+    - include_tasks: shrink.yaml
+      when: k3s_docker.surplus.length > 0
+
+    - name: Read the kubeconfig of the server
+      command: docker exec <%= k3s_docker_name %>-server-1 cat /etc/rancher/k3s/k3s.yaml
+      check_mode: false
+      changed_when: false
+      no_log: true
+      register: k3s_docker_admin
+
+    # Again: minutes may have passed.
+    - import_role: { name: k3s_kubeconfig, tasks_from: read }
+
+    - name: Add the cluster to the kubeconfig
+      k3s_kubeconfig:
+        name: <%= k3s_docker_context %>
+        server: <%= k3s_docker.url %>
+        admin: <%= fromYaml(k3s_docker_admin.stdout) %>
+        present: <%= k3s_kubeconfig_old %>
+        use: <%= use_context %>
+      no_log: true
+      register: k3s_kubeconfig_new
+
+    - import_role: { name: k3s_kubeconfig, tasks_from: write }
+
+    - name: Show the cluster
+      debug:
+        msg: "<%= k3s_docker.nodes.length %> nodes at <%= k3s_docker.url %>: kubectl --kubeconfig <%= kubeconfig %> --context <%= k3s_docker_context %> get nodes"

@@ -1,0 +1,23 @@
+- name: Remove the surplus agents
+  block:
+    # All of them first: pods that leave one node must not move to the next.
+    - name: Cordon the nodes
+      k8s_node: { name: <%= item %>, schedulable: false, uncordon_if_killed: <%= k3s_docker.to_cordon %>, kubectl: <%= k3s_docker.kubectl %> }
+      loop: <%= k3s_docker.to_cordon %>
+
+    - name: Drain the nodes
+      k8s_node:
+        name: <%= item %>
+        drain: { timeout: <%= k3s_docker_timeout %>, force: true }
+        uncordon_if_killed: <%= k3s_docker.to_cordon %>
+        kubectl: <%= k3s_docker.kubectl %>
+      loop: <%= k3s_docker.to_drain %>
+
+    - name: Remove the containers and their nodes
+      k3s_docker_cluster: { cluster: <%= k3s_docker_request %>, shrink: true, timeout: <%= k3s_docker_timeout %> }
+      register: k3s_docker_shrunk
+  always:
+    - name: Uncordon the nodes that stay
+      k8s_node: { name: <%= item %>, schedulable: true, kubectl: <%= k3s_docker.kubectl %> }
+      loop: <%= k3s_docker.to_cordon %>
+      when: vars.k3s_docker_shrunk === undefined
