@@ -29,7 +29,9 @@ describe('the output inventory', () => {
 })
 
 it('reads ansible_host and ansible_group, without deposed instances and other resources', () => {
-  const host = (name: string, groups: string[] | null) => ({ attributes: { name, groups, variables: { a: name } } })
+  const host = (name: string, groups: string[] | null) => ({
+    attributes: { name, groups, variables: { a: name } },
+  })
   const { inventory, hosts, messages, value } = read(
     state([
       { ...resource('ansible_host', host('h1', ['gpu', 'zone']), host('h2', null)), module: 'module.pool' },
@@ -39,7 +41,11 @@ it('reads ansible_host and ansible_group, without deposed instances and other re
     ]),
   )
   expect([messages, hosts]).toEqual([[], ['h1', 'h2']])
-  expect(['agent', 'zone', 'ungrouped'].map((name) => inventory.hostsOf(name))).toEqual([['h1'], ['h1'], ['h2']])
+  expect(['agent', 'zone', 'ungrouped'].map((name) => inventory.hostsOf(name))).toEqual([
+    ['h1'],
+    ['h1'],
+    ['h2'],
+  ])
   expect([value('h1', 'a'), value('h1', 'b')]).toEqual(['h1', '1'])
 })
 

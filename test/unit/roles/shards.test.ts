@@ -8,7 +8,7 @@ const parts = ['all-servers.yaml', 'pools.yaml', 'rollout.yaml', 'secrets-encryp
 const playbooks = readdirSync(folder).filter((name) => name.endsWith('.yaml') && !parts.includes(name))
 
 /** They change each host for itself. */
-const allowed = ['prepare.yaml', 'unlock.yaml']
+const allowed = ['conformance.yaml', 'prepare.yaml', 'unlock.yaml']
 
 describe.each([
   { distribution: 'k3s', k3s_version: 'v1.34.2+k3s1' },

@@ -1,0 +1,6 @@
+conformance_image: registry.k8s.io/node-test:0.2
+conformance_focus: null
+conformance_skip: null
+conformance_args: ''
+conformance_results: conformance
+conformance_timeout: 3600

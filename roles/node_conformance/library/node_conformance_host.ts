@@ -1,0 +1,70 @@
+import { defineModule, ModuleFailure, type ProbeHost, z } from 'tsplay'
+import { fromYaml, outputLines, outputText, shellScript } from 'tsplay/kit'
+import { flagOf, type KubeletFiles, readKubelet } from '../lib/kubelet.js'
+
+const look = shellScript(
+  'node-conformance-host',
+  'probe',
+  [],
+  `for path in /etc/kubernetes/kubelet.conf /var/lib/rancher/k3s/agent /var/lib/rancher/k3s/server /var/lib/rancher/rke2; do
+  [ ! -e "$path" ] || echo "cluster $path"
+done
+docker version >/dev/null 2>&1 || echo 'lacks a running Docker'
+command -v crictl >/dev/null || echo 'lacks crictl'
+pid=$(systemctl show --property MainPID --value kubelet 2>/dev/null)
+if [ "\${pid:-0}" = 0 ]; then echo 'lacks a running service kubelet'; else tr '\\0' '\\n' <"/proc/$pid/cmdline" | sed 's/^/arg /'; fi
+cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | awk '$4 == "0A" { sub(/.*:/, "", $2); print "port " $2 }'
+date -u '+time %Y%m%dT%H%M%SZ'`,
+)
+
+const read = shellScript('node-conformance-read', 'probe', ['path'], 'cat -- "$path"')
+const isDirectory = shellScript('node-conformance-directory', 'probe', ['path'], '[ -d "$path" ]')
+
+async function readYaml(host: ProbeHost, path: string | undefined): Promise<object> {
+  if (path === undefined) return {}
+  return fromYaml(outputText((await host.query(read({ path }))).stdout)) ?? {}
+}
+
+const refusal = (problem: string) => new ModuleFailure(`${problem}. Nothing was changed`)
+
+export const nodeConformanceHostModule = defineModule({
+  name: 'node_conformance_host',
+  doc: {
+    summary: 'Check that a host can run the node conformance test',
+    description:
+      'Fails if the host is in a cluster, or lacks Docker, crictl or a kubelet for the test. Returns `manifests` (the directory of static ' +
+      'pods), `runtime` (the socket of the runtime) and `time`. Changes nothing.',
+    examples: ['- node_conformance_host: {}\n  register: conformance_host'],
+  },
+  args: z.strictObject({}),
+  async probe(host) {
+    const lines = outputLines((await host.query(look({}, { timeoutMs: 60_000 }))).stdout)
+    const all = (key: string) =>
+      lines.filter((line) => line.startsWith(`${key} `)).map((line) => line.slice(key.length + 1))
+    const [[cluster], lacks, argv] = [all('cluster'), all('lacks'), all('arg')]
+    if (cluster !== undefined)
+      throw refusal(
+        `this host is in a cluster (it has ${cluster}), which the test would disturb: use verify.yaml there`,
+      )
+    if (lacks.length > 0)
+      throw refusal(`the test needs ${lacks.join(', ')}: see the README of the role node_conformance`)
+    const kubeconfig: { clusters?: { cluster?: { server?: string } }[] } = await readYaml(
+      host,
+      flagOf(argv, 'kubeconfig'),
+    )
+    const config: KubeletFiles['config'] = await readYaml(host, flagOf(argv, 'config'))
+    const kubelet = readKubelet({
+      argv,
+      config,
+      servers: (kubeconfig.clusters ?? []).flatMap((entry) => entry.cluster?.server ?? []),
+      listening: all('port').map((hex) => Number.parseInt(hex, 16)),
+    })
+    if ('problem' in kubelet) throw refusal(kubelet.problem)
+    if ((await host.run(isDirectory({ path: kubelet.manifests }))).code !== 0)
+      throw refusal(`the test needs the directory of static pods: create ${kubelet.manifests}`)
+    return { ...kubelet, time: all('time')[0] }
+  },
+  diff: () => undefined,
+  result: (_, found) => found,
+  apply: async () => ({}),
+})

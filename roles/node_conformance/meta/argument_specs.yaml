@@ -1,0 +1,10 @@
+argument_specs:
+  main:
+    short_description: Runs the node conformance test of Kubernetes on a host that is not in a cluster.
+    options:
+      conformance_image: { type: str, default: 'registry.k8s.io/node-test:0.2', description: The image of the test. }
+      conformance_focus: { type: str, description: 'Run only the tests that match this regular expression. Default: that of the image.' }
+      conformance_skip: { type: str, description: 'Skip the tests that match this regular expression. Default: that of the image.' }
+      conformance_args: { type: str, default: '', no_log: true, description: 'Arguments of the test program, such as --bearer-token.' }
+      conformance_results: { type: path, default: conformance, description: 'The directory for results on the controller.' }
+      conformance_timeout: { type: int, default: 3600, description: 'Time limit of the test, in seconds.' }

@@ -1,0 +1,44 @@
+- name: Check the settings
+  node_conformance_check:
+    image: <%= conformance_image %>
+    focus: <%= conformance_focus %>
+    skip: <%= conformance_skip %>
+    timeout: <%= conformance_timeout %>
+  register: conformance_settings
+
+- name: Check the host
+  node_conformance_host: {}
+  register: conformance_host
+
+- name: Run the test
+  when: "!ansible_check_mode"
+  block:
+    # Before the test, so that a wrong path does not cost its results.
+    - name: Create the directory of the results
+      file: { path: <%= conformance_saved %>, state: directory }
+      delegate_to: localhost
+      become: false
+      changed_when: false
+
+    - name: Run the container
+      script: run.sh <%= conformance_places %> <%= [conformance_timeout, conformance_image, ...conformance_settings.options].map(quote).join(' ') %>
+      environment: { TEST_ARGS: <%= conformance_args %> }
+      changed_when: false
+      register: conformance_run
+
+    - name: List the results
+      find: { paths: <%= conformance_work %>/results, recurse: true }
+      register: conformance_files
+
+    - name: Fetch the results
+      fetch: { src: <%= item %>, dest: "<%= conformance_saved + item.slice(`${conformance_work}/results`.length) %>", flat: true }
+      loop: <%= conformance_files.files.map(file => file.path) %>
+      changed_when: false
+  always:
+    - name: Remove what the test has left
+      script: clean.sh <%= conformance_places %>
+      changed_when: false
+
+- name: Show the result
+  node_conformance_result: { output: <%= conformance_run.stdout %>, saved: <%= conformance_saved %> }
+  when: "!ansible_check_mode"
