@@ -1,0 +1,69 @@
+import assert from 'node:assert/strict'
+import { appendFileSync, mkdirSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { k3sHosts } from '../../lab/k3s/hosts.js'
+import type { Lab } from '../../lab/lab.js'
+import { labFiles } from '../../lab/paths.js'
+import { run } from '../../lab/run.js'
+
+export const program = resolve(import.meta.dirname, '../../../dist/runner/cli.cjs')
+
+/** A lab, and a directory in which tsplay runs. */
+export class Bench {
+  readonly dir: string
+
+  constructor(readonly lab: Lab) {
+    this.dir = join(lab.dir, 'machines')
+    mkdirSync(this.dir, { recursive: true, mode: 0o700 })
+  }
+
+  address(host: string): string {
+    return k3sHosts(this.lab).address(host)
+  }
+
+  /** A path of a host, as the controller sees it. */
+  pathOn(host: string, path: string): string {
+    return join(this.lab.hosts.find(({ name }) => name === host)!.root, path)
+  }
+
+  /** Options that make one host the inventory. */
+  only(host: string): string[] {
+    const { key, knownHosts } = labFiles(this.lab.dir)
+    const login = {
+      ansible_host: this.address(host),
+      ansible_user: 'debian',
+      ansible_ssh_private_key_file: key,
+      ansible_ssh_common_args: `-o UserKnownHostsFile=${knownHosts}`,
+    }
+    return ['-i', `${host},`, '-e', JSON.stringify(login)]
+  }
+
+  /** Runs a script as root, which must succeed. */
+  async sh(host: string, script: string): Promise<string> {
+    const { code, text } = await k3sHosts(this.lab).sh(host, script)
+    assert.equal(code, 0, `${host}: ${script}\n${text}`)
+    return text.trim()
+  }
+
+  /** Runs tsplay, which must end with this code. Returns its output in one line. */
+  async tsplay(expected: number, ...argv: string[]): Promise<string> {
+    const { code, stdout, stderr } = await run(process.execPath, [program, ...argv], {
+      cwd: this.dir,
+      timeoutMs: 1_500_000,
+    })
+    const output = stdout + stderr
+    appendFileSync(join(this.dir, 'playbooks.log'), `$ ${argv.join(' ')}\n${output}\n`)
+    assert.ok(code === expected, `${argv.join(' ')} ended with ${code}:\n${output.slice(-3000)}`)
+    return output.replace(/\s+/g, ' ')
+  }
+}
+
+export type Steps = Readonly<Record<string, (bench: Bench) => Promise<void>>>
+
+/** Installs Debian's Docker for the user debian. It needs the mirror, so it comes before the lab is isolated. */
+export async function installDocker(bench: Bench, host: string): Promise<void> {
+  const install = `apt-get update -q && apt-get install -qy --no-install-recommends \\
+    docker.io docker-cli busybox-static && usermod -aG docker debian`
+  // Through tsplay, because the lab's own commands end after a minute.
+  await bench.tsplay(0, 'adhoc', host, ...bench.only(host), '--become', '-m', 'shell', '-a', install)
+}

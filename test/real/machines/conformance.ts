@@ -1,0 +1,174 @@
+import assert from 'node:assert/strict'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { cpSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { k3sHosts } from '../../lab/k3s/hosts.js'
+import { parseK3s } from '../../lab/k3s-releases.js'
+import { arch, repository } from '../../lab/kubeadm/images.js'
+import { kubeadmReleases } from '../../lab/kubeadm/releases.js'
+import { stateOf } from '../../lab/lab.js'
+import { isolateNetwork } from '../../lab/network.js'
+import { eventually } from '../canaries.js'
+import { type Bench, installDocker, program, type Steps } from './bench.js'
+
+const host = 'server-1'
+const image = 'localhost:5999/node-test:lab'
+
+const pod = (name: string, image: string) =>
+  JSON.stringify({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name },
+    spec: {
+      hostNetwork: true,
+      terminationGracePeriodSeconds: 1,
+      containers: [{ name, image: `${repository}/${image}` }],
+    },
+  })
+
+/** Not the upstream test, but its interface. It leaves an image and a static pod that the host's kubelet really runs. */
+const test = `#!/bin/sh
+echo "$FOCUS,$SKIP,$TEST_ARGS" >/var/result/given
+mkdir /var/result/logs && echo report >/var/result/logs/junit.xml
+[ "$FOCUS" != None ] || { echo 'Ran 0 of 2 Specs in 0.1 seconds'; exit 0; }
+chroot /rootfs /usr/bin/ctr -n k8s.io images import /var/lib/lab/busybox.tar
+echo '${pod('left', 'busybox:lab')}' >/etc/test-pods/left.json
+until chroot /rootfs /usr/local/bin/crictl ps | grep left; do sleep 1; done
+[ "$FOCUS" != Slow ] || exec sleep 600
+echo 'Ran 2 of 2 Specs in 1.0 seconds'
+[ "$FOCUS" != Failing ] || { echo 'FAIL! -- 1 Passed | 1 Failed | 0 Pending | 0 Skipped'; exit 1; }
+echo 'SUCCESS! -- 2 Passed | 0 Failed | 0 Pending | 0 Skipped'
+`
+
+const files = {
+  '/var/lib/lab/root/test': test,
+  '/etc/test-pods/own.json': pod('own', 'pause:3.10'),
+  '/etc/crictl.yaml': 'runtime-endpoint: unix:///run/containerd/containerd.sock',
+  '/etc/containerd/config.toml': `version = 2
+[plugins."io.containerd.grpc.v1.cri"]
+  restrict_oom_score_adj = true
+  sandbox_image = "${repository}/pause:3.10"`,
+  '/etc/test-kubeconfig': JSON.stringify({
+    clusters: [{ name: 'test', cluster: { server: 'http://localhost:8080' } }],
+    contexts: [{ name: 'test', context: { cluster: 'test' } }],
+    'current-context': 'test',
+  }),
+  '/etc/test-kubelet.yaml': JSON.stringify({
+    apiVersion: 'kubelet.config.k8s.io/v1beta1',
+    kind: 'KubeletConfiguration',
+    staticPodPath: '/etc/test-pods',
+    failSwapOn: false,
+    imageGCHighThresholdPercent: 100,
+    evictionHard: { 'nodefs.available': '0%', 'imagefs.available': '0%' },
+  }),
+  '/etc/systemd/system/kubelet.service':
+    '[Service]\nExecStart=/var/lib/lab/kubelet --config /etc/test-kubelet.yaml --kubeconfig=/etc/test-kubeconfig',
+}
+
+/** crictl is in no package of Debian, but k3s has it. */
+const setUp = `set -e
+cd /var/lib/lab
+chmod +x kubelet k3s
+./k3s --data-dir "$PWD/unpacked" crictl --version
+ln -s "$PWD/unpacked/data/current/bin/k3s" /usr/local/bin/crictl
+mkdir root/bin && cp /bin/busybox root/bin && chroot root /bin/busybox --install -s /bin
+tar -C root -c . | docker import -c 'ENTRYPOINT ["/test"]' -c 'ENV FOCUS=focus SKIP=skip' - ${image}
+systemctl restart containerd
+ctr -n k8s.io images import pause.tar
+systemctl daemon-reload
+systemctl start kubelet`
+
+const command = (bench: Bench, vars: object) => [
+  ...bench.only(host),
+  ...['conformance.yaml', '-e', JSON.stringify({ conformance_image: image, ...vars })],
+]
+const play = (bench: Bench, code: number, vars: object, ...options: string[]) =>
+  bench.tsplay(code, ...command(bench, vars), ...options)
+
+const holdings = (bench: Bench) =>
+  bench.sh(
+    host,
+    'docker ps -aq; docker images -q; crictl pods -q; crictl images -q; ls /etc/test-pods /var/lib; systemctl is-active kubelet',
+  )
+
+/** Runs the test, which must leave the host as it was. Returns the output, and what the image was given. */
+async function tested(bench: Bench, code: number, vars: object): Promise<string> {
+  const results = join(bench.dir, 'conformance')
+  rmSync(results, { recursive: true, force: true })
+  const before = await holdings(bench)
+  const output = await play(bench, code, vars)
+  assert.equal(await holdings(bench), before)
+  const saved = join(results, readdirSync(results)[0]!)
+  assert.deepEqual(readdirSync(saved, { recursive: true }).toSorted(), [
+    'given',
+    'logs',
+    'logs/junit.xml',
+    'output.log',
+  ])
+  return `${output} given: ${readFileSync(join(saved, 'given'), 'utf8')}`
+}
+
+export const conformance = (k3s: string): Steps => ({
+  async prepare(bench) {
+    const { lab } = bench
+    const state = stateOf(lab.dir)
+    await installDocker(bench, host)
+    await isolateNetwork(lab.dir, state)
+    assert.match(await play(bench, 2, {}), /needs crictl, a running service kubelet/)
+    const { folder, versions } = parseK3s(k3s)
+    const work = bench.pathOn(host, '/var/lib/lab')
+    cpSync(join(folder!, versions[0]!, 'k3s'), join(work, 'k3s'), { dereference: true })
+    for (const file of ['kubelet', 'pause.tar', 'busybox.tar'])
+      cpSync(join(state.kubeadm!.folder!, kubeadmReleases[0], arch, file), join(work, file))
+    for (const [path, text] of Object.entries(files))
+      k3sHosts(lab).write(host, path, `${text}\n`, text.startsWith('#!') ? 0o755 : 0o644)
+    await bench.sh(host, setUp)
+    await eventually(() => bench.sh(host, 'crictl ps | grep own'))
+  },
+
+  async guards(bench) {
+    const before = await holdings(bench)
+    await play(bench, 0, {}, '--check')
+    assert.match(await play(bench, 2, { conformance_focus: '[a' }), /must be a regular expression/)
+    assert.match(await play(bench, 2, { conformance_image: 'localhost:5999/none' }), /localhost:5999/)
+    await bench.sh(host, 'mkdir -p /var/lib/rancher/k3s/agent')
+    assert.match(await play(bench, 2, {}), /this host is in a cluster/)
+    await bench.sh(host, 'rm -r /var/lib/rancher')
+    assert.equal(await holdings(bench), before)
+  },
+
+  async passes(bench) {
+    assert.match(await tested(bench, 0, {}), /2 of 2 tests passed.*no changes on .* given: focus,skip,\n/)
+    const vars = {
+      conformance_focus: '\\[Node\\] a|$b',
+      conformance_skip: '',
+      conformance_args: '--bearer-token=abcdef',
+    }
+    assert.equal(
+      (await tested(bench, 0, vars)).split('given: ')[1],
+      '\\[Node\\] a|$b,,--bearer-token=abcdef\n',
+    )
+  },
+
+  async fails(bench) {
+    assert.match(await tested(bench, 2, { conformance_focus: 'Failing' }), /only 1 of 2 tests passed/)
+    assert.match(await tested(bench, 2, { conformance_focus: 'None' }), /no test ran/)
+    assert.match(
+      await tested(bench, 2, { conformance_focus: 'Slow', conformance_timeout: 15 }),
+      /did not end in time/,
+    )
+  },
+
+  /** The next run also removes what a killed one has left. */
+  async killed(bench) {
+    const before = await holdings(bench)
+    const argv = [program, ...command(bench, { conformance_focus: 'Slow' })]
+    const child = spawn(process.execPath, argv, { cwd: bench.dir, stdio: 'ignore' })
+    const ended = once(child, 'close')
+    await eventually(() => bench.sh(host, 'crictl ps | grep left')).finally(() => child.kill('SIGKILL'))
+    await ended
+    await play(bench, 0, {})
+    assert.equal(await holdings(bench), before)
+  },
+})

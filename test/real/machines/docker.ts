@@ -1,0 +1,227 @@
+import assert from 'node:assert/strict'
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { get } from 'node:https'
+import { join, resolve } from 'node:path'
+import { json } from 'node:stream/consumers'
+import { parse } from 'yaml'
+import { systemdImage } from '../../lab/image.js'
+import { baseLayer } from '../../lab/kubeadm/images.js'
+import { stateOf } from '../../lab/lab.js'
+import { isolateNetwork } from '../../lab/network.js'
+import { labFiles } from '../../lab/paths.js'
+import { eventually } from '../canaries.js'
+import { removeNameServers } from '../services.js'
+import { type Bench, installDocker, type Steps } from './bench.js'
+
+const host = 'server-1'
+
+/**
+ * The layout of the official image, from the files that a release unpacks. Its entry point keeps the kubelet from the kernel settings
+ * of this machine, and from public name servers.
+ */
+const assemble = `set -e
+cd /var/lib/image
+mkdir root && tar -C root -xf base.tar
+./k3s --data-dir "$PWD/unpacked" crictl --version
+mkdir -p root/opt root/usr/local/bin root/etc root/var/lib/rancher/k3s/agent/images
+cp -a unpacked/data/current/bin root/opt/k3s
+cp k3s-airgap-images-* root/var/lib/rancher/k3s/agent/images
+echo root:x:0:0:root:/:/bin/sh >root/etc/passwd
+sed 's|/var/lib/rancher/k3s/data/current/bin|/opt/k3s|' /usr/local/lib/lab-runc >root/usr/local/bin/runc
+cat >root/start <<END
+#!/bin/sh
+sh /lab-kubelet
+echo "nameserver \\$(hostname -i)" >/run/resolv.conf
+exec /opt/k3s/k3s "\\$@" --resolv-conf=/run/resolv.conf --kubelet-arg=fail-cgroupv1=false
+END
+cp /usr/local/sbin/lab-kubelet root
+chmod +x root/start root/usr/local/bin/runc
+tar -C root -c . | docker import -c 'ENTRYPOINT ["/start"]' -c 'ENV PATH=/usr/local/bin:/usr/sbin:/opt/k3s:/bin' \\
+  -c 'VOLUME /var/lib/kubelet /var/lib/rancher/k3s /var/lib/cni /var/log' - "localhost:5999/k3s:$tag"
+cd .. && rm -r image`
+
+const settings = (bench: Bench) => ({
+  k3s_version: bench.lab.releases[0],
+  k3s_docker_image: 'localhost:5999/k3s',
+  k3s_docker_server_args: '--disable=traefik,servicelb,metrics-server,local-storage',
+})
+
+const play = (bench: Bench, code: number, vars: object, ...options: string[]) =>
+  bench.tsplay(
+    code,
+    ...bench.only(host),
+    'docker.yaml',
+    '-e',
+    JSON.stringify({ kubeconfig: join(bench.dir, 'kubeconfig'), ...vars }),
+    ...options,
+  )
+
+const kubectl = (bench: Bench, words: string) =>
+  bench.sh(host, `docker exec -i k3s-server-1 kubectl ${words}`)
+const objects = (bench: Bench) => bench.sh(host, 'docker ps -aq; docker volume ls -q; docker network ls -q')
+const kubeconfig = (bench: Bench) => parse(readFileSync(join(bench.dir, 'kubeconfig'), 'utf8'))
+
+interface NodeList {
+  readonly items: readonly {
+    metadata: { name: string }
+    spec: { unschedulable?: boolean }
+    status: { conditions: { type: string; status: string }[] }
+  }[]
+}
+
+/** The controller, with nothing but the kubeconfig, finds exactly these nodes, and all are Ready. */
+async function checkNodes(bench: Bench, ...names: string[]): Promise<void> {
+  const { clusters, users } = kubeconfig(bench)
+  const [{ cluster }, { user }] = [clusters.at(-1), users.at(-1)]
+  const [ca, cert, key] = [
+    cluster['certificate-authority-data'],
+    user['client-certificate-data'],
+    user['client-key-data'],
+  ].map((data: string) => Buffer.from(data, 'base64'))
+  const { items } = (await new Promise<unknown>((resolve, reject) =>
+    get(`${cluster.server}/api/v1/nodes`, { ca, cert, key, agent: false }, (response) =>
+      resolve(json(response)),
+    ).on('error', reject),
+  )) as NodeList
+  assert.deepEqual(
+    items.map(({ metadata, spec, status }) => [
+      metadata.name,
+      !spec.unschedulable && status.conditions.find(({ type }) => type === 'Ready')?.status,
+    ]),
+    names.toSorted().map((name) => [`k3s-${name}`, 'True']),
+  )
+}
+
+const other = { name: 'other', cluster: { server: 'https://192.0.2.1' } }
+
+export const docker: Steps = {
+  async prepare(bench) {
+    const { lab } = bench
+    await installDocker(bench, host)
+    await isolateNetwork(lab.dir, stateOf(lab.dir))
+    removeNameServers(lab, [host])
+    const [release, work] = [lab.releases[0]!, bench.pathOn(host, '/var/lib/image')]
+    const folder = join(labFiles(lab.dir).k3s, release)
+    for (const file of readdirSync(folder))
+      cpSync(join(folder, file), join(work, file), { dereference: true })
+    cpSync((await baseLayer(bench.dir, await systemdImage(console.error, 13))).file, join(work, 'base.tar'))
+    await bench.sh(host, `tag=${release.replace('+', '-')}\n${assemble}`)
+    writeFileSync(join(bench.dir, 'kubeconfig'), JSON.stringify({ clusters: [other] }))
+  },
+
+  /** Check mode and refusals create nothing. */
+  async guards(bench) {
+    const before = await objects(bench)
+    assert.match(await play(bench, 0, settings(bench), '--check', '--diff'), /create from \S+ k3s-server-1/)
+    assert.match(await play(bench, 2, {}), /a new cluster needs a release/)
+    assert.match(
+      await play(bench, 2, { ...settings(bench), k3s_docker_name: 'bridge' }),
+      /tsplay has not made/,
+    )
+    assert.match(
+      await play(bench, 2, { ...settings(bench), k3s_docker_image: 'localhost:5999/none' }),
+      /could not pull/,
+    )
+    assert.match(
+      await play(bench, 0, { k3s_docker_name: 'bridge', k3s_docker_state: 'absent' }),
+      /no changes on/,
+    )
+    assert.equal(await objects(bench), before)
+    assert.match(
+      await play(bench, 2, { ...settings(bench), k3s_docker_server_args: '--nope' }),
+      /ends again and again/,
+    )
+    await play(bench, 0, { k3s_docker_state: 'absent' })
+    assert.equal(await objects(bench), before)
+  },
+
+  async create(bench) {
+    const vars = { ...settings(bench), k3s_docker_agents: 1, k3s_docker_publish: '8080:30080' }
+    await play(bench, 0, vars)
+    await checkNodes(bench, 'server-1', 'agent-1')
+    assert.match(await play(bench, 0, vars), /no changes on/)
+    assert.match(await play(bench, 0, {}), /no changes on/)
+    assert.match(
+      await play(bench, 2, { k3s_docker_servers: 3 }),
+      /k3s has servers 1, and only the number of agents/,
+    )
+    assert.match(await play(bench, 2, { ...vars, k3s_docker_name: 'second' }), /k3s-server-1 uses port 6443/)
+  },
+
+  /** A pod on a new agent answers at a published port. Its budget keeps the agent. */
+  async resize(bench) {
+    await play(bench, 0, { k3s_docker_agents: 2 })
+    await checkNodes(bench, 'server-1', 'agent-1', 'agent-2')
+    const image = await bench.sh(host, "docker exec k3s-agent-2 ctr images ls -q | grep -m 1 'busybox:'")
+    const serve = "sh -c 'echo hello >/dev/shm/index.html && exec httpd -f -p 80 -h /dev/shm'"
+    const place = '{"spec":{"nodeName":"k3s-agent-2","terminationGracePeriodSeconds":1}}'
+    await kubectl(
+      bench,
+      `run web --image=${image} --labels=app=web --overrides='${place}' --command -- ${serve}`,
+    )
+    await kubectl(bench, 'create service nodeport web --tcp=80 --node-port=30080')
+    await kubectl(bench, 'create poddisruptionbudget web --selector=app=web --min-available=1')
+    await eventually(async () => {
+      const response = await fetch(`http://${bench.address(host)}:8080/`, {
+        signal: AbortSignal.timeout(5000),
+      })
+      assert.equal(await response.text(), 'hello\n')
+    })
+    assert.match(
+      await play(bench, 0, { k3s_docker_agents: 0 }, '--check', '--diff'),
+      /remove k3s-agent-2, k3s-agent-1/,
+    )
+    assert.match(await play(bench, 2, { k3s_docker_agents: 0, k3s_docker_timeout: 8 }), /Budget web/)
+    await checkNodes(bench, 'server-1', 'agent-1', 'agent-2')
+    await kubectl(bench, 'delete poddisruptionbudget web')
+    await play(bench, 0, { k3s_docker_agents: 1 })
+    await checkNodes(bench, 'server-1', 'agent-1')
+  },
+
+  /** A stopped container starts, and a removed one joins again under its name. */
+  async repair(bench) {
+    await bench.sh(host, 'docker rm -fv k3s-agent-1 && docker stop k3s-server-1')
+    await play(bench, 0, { k3s_docker_agents: 1 })
+    await checkNodes(bench, 'server-1', 'agent-1')
+  },
+
+  async remove(bench) {
+    await play(bench, 0, { k3s_docker_state: 'absent' })
+    assert.equal(
+      await bench.sh(host, 'docker ps -aq; docker volume ls -q; docker network ls -q -f type=custom'),
+      '',
+    )
+    const { clusters, users, contexts } = kubeconfig(bench)
+    assert.deepEqual([clusters, users, contexts], [[other], [], []])
+    assert.match(await play(bench, 0, { k3s_docker_state: 'absent' }), /no changes on/)
+  },
+
+  /** Three servers, which also come back after a restart of Docker. */
+  async etcd(bench) {
+    await play(bench, 0, { ...settings(bench), k3s_docker_servers: 3 })
+    await checkNodes(bench, 'server-1', 'server-2', 'server-3')
+    await bench.sh(host, 'systemctl restart docker')
+    await play(bench, 0, {})
+    await eventually(() => checkNodes(bench, 'server-1', 'server-2', 'server-3'))
+    await play(bench, 0, { k3s_docker_state: 'absent' })
+  },
+
+  /** tsplay runs on the Docker host itself, without root. */
+  async local(bench) {
+    for (const part of ['package.json', 'dist/runner', 'roles', 'playbooks'])
+      cpSync(resolve(import.meta.dirname, '../../..', part), bench.pathOn(host, `/opt/tsplay/${part}`), {
+        recursive: true,
+      })
+    const tsplay =
+      'cd /home/debian && runuser -u debian -- /opt/tsplay-lab/node /opt/tsplay/dist/runner/cli.cjs -i localhost, docker.yaml'
+    await bench.sh(
+      host,
+      `systemd-run --collect --unit local sh -c "$(cat <<'END'\n${tsplay} -e '${JSON.stringify(settings(bench))}' >/root/log 2>&1\nEND\n)"`,
+    )
+    await eventually(async () => assert.match(await bench.sh(host, 'cat /root/log'), /RECAP/))
+    assert.match(await bench.sh(host, 'cat /root/log'), /failed=0/)
+    assert.match(await bench.sh(host, 'cat /home/debian/.kube/config'), /server: https:\/\/127\.0\.0\.1:6443/)
+    assert.equal(await bench.sh(host, 'docker port k3s-server-1'), '6443/tcp -> 127.0.0.1:6443')
+    await bench.sh(host, `${tsplay} -e k3s_docker_state=absent`)
+  },
+}

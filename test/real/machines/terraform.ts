@@ -1,0 +1,91 @@
+import assert from 'node:assert/strict'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { stringify } from 'yaml'
+import { must } from '../../lab/run.js'
+import { readCluster } from '../inventory.js'
+import type { Bench, Steps } from './bench.js'
+
+/** `terraform_data` stands for machines: it is the only resource that needs no provider. */
+const configuration = `variable "machines" { type = map(object({ address = string, group = string })) }
+
+resource "terraform_data" "machine" {
+  for_each = var.machines
+  input    = each.value
+}
+
+locals {
+  groups = { for group in ["server", "blue", "green"] : group => {
+    hosts = { for name, vm in terraform_data.machine : name => { ansible_host = vm.output.address } if vm.output.group == group }
+  } }
+}
+
+output "inventory" {
+  value = {
+    server = local.groups.server
+    agent = { children = {
+      web = { children = { blue = local.groups.blue, green = local.groups.green }, vars = { k3s_node_labels = { pool = "web" } } }
+    } }
+  }
+}
+
+output "password" {
+  value     = "not-for-the-inventory"
+  sensitive = true
+}
+`
+
+/** The sources that `applyMachines` and `writeSettings` write. */
+export const sources = ['-i', 'hosts.json', '-i', 'settings.yaml']
+
+const tofu = (bench: Bench, ...words: string[]) => must('tofu', words, { cwd: bench.dir })
+
+/** Lets OpenTofu put hosts of the lab into the groups server, blue and green. */
+export async function applyMachines(
+  bench: Bench,
+  groups: Readonly<Record<string, readonly string[]>>,
+): Promise<void> {
+  const machines = Object.entries(groups).flatMap(([group, hosts]) =>
+    hosts.map((host) => [host, { group, address: bench.address(host) }]),
+  )
+  writeFileSync(join(bench.dir, 'main.tf'), configuration)
+  await tofu(bench, 'init')
+  await tofu(bench, 'apply', '-auto-approve', `-var=machines=${JSON.stringify(Object.fromEntries(machines))}`)
+  writeFileSync(join(bench.dir, 'hosts.json'), await tofu(bench, 'output', '-json'))
+}
+
+/** Writes the variables of the lab's inventory, without its hosts. */
+export function writeSettings(bench: Bench, more: Readonly<Record<string, unknown>> = {}): void {
+  const vars = { ...readCluster(bench.lab.inventoryPath).vars, ...more }
+  writeFileSync(join(bench.dir, 'settings.yaml'), stringify({ all: { vars } }, { version: '1.1' }))
+}
+
+export const terraform: Steps = {
+  /** The output, the state and a program each lead to the hosts. */
+  async read(bench) {
+    await applyMachines(bench, { server: ['server-1'], blue: ['agent-1'] })
+    writeSettings(bench)
+    writeFileSync(join(bench.dir, 'live'), '#!/bin/sh\nexec tofu output -json\n', { mode: 0o755 })
+    writeFileSync(join(bench.dir, 'pulled'), await tofu(bench, 'state', 'pull'))
+    for (const source of ['hosts.json', 'terraform.tfstate', 'pulled', 'live']) {
+      const inventory = ['-i', source, '-i', 'settings.yaml']
+      const listed = await bench.tsplay(0, 'inventory', '--list', ...inventory)
+      const { server, blue, _meta } = JSON.parse(listed)
+      assert.deepEqual([server.hosts, blue.hosts], [['server-1'], ['agent-1']])
+      assert.deepEqual(_meta.hostvars['agent-1'].k3s_node_labels, { pool: 'web' })
+      assert.doesNotMatch(listed, /not-for-the-inventory/)
+      assert.match(await bench.tsplay(0, 'adhoc', 'web', ...inventory, '-a', 'uname -sn'), /Linux agent-1/)
+    }
+  },
+
+  /** Other forms of OpenTofu, and a state without machines, are refused with their cause. */
+  async refusals(bench) {
+    const refuses = async (reason: RegExp, text: string) => {
+      writeFileSync(join(bench.dir, 'other.json'), text)
+      assert.match(await bench.tsplay(1, 'inventory', '--list', '-i', 'other.json'), reason)
+    }
+    await refuses(/`show -json` is not read/, await tofu(bench, 'show', '-json'))
+    await applyMachines(bench, {})
+    await refuses(/no hosts in an output named inventory/, await tofu(bench, 'output', '-json'))
+  },
+}
