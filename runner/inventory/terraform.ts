@@ -93,7 +93,9 @@ function addHost(name: unknown, group: string, vars: Json, place: string, found:
 function readGroups(value: unknown, parent: string, found: Found): string[] {
   return Object.entries(mapOf(value, parent, found)).map(([name, body]) => {
     const [place, group] = [`${parent}.${name}`, groupOf(name, found)]
-    const { hosts, children, vars, ...rest } = Array.isArray(body) ? { hosts: body } : mapOf(body, place, found)
+    const { hosts, children, vars, ...rest } = Array.isArray(body)
+      ? { hosts: body }
+      : mapOf(body, place, found)
     for (const key of Object.keys(rest))
       found.problems.push(`${place}.${key} is unknown: a group has hosts, children and vars`)
     if (Array.isArray(hosts)) for (const host of hosts) addHost(host, name, {}, place, found)

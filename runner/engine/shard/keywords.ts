@@ -9,8 +9,7 @@ import { readsOnly } from '../task/keywords.js'
 /** Where the shards run: in processes that the user starts, or in pods. */
 export type ShardPlace = 'process' | 'pod'
 
-const withoutShards =
-  'run this play without shards, or move its work for each host into another playbook'
+const withoutShards = 'run this play without shards, or move its work for each host into another playbook'
 
 export function refusal(what: string, why: string, span: Span | undefined): Diagnostic {
   return { code: 'shard', message: `${what} cannot run in shards: ${why}`, span, hint: withoutShards }
