@@ -35,6 +35,8 @@ export interface Scope {
   readonly functions?: RoleFunctions | undefined
   /** This scope with more variables, which the templates of its other variables see too. */
   withValues?(values: Readonly<Record<string, unknown>>): Scope
+  /** The result of `compute`, through the cache of variables. Undefined where the scope does not cache it. */
+  remember?(key: object, compute: () => unknown): Known | undefined
 }
 
 /**

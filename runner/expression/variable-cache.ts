@@ -1,22 +1,29 @@
-import { type Known, knownAs, type Scope } from './compiled.js'
+import { type Compiled, type Known, knownAs, type Scope } from './compiled.js'
 import { isLazy } from './data.js'
 import { hostVarsName } from './javascript/names.js'
 
 // The one cache of variables. A value is stored with the values that it was computed from. Nothing invalidates it: before each use,
 // those values are read again, and the value is computed again if one differs.
 
-/** A variable that a value was computed from, the host's own or another's, as it was. */
-interface Dependency {
+/** A variable of the host itself, and the value that it had. */
+interface OwnRead {
   readonly name: string
-  readonly host: string | undefined
   readonly was: unknown
+}
+
+/** The same through `hostvars`. */
+export interface HostRead extends OwnRead {
+  readonly host: string
   /** Only whether it is defined was asked. */
   readonly isPresence?: true
 }
 
-/** What is looked at while one value is computed. */
+/** Consecutive reads through `hostvars` are one dependency. */
+type Dependency = OwnRead | HostRead[]
+
+/** The reads of one computation. */
 interface Watch {
-  /** The scope that it is computed in: what other scopes look at for their own values is theirs to watch. */
+  /** Other scopes watch the reads for their own values. */
   readonly scope: Scope
   readonly dependencies: Dependency[]
   /** Whether the dependencies are complete. */
@@ -28,111 +35,126 @@ interface Remembered {
   readonly dependencies: readonly Dependency[]
 }
 
-/** Values by what they were computed by, such as a variable. One for each host. */
-export interface Memory {
-  get(key: object): Remembered | undefined
-  set(key: object, value: Remembered): unknown
-  delete(key: object): unknown
+/** Values by their source, such as a variable. */
+export type Memory = WeakMap<object, Remembered>
+
+/** The cache as one host uses it. */
+export interface Cache {
+  readonly own: Memory
+  /** The last values of any host: most of what roles compute is the same on many hosts, and is then computed once. */
+  readonly latest?: Memory
+  /** Replaces `readsAreCurrent`, where it has an answer. */
+  confirm?(reads: readonly HostRead[]): boolean | undefined
 }
 
-/** The memory of one host among others: most of what roles compute is the same on many, and is then computed once. */
-export class HostMemory implements Memory {
-  /** What was computed last in the run, on whichever host. */
-  latest: Memory | undefined
-  private readonly own: Memory = new WeakMap()
-
-  get(key: object): Remembered | undefined {
-    return this.own.get(key) ?? this.latest?.get(key)
-  }
-
-  set(key: object, value: Remembered): void {
-    this.own.set(key, value)
-    this.latest?.set(key, value)
-  }
-
-  delete(key: object): void {
-    this.own.delete(key)
-  }
-}
-
-/** What a name is that nothing defines. */
+/** The value of a name that nothing defines. */
 const nothing = Symbol('nothing')
 
 let watch: Watch | undefined
+let volatileCalls = 0
 
-/**
- * The value that `compute` gives, remembered from an earlier scope if everything that it was computed from is the same in this
- * one. A host's scopes are many, one a task and more, and most of what they hold is the same in all of them.
- */
-export function remembered(memory: Memory, key: object, scope: Scope, compute: () => unknown): Known {
+/** The result of `compute`, from an earlier scope if all that it was computed from is the same in this one. */
+export function remembered(cache: Cache, key: object, scope: Scope, compute: () => unknown): Known {
   const outer = watch
   try {
     watch = undefined
-    const last = memory.get(key)
-    if (last && isValid(last, scope)) {
-      memory.set(key, last)
-      return last.known
-    }
-    memory.delete(key)
-    const own: Watch = { scope, dependencies: [], isWhole: true }
-    watch = own
-    const value = compute()
-    const known = knownAs(value)
-    // A lazy view has not read its dependencies yet.
-    if (own.isWhole && !isLazy(value)) memory.set(key, { known, dependencies: own.dependencies })
-    return known
+    const entry = validEntry(cache, key, scope) ?? newEntry(scope, compute)
+    if (entry.dependencies) {
+      cache.own.set(key, entry)
+      cache.latest?.set(key, entry)
+    } else cache.own.delete(key)
+    return entry.known
+  } catch (error) {
+    // Otherwise each variable of a chain would meet the error twice, once to compare and once to compute.
+    cache.own.delete(key)
+    cache.latest?.delete(key)
+    throw error
   } finally {
     watch = outer
   }
 }
 
+function validEntry(cache: Cache, key: object, scope: Scope): Remembered | undefined {
+  const own = cache.own.get(key)
+  if (own && isValid(own, scope, cache)) return own
+  const latest = cache.latest?.get(key)
+  return latest && latest !== own && isValid(latest, scope, cache) ? latest : undefined
+}
+
+function newEntry(scope: Scope, compute: () => unknown): Remembered | { readonly known: Known; dependencies?: never } {
+  const own: Watch = { scope, dependencies: [], isWhole: true }
+  watch = own
+  const value = compute()
+  const known = knownAs(value)
+  // A lazy view has not read its dependencies yet.
+  return own.isWhole && !isLazy(value) ? { known, dependencies: own.dependencies } : { known }
+}
+
+/** A template or condition that names `hostvars` may read all hosts. It is cached like a variable, unless it is part of one. */
+export function cachedIfOfHosts<C extends Compiled | undefined>(compiled: C, text: string): C {
+  if (!compiled || compiled.constant || !text.includes(hostVarsName)) return compiled
+  const { evaluate } = compiled
+  const cached: Compiled['evaluate'] = (scope) => {
+    const known = watch ? undefined : scope.remember?.(compiled, () => evaluate(scope))
+    return known ? (known.exact ?? known.value) : evaluate(scope)
+  }
+  return Object.assign(compiled, { evaluate: cached })
+}
+
 /** A scope was asked for a name. */
 export function looked(scope: Scope, name: string, known: Known | undefined): void {
-  if (watch?.scope === scope) watch.dependencies.push({ name, host: undefined, was: valueIn(known) })
+  if (watch?.scope !== scope) return
+  const { dependencies } = watch
+  if (!dependencies.some((each) => !Array.isArray(each) && each.name === name))
+    dependencies.push({ name, was: valueIn(known) })
 }
 
-/** A variable of another host was read, by way of the scope whose value is being computed. */
-export function lookedElsewhere(host: string, name: string, was: unknown): void {
-  watch?.dependencies.push({ name, host, was })
+/** The value that is being computed has read a variable through `hostvars`. */
+export function lookedElsewhere(read: HostRead): void {
+  const last = watch?.dependencies.at(-1)
+  if (Array.isArray(last)) last.push(read)
+  else watch?.dependencies.push([read])
 }
 
-/** It was asked whether another host has a variable. */
-export function lookedForElsewhere(host: string, name: string, was: boolean): void {
-  watch?.dependencies.push({ name, host, was, isPresence: true })
-}
-
-/** What may be different each time was asked for: the time, a file, which names there are; or there was no telling. */
+/** The computation has read something that may differ each time: the time, a file, the list of names. */
 export function markVolatile(): void {
+  volatileCalls++
   if (watch) watch.isWhole = false
 }
 
-/**
- * In the order that they were looked at, so that nothing is looked at now that computing the value would not look at. What
- * cannot be computed any more is not the same.
- */
-function isValid({ dependencies }: Remembered, scope: Scope): boolean {
+/** Whether `work`, or any variable that it reads, calls `markVolatile`. */
+export function isVolatile(work: () => void): boolean {
+  const before = volatileCalls
+  work()
+  return volatileCalls !== before
+}
+
+/** Reads in the original order, so that it reads nothing that the computation would not read. */
+function isValid({ dependencies }: Remembered, scope: Scope, cache: Cache): boolean {
   try {
-    for (const dependency of dependencies)
-      if (!isSame(readAgain(dependency, scope), dependency.was)) return false
-    return true
+    return dependencies.every((each) =>
+      Array.isArray(each)
+        ? (cache.confirm?.(each) ?? readsAreCurrent(each, scope.lookup(hostVarsName)?.value))
+        : isSame(valueIn(scope.lookup(each.name)), each.was),
+    )
   } catch {
     return false
   }
 }
 
-function readAgain({ name, host, isPresence }: Dependency, scope: Scope): unknown {
-  if (host === undefined) return valueIn(scope.lookup(name))
-  const hosts = scope.lookup(hostVarsName)?.value as Readonly<
-    Record<string, Readonly<Record<string, unknown>>>
-  >
-  return isPresence ? name in hosts[host]! : hosts[host]?.[name]
+/** Repeats the reads. @throws what a variable throws */
+export function readsAreCurrent(reads: readonly HostRead[], hostvars: unknown): boolean {
+  const hosts = hostvars as Readonly<Record<string, Readonly<Record<string, unknown>>>>
+  return reads.every(({ host, name, was, isPresence }) =>
+    isSame(isPresence ? name in hosts[host]! : hosts[host]?.[name], was),
+  )
 }
 
 function valueIn(known: Known | undefined): unknown {
   return known ? (known.exact ?? known.value) : nothing
 }
 
-/** The same value, or a list of the same: those of host names are made anew for each scope. */
+/** The same value, or lists of the same values. */
 function isSame(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true
   if (!Array.isArray(a) || !Array.isArray(b) || a.length !== b.length) return false

@@ -9,7 +9,7 @@ import {
 import type { RoleFunctions } from '../expression/functions.js'
 import { hostVarsName, ownFactsName } from '../expression/javascript/names.js'
 import { isMapping } from '../expression/jinja/values/values.js'
-import { looked, type Memory, markVolatile, remembered } from '../expression/variable-cache.js'
+import { type Cache, looked, markVolatile, remembered } from '../expression/variable-cache.js'
 import { type Layer, rankOf, type Variable } from './layers.js'
 import { factsName } from './magic.js'
 import { type Definition, newStack, type Stack, stackOf } from './stack.js'
@@ -59,8 +59,10 @@ export interface ScopeSource extends Calls {
   /** All layers but that of `set`. */
   readonly stack: Stack
   readonly magic: Magic
-  /** Values that earlier scopes of the same host have computed. */
-  readonly memory?: Memory | undefined
+  /** Values that earlier scopes have computed. */
+  readonly cache?: Cache | undefined
+  /** The cache also keeps the templates of tasks that ask for it. */
+  readonly cachesTemplates?: boolean | undefined
   readonly onVariable?: OnVariable | undefined
   /** Receives the value of each variable that is a template. */
   readonly onComputed?: ((name: string, value: unknown) => void) | undefined
@@ -155,6 +157,11 @@ class VariableScope implements HostScope {
     return this.extend([{ name: origin.layer, vars }])
   }
 
+  remember(key: object, compute: () => unknown): Known | undefined {
+    const { cache, cachesTemplates } = this.source
+    return cache && cachesTemplates ? remembered(cache, key, this, compute) : undefined
+  }
+
   private find(name: string): Known | undefined {
     if (!this.values.has(name)) this.values.set(name, this.magicOf(name) ?? this.valueOf(name))
     return this.values.get(name)
@@ -202,8 +209,8 @@ class VariableScope implements HostScope {
     }
     active.push(name)
     try {
-      const { memory } = this.source
-      if (memory) return remembered(memory, variable, this, () => variable.value.evaluate(this))
+      const { cache } = this.source
+      if (cache) return remembered(cache, variable, this, () => variable.value.evaluate(this))
       return knownAs(variable.value.evaluate(this))
     } finally {
       active.pop()

@@ -19,10 +19,12 @@ PidFile none
 /**
  * One sshd on one lab host that answers at many addresses, each of which is a host to the controller. The route to
  * them, on the controller, is taken away at the end.
+ * @param moreConfig lines for sshd_config
  */
 export async function withManyHosts<T>(
   bed: TestBed,
   work: (inventory: (count: number) => string, access: Access) => Promise<T>,
+  moreConfig = '',
 ): Promise<T> {
   const host = bed.hosts.at(-1)!
   const access = bed.accessAs(host.name)
@@ -31,7 +33,7 @@ export async function withManyHosts<T>(
     throw new Error(`there is a route to ${range} already: ${existing.stdout}`)
   const config = '/etc/ssh/tsplay-bench.conf'
   const unit = 'tsplay-bench-sshd'
-  await bed.onHost(host.name, `systemctl stop ${unit} 2>/dev/null; printf '%s' '${sshdConfig}' >${config}`)
+  await bed.onHost(host.name, `systemctl stop ${unit} 2>/dev/null; printf '%s' '${sshdConfig}${moreConfig}' >${config}`)
   await bed.onHost(
     host.name,
     `ip route replace local ${range} dev lo &&

@@ -1,9 +1,10 @@
 import type { HostStats, TaskStatus } from '../../events.js'
 import type { Compiled } from '../../expression/compiled.js'
-import { HostMemory } from '../../expression/variable-cache.js'
+import type { Memory } from '../../expression/variable-cache.js'
 import type { Resource } from '../../modules/kit/module.js'
 import type { RoleInfo, Task } from '../../plan/plays.js'
 import type { Layer, Variable } from '../../vars/layers.js'
+import { noteChange } from './revisions.js'
 import { emptyStats } from './stats.js'
 
 /** A change that check mode only predicted. */
@@ -15,22 +16,22 @@ export interface PlannedChange {
 /** Where a host stands in the run. A failed or unreachable one takes no further part. */
 export type HostState = 'active' | 'finished' | 'failed' | 'unreachable'
 
-/** Everything that the run knows of one host. */
+/** Everything that the run knows of one host. The fields that variables depend on change only through the functions below. */
 export interface HostRun {
   readonly name: string
-  state: HostState
+  readonly state: HostState
   /** What `setup` found. */
-  facts?: Readonly<Record<string, unknown>> | undefined
+  readonly facts?: Readonly<Record<string, unknown>> | undefined
   /** Which groups of facts those are. */
   readonly factGroups: Set<string>
   /** Results of `register` and variables of `set_fact`, by name: set by `setVariable`, since scopes keep what they saw. */
-  variables: Layer['vars']
+  readonly variables: Layer['vars']
   /** Variables of `include_vars`, by name: set by `includeVariables`. */
-  included: Layer['vars']
+  readonly included: Layer['vars']
   /** Values of variables that were computed for it, wherever they stand. */
-  readonly computed: HostMemory
+  readonly computed: Memory
   /** Variables of roles that were included with `public: true`, to the end of the play. */
-  readonly exposed: Set<Layer>
+  readonly exposed: ReadonlySet<Layer>
   /** Roles of this play, by the keys of their asks: of which a task was not skipped, and which were gone through. */
   readonly roles: { readonly begun: Set<string>; readonly done: Set<string> }
   /** Handlers that a change has called for. */
@@ -44,7 +45,7 @@ export interface HostRun {
   /** Its connection was lost within a block: the `always` sections around it are still tried. */
   returning?: boolean
   /** What failed last in a block with a rescue; told there and afterwards, as Ansible does. */
-  failure?: Failure | undefined
+  readonly failure?: Failure | undefined
 }
 
 /** What `ansible_failed_task` and `ansible_failed_result` tell of. */
@@ -62,7 +63,7 @@ export function createHostRun(name: string): HostRun {
     factGroups: new Set(),
     variables: new Map(),
     included: new Map(),
-    computed: new HostMemory(),
+    computed: new WeakMap(),
     exposed: new Set(),
     roles: { begun: new Set(), done: new Set() },
     notified: new Set(),
@@ -73,11 +74,29 @@ export function createHostRun(name: string): HostRun {
 }
 
 export function setVariable(host: HostRun, name: string, value: Compiled): void {
-  host.variables = new Map(host.variables).set(name, { value, origin: { layer: 'set-fact' } })
+  const variables = new Map(host.variables).set(name, { value, origin: { layer: 'set-fact' } })
+  Object.assign(host, { variables })
+  noteChange(name)
 }
 
 export function includeVariables(host: HostRun, more: Iterable<readonly [string, Variable]>): void {
-  host.included = new Map([...host.included, ...more])
+  updateHost(host, { included: new Map([...host.included, ...more]) })
+}
+
+export function setState(host: HostRun, state: HostState): void {
+  if (isGone(host) !== isGone({ state })) noteChange()
+  Object.assign(host, { state })
+}
+
+/** For changes that may affect any variable. */
+export function updateHost(host: HostRun, changes: Partial<HostRun>): void {
+  Object.assign(host, changes)
+  noteChange()
+}
+
+/** The host takes no further part in the run. */
+export function isGone({ state }: Pick<HostRun, 'state'>): boolean {
+  return state === 'failed' || state === 'unreachable'
 }
 
 /** A role has begun on a host with its first task that was neither left out nor without a connection. */

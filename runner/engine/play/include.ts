@@ -6,7 +6,7 @@ import type { Include, Included } from '../../plan/plays.js'
 import type { Layer } from '../../vars/layers.js'
 import type { HostScope } from '../../vars/scope.js'
 import type { Batch, Run } from '../context.js'
-import { beginRole, type HostRun, setVariable } from '../host/host.js'
+import { beginRole, type HostRun, setState, setVariable, updateHost } from '../host/host.js'
 import { countResult } from '../host/stats.js'
 import { failedItem } from '../task/item.js'
 import { firstFalse } from '../task/keywords.js'
@@ -59,8 +59,9 @@ export function performInclude(
   else countResult(host.stats, result, step.rescuable)
   beginRole(host, task.role, status)
   run.emit({ type: 'host_finished', task: info, result })
-  if (status === 'failed' && !step.rescuable) host.state = 'failed'
-  if (status === 'failed' && step.rescuable) host.failure = { task: info.name, result: items[0]?.result }
+  if (status === 'failed' && !step.rescuable) setState(host, 'failed')
+  if (status === 'failed' && step.rescuable)
+    updateHost(host, { failure: { task: info.name, result: items[0]?.result } })
   return { failed: status === 'failed', iterations }
 }
 
@@ -108,7 +109,8 @@ function roundOf(
   layers: readonly Layer[],
 ): Iteration {
   const included = include.load ? loaded(include.load, scope) : include
-  for (const layer of included.exposes) host.exposed.add(layer)
+  if (included.exposes.length > 0)
+    updateHost(host, { exposed: new Set([...host.exposed, ...included.exposes]) })
   hide(included.secrets, layers)
   return { layers, children: included.children }
 }

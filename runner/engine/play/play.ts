@@ -6,7 +6,7 @@ import { hasOptionalGroups } from '../../plan/check/hosts.js'
 import type { HostOrder, Play, Task } from '../../plan/plays.js'
 import type { Batch, Run } from '../context.js'
 import type { ControllerFactory } from '../controller.js'
-import { createHostRun, type HostRun } from '../host/host.js'
+import { createHostRun, type HostRun, isGone, setState, updateHost } from '../host/host.js'
 import { hostsIn } from '../shard/split.js'
 import { failedItem } from '../task/item.js'
 import { asFlag, describe, titleOf } from '../task/keywords.js'
@@ -104,10 +104,10 @@ export async function runPlay(
   const runOne: RunBatch = (view, batch) => runBatch(view, batch, controllers)
   const aborted = cut === undefined || (await runBatches(run, batches, runOne))
   for (const host of names.map((name) => run.hosts.get(name)!)) {
-    if (host.state === 'finished') host.state = 'active'
+    if (host.state === 'finished') setState(host, 'active')
     host.stopping = false
     host.returning = false
-    host.exposed.clear()
+    if (host.exposed.size > 0) updateHost(host, { exposed: new Set() })
     host.roles.begun.clear()
     host.roles.done.clear()
   }
@@ -135,7 +135,7 @@ function batchesOf(
 export function failHosts(run: Run, hosts: readonly HostRun[], error: unknown): void {
   run.emit({ type: 'message', level: 'error', text: failedItem(undefined, error).message ?? '' })
   for (const host of hosts) {
-    host.state = 'failed'
+    setState(host, 'failed')
     host.stats.failed++
   }
 }
@@ -170,7 +170,7 @@ async function runBatch(run: Run, batch: Batch, controllers: ControllerFactory):
   const play = gather ? { ...batch.play, nodes: [gather, ...batch.play.nodes] } : batch.play
   const result = await runStrategy(run, { ...batch, play }, stepper)
   for (const host of batch.hosts) host.notified.clear()
-  const noneLeft = batch.hosts.every((host) => host.state === 'failed' || host.state === 'unreachable')
+  const noneLeft = batch.hosts.every(isGone)
   // Other shards may have hosts left.
   return result.aborted || (noneLeft && !run.shard)
 }

@@ -4,7 +4,7 @@ import { factModules } from '../../modules/facts/groups.js'
 import { type Task, taskOfHandler } from '../../plan/plays.js'
 import type { Batch, Run } from '../context.js'
 import type { ControllerFactory } from '../controller.js'
-import { beginRole, type HostRun, setVariable } from '../host/host.js'
+import { beginRole, type HostRun, isGone, setVariable, updateHost } from '../host/host.js'
 import { fingerprintOf } from '../resume/fingerprint.js'
 import type { Progress } from '../resume/progress.js'
 import type { StepRecord } from '../resume/records.js'
@@ -88,7 +88,7 @@ function endingOf(
 ): Ending {
   return {
     failed: result.failed,
-    isLast: removed || fatal === 'play' || host.state === 'failed' || host.state === 'unreachable',
+    isLast: removed || fatal === 'play' || isGone(host),
     isInterrupted: always ? run.abort.aborted : run.stop.aborted,
   }
 }
@@ -153,7 +153,7 @@ function restore(batch: Batch, task: Task, past: StepRecord, host: HostRun): Ste
   for (const handler of batch.play.handlers.map(taskOfHandler))
     if (waiting.has(keyOf(handler))) host.notified.add(handler)
   beginRole(host, task.role, past.status)
-  if (past.failure) host.failure = past.failure
+  if (past.failure) updateHost(host, { failure: past.failure })
   return {
     result: { failed: past.failed === true },
     status: past.status,

@@ -3,7 +3,15 @@ import { factModules } from '../../modules/facts/groups.js'
 import type { Meta, Task } from '../../plan/plays.js'
 import type { Batch, Run } from '../context.js'
 import type { ControllerFactory } from '../controller.js'
-import { beginRole, type HostRun, includeVariables, isLost, setVariable } from '../host/host.js'
+import {
+  beginRole,
+  type HostRun,
+  includeVariables,
+  isLost,
+  setState,
+  setVariable,
+  updateHost,
+} from '../host/host.js'
 import { countResult } from '../host/stats.js'
 import type { Limit } from '../limits.js'
 import { fingerprintOf } from '../resume/fingerprint.js'
@@ -154,10 +162,10 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
         }
         if (what.action.module.name === 'include_vars') includeVariables(host, from.included)
         if (from.facts && factModules.has(what.action.module.name)) {
-          host.facts = from.facts
+          updateHost(host, { facts: from.facts })
           for (const group of from.factGroups) host.factGroups.add(group)
         }
-        if ((done.result.failed || done.unreachable) && !step.rescuable) host.state = 'failed'
+        if ((done.result.failed || done.unreachable) && !step.rescuable) setState(host, 'failed')
       }
     },
   }
@@ -181,16 +189,18 @@ function concludeTask(
   const locked = result.status === 'locked'
   const unreachable = isLost(result.status) && !result.ignored
   if (failed && step.rescuable)
-    host.failure = {
-      task: titleFor(run, batch, step, task, task.name, [host]) ?? info.name,
-      action: task.action.module.name,
-      result: failedResult(result, task.loop !== undefined),
-    }
-  if (failed && !step.rescuable) host.state = 'failed'
+    updateHost(host, {
+      failure: {
+        task: titleFor(run, batch, step, task, task.name, [host]) ?? info.name,
+        action: task.action.module.name,
+        result: failedResult(result, task.loop !== undefined),
+      },
+    })
+  if (failed && !step.rescuable) setState(host, 'failed')
   // One that was there a moment ago may be back for what always runs.
   if (unreachable) {
     host.returning = !locked && !host.returning && host.stats.ok > 0
-    host.state = 'unreachable'
+    setState(host, 'unreachable')
   }
   const isFatal =
     (failed || unreachable) && (effective?.anyErrorsFatal ?? fatalOf(run, batch, step, task, host))
@@ -259,8 +269,8 @@ async function concludeMeta(
       step.rescuable,
     )
     const failed = status === 'failed'
-    if (failed && step.rescuable) host.failure = { task: name, result }
-    if (failed && !step.rescuable) host.state = 'failed'
+    if (failed && step.rescuable) updateHost(host, { failure: { task: name, result } })
+    if (failed && !step.rescuable) setState(host, 'failed')
     const isFatal = failed && fatalOf(run, batch, step, meta, host)
     return { result: { failed }, removed: false, fatal: isFatal ? endOf(step) : undefined }
   }

@@ -1,5 +1,5 @@
 import type { Batch, Run } from '../context.js'
-import type { HostRun } from '../host/host.js'
+import { type HostRun, isGone, setState, updateHost } from '../host/host.js'
 import type { StepOutcome, Stepper } from './step.js'
 import { comparePaths, type Step, type StepResult, type Walk, walkPlay } from './walk.js'
 
@@ -27,11 +27,11 @@ export async function runStrategy(run: Run, batch: Batch, stepper: Stepper): Pro
 
 /** Hosts that did not fail stop as well, and nothing else that is shown says why. */
 function explainEnd({ emit }: Run, batch: Batch): void {
-  const failed = batch.hosts.filter(({ state }) => state === 'failed' || state === 'unreachable')
+  const failed = batch.hosts.filter(isGone)
   if (failed.length === 0 || failed.length === batch.hosts.length) return
   const names = failed.length > 3 ? `${failed.length} hosts` : failed.map(({ name }) => name).join(', ')
-  const isGone = failed.every(({ state }) => state === 'unreachable')
-  const why = isGone ? `${failed.length === 1 ? 'is' : 'are'} unreachable` : 'failed'
+  const areUnreachable = failed.every(({ state }) => state === 'unreachable')
+  const why = areUnreachable ? `${failed.length === 1 ? 'is' : 'are'} unreachable` : 'failed'
   const rule = tooManyFailed(batch) ? 'max_fail_percentage' : 'any_errors_fatal'
   emit({ type: 'message', level: 'error', text: `all hosts stop here, because ${names} ${why} (${rule})` })
 }
@@ -218,9 +218,9 @@ function skipToEnding(run: Run, cursor: HostCursor): boolean {
  */
 function failWithOthers(cursor: HostCursor, failure: HostRun['failure']): boolean {
   const { host, step } = cursor
-  if (step.rescuable) host.failure = failure
+  if (step.rescuable) updateHost(host, { failure })
   else if (host.state === 'active') {
-    host.state = 'failed'
+    setState(host, 'failed')
     host.stats.failed++
   }
   return advance(cursor, false, { failed: true })
@@ -235,6 +235,6 @@ function isActive({ host }: HostCursor): boolean {
 function tooManyFailed(batch: Batch): boolean {
   const limit = batch.maxFailPercentage
   if (limit === undefined) return false
-  const failed = batch.hosts.filter((host) => host.state === 'failed' || host.state === 'unreachable').length
+  const failed = batch.hosts.filter(isGone).length
   return (failed / batch.hosts.length) * 100 > limit
 }

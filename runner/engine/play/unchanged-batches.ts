@@ -3,7 +3,7 @@ import type { RunEvent } from '../../events.js'
 import { isLazy } from '../../expression/data.js'
 import { hostVarsName } from '../../expression/javascript/names.js'
 import type { Batch, Run } from '../context.js'
-import type { HostRun } from '../host/host.js'
+import { type HostRun, updateHost } from '../host/host.js'
 import type { Progress } from '../resume/progress.js'
 import { taskScope } from '../variables/scope.js'
 
@@ -83,7 +83,6 @@ function startOf(batch: Batch): Trial {
     (host): HostRun => ({
       ...host,
       factGroups: new Set(host.factGroups),
-      exposed: new Set(host.exposed),
       roles: { begun: new Set(host.roles.begun), done: new Set(host.roles.done) },
       notified: new Set(host.notified),
       planned: [...host.planned],
@@ -156,7 +155,7 @@ function isSame(a: unknown, b: unknown): boolean {
 
 /** What the trial did counts: it is as if the batch had run in its turn. */
 function keep(run: Run, { batch, copies, events, progress }: Trial): void {
-  for (const [index, host] of batch.hosts.entries()) Object.assign(host, copies[index])
+  for (const [index, host] of batch.hosts.entries()) updateHost(host, copies[index]!)
   for (const record of progress) record(run.progress!)
   for (const event of events) run.emit(event)
 }

@@ -1,7 +1,7 @@
 import type { Scope } from '../../expression/compiled.js'
 import type { Meta } from '../../plan/plays.js'
 import type { Batch, Run } from '../context.js'
-import type { HostRun } from '../host/host.js'
+import { type HostRun, isGone, setState, updateHost } from '../host/host.js'
 import { firstFalse } from './keywords.js'
 
 /** Whether its condition left it out, and whether the host takes no further part. */
@@ -28,11 +28,11 @@ export async function performMeta(
   if (firstFalse(meta.when, scope, 'when')) return { skipped: true, removed: false }
   if (!affectsHostOnly.has(meta.action)) run.trial?.refuse()
   const isEnd = meta.action === 'end_batch' || meta.action === 'end_play'
-  if (isEnd) for (const other of batch.hosts) if (other.state === 'active') other.state = 'finished'
-  if (meta.action === 'end_host') host.state = 'finished'
+  if (isEnd) for (const other of batch.hosts) if (other.state === 'active') setState(other, 'finished')
+  if (meta.action === 'end_host') setState(host, 'finished')
   if (meta.action === 'end_play') batch.end.play = true
   if (meta.action === 'clear_facts') {
-    host.facts = undefined
+    updateHost(host, { facts: undefined })
     host.factGroups.clear()
   }
   if (meta.action === 'reset_connection') await run.connections.closeHost(host.name)
@@ -45,6 +45,6 @@ export async function performMeta(
 function readmit(run: Run, batch: Batch): void {
   for (const name of batch.allHosts) {
     const host = run.hosts.get(name)
-    if (host && (host.state === 'failed' || host.state === 'unreachable')) host.state = 'finished'
+    if (host && isGone(host)) setState(host, 'finished')
   }
 }

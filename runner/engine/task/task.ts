@@ -6,7 +6,7 @@ import { type Compiled, constant, type Scope } from '../../expression/compiled.j
 import { givesFacts } from '../../modules/facts/groups.js'
 import type { Layer } from '../../vars/layers.js'
 import type { HostScope } from '../../vars/scope.js'
-import { createHostRun, type HostRun, isLost, setVariable } from '../host/host.js'
+import { createHostRun, type HostRun, isLost, setVariable, updateHost } from '../host/host.js'
 import { mayChange } from '../resume/rules.js'
 import { taskScope, varsFilesOf } from '../variables/scope.js'
 import { beginItem, failedItem, prefetchItem } from './item.js'
@@ -248,7 +248,7 @@ function remember(context: TaskRun, outcomes: readonly ItemOutcome[], status: Ta
 
 /** New facts stand beside those of other groups that were gathered before (Ansible's rule). */
 function gathered(host: HostRun, facts: object, groups: unknown): void {
-  host.facts = { ...host.facts, ...facts }
+  updateHost(host, { facts: { ...host.facts, ...facts } })
   if (Array.isArray(groups)) for (const group of groups) host.factGroups.add(group)
 }
 

@@ -2,15 +2,16 @@ import { dirname } from 'node:path'
 import { type Compiled, EvaluationError, omit } from '../../expression/index.js'
 import { defaultPrefix } from '../../expression/javascript/names.js'
 import type { DefaultedName } from '../../expression/jinja/defaults.js'
-import { lookedElsewhere, lookedForElsewhere, markVolatile } from '../../expression/variable-cache.js'
 import type { LoadedInventory } from '../../inventory/index.js'
 import type { RoleInfo } from '../../plan/plays.js'
 import type { Layer } from '../../vars/layers.js'
 import { collectionOf, type MagicName } from '../../vars/magic.js'
-import { allNames, type HostScope, type Magic } from '../../vars/scope.js'
+import type { HostScope, Magic } from '../../vars/scope.js'
 import type { Batch, Run } from '../context.js'
-import { createHostRun, type HostRun } from '../host/host.js'
+import { type HostRun, isGone } from '../host/host.js'
+import { currentRevision, isUnchangedSince } from '../host/revisions.js'
 import { ansibleDefaults } from './defaults.js'
+import { hostVariables } from './hostvars.js'
 
 export interface ScopeParts {
   readonly role?: RoleInfo | undefined
@@ -33,7 +34,7 @@ interface Place {
   readonly host: HostRun
   readonly parts: ScopeParts
   /** What can be named for another host. */
-  scopeOf(other: HostRun, run?: Run): HostScope
+  scopeOf(other: HostRun, run: Run): HostScope
 }
 
 type Computed = (place: Place) => unknown
@@ -61,7 +62,7 @@ const always: Readonly<Record<AlwaysName, Computed>> = {
   inventory_hostname_short: ({ host }) => host.name.split('.')[0],
   group_names: ({ run, host }) => run.inventory.current.groupNames(host.name),
   groups: ({ run }) => groupsOf(run),
-  hostvars: hostVariables,
+  hostvars: (place) => hostVariables(place.run, place.host, (other, run) => place.scopeOf(other, run)),
   inventory_dir: ({ run }) => run.inventory.current.dir,
   inventory_file: ({ run, host }) => run.inventory.current.fileOf(host.name),
   playbook_dir: ({ batch }) => batch.play.playbookDir,
@@ -69,10 +70,10 @@ const always: Readonly<Record<AlwaysName, Computed>> = {
   ansible_dependent_role_names: ({ batch }) => batch.play.roleNames.dependencies,
   ansible_role_names: ({ batch }) => [...new Set(Object.values(batch.play.roleNames).flat())],
   ansible_play_name: ({ batch }) => batch.playName,
-  ansible_play_hosts: ({ run, batch }) => alive(run, batch.allHosts, 'ansible_play_hosts'),
+  ansible_play_hosts: (place) => remainingHosts(place, 'ansible_play_hosts').ofPlay,
   ansible_play_hosts_all: ({ batch }) => batch.allHosts,
-  ansible_play_batch: hostsOfBatch,
-  play_hosts: hostsOfBatch,
+  ansible_play_batch: (place) => remainingHosts(place, 'ansible_play_batch').ofBatch,
+  play_hosts: (place) => remainingHosts(place, 'ansible_play_batch').ofBatch,
   ansible_search_path: searchPath,
   tsplay_version: ({ run }) => run.options.version,
   ansible_check_mode: ({ run }) => run.options.check,
@@ -96,7 +97,7 @@ export class MagicOfPlace implements Magic, Place {
     private readonly createScope: (run: Run, batch: Batch, host: HostRun, parts?: ScopeParts) => HostScope,
   ) {}
 
-  scopeOf(other: HostRun, run = this.run): HostScope {
+  scopeOf(other: HostRun, run: Run): HostScope {
     return this.createScope(run, this.batch, other)
   }
 
@@ -146,18 +147,24 @@ function own<T>(table: Readonly<Record<string, T | undefined>>, name: string): T
   return Object.hasOwn(table, name) ? table[name] : undefined
 }
 
-function alive(run: Run, hosts: readonly string[], variable: MagicName): string[] {
-  run.shard?.refuseLiveHosts(variable)
-  const gone: ReadonlySet<string> = new Set(['failed', 'unreachable'])
-  return hosts.filter((name) => !gone.has(run.hosts.get(name)?.state ?? 'alive'))
+interface RemainingHosts {
+  readonly revision: number
+  readonly ofPlay: readonly string[]
+  readonly ofBatch: readonly string[]
 }
 
-function hostsOfBatch({ run, batch }: Place): string[] {
-  return alive(
-    run,
-    batch.hosts.map(({ name }) => name),
-    'ansible_play_batch',
-  )
+const remainingIn = new WeakMap<Batch['hosts'], RemainingHosts>()
+
+/** The hosts that have not failed. All scopes of a batch share the lists. */
+function remainingHosts({ run, batch }: Place, variable: MagicName): RemainingHosts {
+  run.shard?.refuseLiveHosts(variable)
+  const last = remainingIn.get(batch.hosts)
+  if (last && isUnchangedSince(last.revision)) return last
+  const remains = (name: string): boolean => !isGone(run.hosts.get(name) ?? { state: 'active' })
+  const ofBatch = batch.hosts.map(({ name }) => name).filter(remains)
+  const found = { revision: currentRevision(), ofPlay: batch.allHosts.filter(remains), ofBatch }
+  remainingIn.set(batch.hosts, found)
+  return found
 }
 
 /** The role's folder, that of the file of tasks, the playbook's (Ansible's order). */
@@ -186,86 +193,4 @@ function groupsOf(run: Run): Groups {
     Object.fromEntries([...inventory.groups.keys()].map((name) => [name, inventory.hostsOf(name)]))
   groupsIn.set(inventory, groups)
   return groups
-}
-
-/** `hostvars[name]`: each host's variables, looked up when they are asked for. */
-function hostVariables(place: Place): object {
-  const { run } = place
-  const views = new Map<string, object>()
-  return lazyObject({
-    names: () => [...run.hosts.keys()],
-    has(name) {
-      markVolatile()
-      return run.hosts.has(name) || name === 'localhost'
-    },
-    get: (name) => {
-      const other = run.hosts.get(name)
-      if (!other) {
-        markVolatile()
-        // The controller has variables before any play runs on it.
-        const implicit = name === 'localhost' ? createHostRun(name) : undefined
-        return implicit && viewOf(place, implicit)
-      }
-      const view = views.get(name) ?? viewOf(place, other)
-      views.set(name, view)
-      return view
-    },
-  })
-}
-
-function viewOf(place: Place, host: HostRun): object {
-  const run = place.run.shard?.lookingAt(place.run, place.host, host) ?? place.run
-  const { trial, shard } = run
-  const scope = place.scopeOf(host, run)
-  let known: ReadonlySet<string> | undefined
-  const all = (): ReadonlySet<string> => {
-    known ??= new Set(scope.names())
-    return known
-  }
-  return lazyObject({
-    names() {
-      shard?.checkRead?.(allNames)
-      const names = [...all()]
-      trial?.onLook(host.name, Reflect.ownKeys, names)
-      return names
-    },
-    has(name) {
-      shard?.checkRead?.(name)
-      // So that `'facts' in hostvars[host]` tells whether they were gathered: reading them fails where they were not.
-      const isThere = name === 'facts' ? host.facts !== undefined : all().has(name)
-      if (name === 'facts') lookedForElsewhere(host.name, name, isThere)
-      else markVolatile()
-      trial?.onLook(host.name, (variables) => name in variables, isThere)
-      return isThere
-    },
-    get(name) {
-      const value = scope.lookup(name)?.value
-      lookedElsewhere(host.name, name, value)
-      trial?.onLook(host.name, (variables) => Reflect.get(variables, name), value)
-      return value
-    },
-  })
-}
-
-interface Properties {
-  /** All of them: where they are many, as a host's variables are, dear. */
-  names(): string[]
-  has(name: string): boolean
-  /** Undefined where there is none of that name. */
-  get(name: string): unknown
-}
-
-/** A read-only object whose properties are computed when they are read. */
-function lazyObject({ names, has, get }: Properties): object {
-  const isThere = (name: string | symbol): name is string => typeof name === 'string' && has(name)
-  return new Proxy(Object.create(null) as object, {
-    get: (_, name) => (typeof name === 'string' ? get(name) : undefined),
-    has: (_, name) => isThere(name),
-    ownKeys: () => {
-      markVolatile()
-      return names()
-    },
-    getOwnPropertyDescriptor: (_, name) =>
-      isThere(name) ? { value: get(name), enumerable: true, configurable: true } : undefined,
-  })
 }

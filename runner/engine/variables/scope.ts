@@ -4,17 +4,26 @@ import { createScope, createSharingScope, type HostScope } from '../../vars/scop
 import type { Batch, Run } from '../context.js'
 import type { HostRun } from '../host/host.js'
 import { type FilesOfHost, filesOfHost } from './host-vars-files.js'
+import { hostVariables } from './hostvars.js'
 import { extraVarsOf, layerOf } from './layers.js'
 import { MagicOfPlace, type ScopeParts } from './magic.js'
+import { confirmReads } from './comparisons.js'
 import { stackFor } from './stacks.js'
 
 /** Everything that a task on a host can name. */
 export function taskScope(run: Run, batch: Batch, host: HostRun, parts: ScopeParts = {}): HostScope {
-  host.computed.latest ??= latestOf(run)
   return createSharingScope({
     stack: stackFor(run, batch, host, parts, () => playLayers(run, batch, host)),
     magic: new MagicOfPlace(run, batch, host, parts, taskScope),
-    memory: host.computed,
+    cache: {
+      own: host.computed,
+      latest: latestOf(run),
+      confirm: (reads) =>
+        confirmReads(reads, run, batch, (view) =>
+          hostVariables(view, host, (other, guarded) => taskScope(guarded, batch, other)),
+        ),
+    },
+    cachesTemplates: run.options.prefetch,
     onVariable: run.onVariable,
     effects: run.effects,
     functions: run.plan.library.functions,

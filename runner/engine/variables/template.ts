@@ -2,6 +2,7 @@ import { statSync } from 'node:fs'
 import { hostname } from 'node:os'
 import type { Scope } from '../../expression/compiled.js'
 import { beforeImpure } from '../../expression/purity.js'
+import { markVolatile } from '../../expression/variable-cache.js'
 
 const timeOf = (date: Date): string => date.toISOString().replace('T', ' ').replace(/Z$/, '000')
 
@@ -25,9 +26,11 @@ export function withTemplateNames(scope: Scope, path: string, dest?: string): Sc
     ...(scope.withValues && {
       withValues: (values) => withTemplateNames(scope.withValues!(values), path, dest),
     }),
+    remember: (key, compute) => scope.remember?.(key, compute),
     lookup(name) {
       const found = scope.lookup(name)
       if (found || !Object.hasOwn(variables, name)) return found
+      markVolatile()
       if (name === 'template_run_date') beforeImpure(scope, 'volatile')
       return { value: variables[name]!(path, dest) }
     },

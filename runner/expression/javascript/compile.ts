@@ -6,6 +6,7 @@ import type { Compiled, Scope } from '../compiled.js'
 import { seal } from '../data.js'
 import { helperNames } from '../helpers.js'
 import { type Locate, locator } from '../locate.js'
+import { cachedIfOfHosts } from '../variable-cache.js'
 import { type Analysis, analyse } from './analyse.js'
 import { allowedGlobals, refusedName, varsName } from './names.js'
 import { explainError, lazyCode, resolveName } from './run.js'
@@ -15,7 +16,9 @@ import { explainError, lazyCode, resolveName } from './run.js'
  * @returns `undefined` if it has any
  */
 export function compileExpression(text: string, span: Span, report: Report): Compiled | undefined {
-  return compiled(span, report, (each) => compileAt(text, span, locator(text, span), each))
+  return compiled(span, report, (each) =>
+    cachedIfOfHosts(compileAt(text, span, locator(text, span), each), text),
+  )
 }
 
 const compiled = reportingMemo<Span, Compiled | undefined>((span) => span.file)

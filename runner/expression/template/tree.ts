@@ -7,6 +7,7 @@ import { seal } from '../data.js'
 import { Float } from '../float.js'
 import { isJinja } from '../language.js'
 import { omit } from '../omit.js'
+import { cachedIfOfHosts } from '../variable-cache.js'
 import { compileMarked, markedInJson } from '../vault.js'
 import { compileText, type TextOptions } from './text.js'
 
@@ -52,7 +53,9 @@ function compileOnce(node: Node, report: Report, options: TextOptions): Compiled
 function compileScalar(node: Node & { kind: 'scalar' }, report: Report, options: TextOptions): Compiled {
   if (typeof node.value !== 'string') return constant(node.value, node.span)
   const compiled = compileText(node.value, node.span, report, options) ?? constant(null, node.span)
-  return compiled.constant ? compiled : Object.assign(compiled, { written: node.value })
+  return compiled.constant
+    ? compiled
+    : cachedIfOfHosts(Object.assign(compiled, { written: node.value }), node.value)
 }
 
 function compileItems(node: Node & { kind: 'sequence' }, report: Report, options: TextOptions): Compiled {

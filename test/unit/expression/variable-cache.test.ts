@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { compileNode, constant } from '../../../runner/expression/index.js'
-import type { Memory } from '../../../runner/expression/variable-cache.js'
 import type { Layer } from '../../../runner/vars/layers.js'
 import { createSharingScope } from '../../../runner/vars/scope.js'
 import { stackOf } from '../../../runner/vars/stack.js'
@@ -16,7 +15,7 @@ function scopes(computed: Readonly<Record<string, string>>) {
     const value = compileNode(read(JSON.stringify(text)).node!, () => expect.unreachable())
     return [name, { value, origin: { layer: 'play-vars' } }] as const
   })
-  const memory: Memory = new WeakMap()
+  const cache = { own: new WeakMap() }
   return (set: Readonly<Record<string, unknown>> = {}) => {
     const facts = Object.entries(set).map(
       ([name, value]) => [name, { value: constant(value), origin: { layer: 'set-fact' } }] as const,
@@ -26,7 +25,7 @@ function scopes(computed: Readonly<Record<string, string>>) {
       { name: 'set-fact', vars: new Map(facts) },
     ] satisfies Layer[]
     const magic = new Map([['play_hosts', () => ['h1', 'h2'].slice(0, Number(set.hosts ?? 2))]])
-    return createSharingScope({ stack: stackOf(layers), magic, memory })
+    return createSharingScope({ stack: stackOf(layers), magic, cache })
   }
 }
 

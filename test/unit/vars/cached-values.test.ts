@@ -21,10 +21,10 @@ function sharing(computed: Readonly<Record<string, string>>) {
     return [name, { value, origin: { layer: 'play-vars' } }] as const
   })
   const stack = stackOf([{ name: 'play-vars', vars: new Map(vars) }])
-  const memory = new WeakMap()
+  const cache = { own: new WeakMap() }
   const magic = new Map()
   return (set: Layer['vars'], onVariable?: (name: string) => void) => {
-    return createSharingScope({ stack, magic, memory, set, onVariable })
+    return createSharingScope({ stack, magic, cache, set, onVariable })
   }
 }
 

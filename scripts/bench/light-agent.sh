@@ -1,0 +1,24 @@
+#!/bin/sh
+# The ForceCommand of light agents. Each address of sshd gets its own host name, machine ID, interface and address.
+set -eu
+if [ "${1-}" != inside ]; then exec unshare --uts --mount --net sh "$0" inside; fi
+
+# shellcheck disable=SC2086 # four words: the addresses and ports of client and server
+set -- $SSH_CONNECTION
+address=$3 last=${3##*.} third=${3%.*}
+third=${third##*.}
+number=$((third * 250 + last))
+
+hostname "host-$number"
+printf '%032x\n' "$number" >"/run/machine-id-$number"
+mount --bind "/run/machine-id-$number" /etc/machine-id
+mount -t sysfs sysfs /sys
+ip -batch - <<END
+link add eth0 address $(printf '02:00:00:00:%02x:%02x' "$third" "$last") type veth peer name veth0
+address add $address/16 dev eth0
+link set lo up
+link set veth0 up
+link set eth0 up
+route add default via 198.18.255.254 dev eth0
+END
+exec sh -c "$SSH_ORIGINAL_COMMAND"

@@ -1,0 +1,73 @@
+import { readFileSync } from 'node:fs'
+import { renderInventory } from '../../test/lab/inventory.js'
+import { labDir } from '../../test/lab/paths.js'
+import { readState } from '../../test/lab/state.js'
+import { manyHosts, withManyHosts } from './many-hosts.js'
+import { runTsplay } from './process.js'
+import type { TestBed } from './test-bed.js'
+
+/** Three servers with the k3s stand-in, and many light agents: addresses of one real agent, whose files and service they share. */
+export interface LightCluster {
+  /** Registers the Nodes of a cluster of so many hosts, and returns the arguments for its inventory. */
+  resize(hosts: number): Promise<string[]>
+  /** Makes a real host fresh, and returns the arguments that add it to the inventory. */
+  newAgent(): Promise<string[]>
+}
+
+const script = '/usr/local/sbin/tsplay-light-agent'
+/** Light agents send no heartbeats. */
+const knobs = JSON.stringify({ knobs: { nodeGraceMs: 86_400_000, heartbeatMs: 86_400_000 } })
+
+export async function withLightCluster<T>(bed: TestBed, work: (cluster: LightCluster) => Promise<T>): Promise<T> {
+  const state = readState(labDir())!
+  const servers = state.hosts.filter(({ kind }) => kind === 'server')
+  const [joiner, carrier] = bed.hosts.slice(-2).map(({ name }) => state.hosts.find((host) => host.name === name)!)
+  const inventoryOf = (name: string, hosts: typeof servers): string[] => [
+    '-i',
+    bed.write(name, renderInventory(labDir(), { ...state, hosts })),
+  ]
+  const kubectl = (words: string): Promise<string> => bed.onHost('server-1', `k3s kubectl ${words}`)
+  const put = (host: string, path: string, text: string): Promise<string> =>
+    bed.onHost(host, `mkdir -p "$(dirname ${path})" && cat >${path} <<'TSPLAY'\n${text}\nTSPLAY`)
+
+  for (const { name } of [...servers, carrier!]) {
+    await bed.fresh(name)
+    await put(name, '/etc/tsplay-lab/k3s-faults.json', knobs)
+  }
+  await runTsplay([...inventoryOf('real.yaml', [...servers, carrier!]), 'cluster.yaml'])
+  await put(carrier!.name, script, readFileSync(new URL('light-agent.sh', import.meta.url), 'utf8'))
+  const node = await kubectl(`get node ${carrier!.name} -o json`)
+
+  const resize = async (hosts: number, knownHosts: string): Promise<string[]> => {
+    const agents = manyHosts(hosts - servers.length)
+    const present = (await kubectl('get nodes -o name')).replaceAll('node/', '').trim().split('\n')
+    const wanted = [...servers, ...agents].map(({ name }) => name)
+    const surplus = present.filter((name) => !wanted.includes(name))
+    if (surplus.length > 0) await kubectl(`delete node ${surplus.join(' ')}`)
+    const missing = agents.filter(({ name }) => !present.includes(name))
+    for (let at = 0; at < missing.length; at += 20) {
+      const items = missing.slice(at, at + 20).map(({ name, address }) => {
+        const copy = JSON.parse(node.replaceAll(carrier!.name, name).replaceAll(carrier!.address, address))
+        return { ...copy, metadata: { ...copy.metadata, uid: undefined, resourceVersion: undefined } }
+      })
+      await put('server-1', '/run/nodes.json', JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
+      await kubectl('create -f /run/nodes.json')
+    }
+    const access = { ansible_user: 'root', ansible_ssh_common_args: `-o UserKnownHostsFile=${knownHosts}` }
+    const entries = agents.map(({ name, address, port }) => [name, { ansible_host: address, ansible_port: port }])
+    const light = { light: { hosts: Object.fromEntries(entries), vars: access } }
+    const inventory = { k3s_cluster: { children: { agent: { children: light } } } }
+    return [...inventoryOf('servers.yaml', servers), '-i', bed.write(`light-${hosts}.yaml`, JSON.stringify(inventory))]
+  }
+  const newAgent = async (): Promise<string[]> => {
+    await bed.fresh(joiner!.name)
+    await kubectl(`delete node ${joiner!.name} --ignore-not-found`)
+    await kubectl(`-n kube-system delete secret ${joiner!.name}.node-password.k3s --ignore-not-found`)
+    return inventoryOf('joiner.yaml', [joiner!])
+  }
+  return withManyHosts(
+    bed,
+    (_, { knownHosts }) => work({ resize: (hosts) => resize(hosts, knownHosts), newAgent }),
+    `ForceCommand sh ${script}\n`,
+  )
+}
