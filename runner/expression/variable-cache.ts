@@ -81,7 +81,10 @@ function validEntry(cache: Cache, key: object, scope: Scope): Remembered | undef
   return latest && latest !== own && isValid(latest, scope, cache) ? latest : undefined
 }
 
-function newEntry(scope: Scope, compute: () => unknown): Remembered | { readonly known: Known; dependencies?: never } {
+function newEntry(
+  scope: Scope,
+  compute: () => unknown,
+): Remembered | { readonly known: Known; dependencies?: never } {
   const own: Watch = { scope, dependencies: [], isWhole: true }
   watch = own
   const value = compute()

@@ -18,10 +18,15 @@ const script = '/usr/local/sbin/tsplay-light-agent'
 /** Light agents send no heartbeats. */
 const knobs = JSON.stringify({ knobs: { nodeGraceMs: 86_400_000, heartbeatMs: 86_400_000 } })
 
-export async function withLightCluster<T>(bed: TestBed, work: (cluster: LightCluster) => Promise<T>): Promise<T> {
+export async function withLightCluster<T>(
+  bed: TestBed,
+  work: (cluster: LightCluster) => Promise<T>,
+): Promise<T> {
   const state = readState(labDir())!
   const servers = state.hosts.filter(({ kind }) => kind === 'server')
-  const [joiner, carrier] = bed.hosts.slice(-2).map(({ name }) => state.hosts.find((host) => host.name === name)!)
+  const [joiner, carrier] = bed.hosts
+    .slice(-2)
+    .map(({ name }) => state.hosts.find((host) => host.name === name)!)
   const inventoryOf = (name: string, hosts: typeof servers): string[] => [
     '-i',
     bed.write(name, renderInventory(labDir(), { ...state, hosts })),
@@ -54,10 +59,17 @@ export async function withLightCluster<T>(bed: TestBed, work: (cluster: LightClu
       await kubectl('create -f /run/nodes.json')
     }
     const access = { ansible_user: 'root', ansible_ssh_common_args: `-o UserKnownHostsFile=${knownHosts}` }
-    const entries = agents.map(({ name, address, port }) => [name, { ansible_host: address, ansible_port: port }])
+    const entries = agents.map(({ name, address, port }) => [
+      name,
+      { ansible_host: address, ansible_port: port },
+    ])
     const light = { light: { hosts: Object.fromEntries(entries), vars: access } }
     const inventory = { k3s_cluster: { children: { agent: { children: light } } } }
-    return [...inventoryOf('servers.yaml', servers), '-i', bed.write(`light-${hosts}.yaml`, JSON.stringify(inventory))]
+    return [
+      ...inventoryOf('servers.yaml', servers),
+      '-i',
+      bed.write(`light-${hosts}.yaml`, JSON.stringify(inventory)),
+    ]
   }
   const newAgent = async (): Promise<string[]> => {
     await bed.fresh(joiner!.name)

@@ -33,7 +33,10 @@ export async function withManyHosts<T>(
     throw new Error(`there is a route to ${range} already: ${existing.stdout}`)
   const config = '/etc/ssh/tsplay-bench.conf'
   const unit = 'tsplay-bench-sshd'
-  await bed.onHost(host.name, `systemctl stop ${unit} 2>/dev/null; printf '%s' '${sshdConfig}${moreConfig}' >${config}`)
+  await bed.onHost(
+    host.name,
+    `systemctl stop ${unit} 2>/dev/null; printf '%s' '${sshdConfig}${moreConfig}' >${config}`,
+  )
   await bed.onHost(
     host.name,
     `ip route replace local ${range} dev lo &&

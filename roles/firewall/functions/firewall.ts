@@ -1,5 +1,6 @@
 import { isIP } from 'node:net'
 import { pure } from 'tsplay'
+import { isCidr } from 'tsplay/kit'
 import type {
   FirewallPeer,
   Hosts,
@@ -10,12 +11,14 @@ import type {
   Text,
   UfwRule,
 } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { compact, maxSingleSources } from '../lib/blocks.js'
+import { addressesOf, type GivenPeer, readPeer } from '../lib/sources.js'
 
-/** The other nodes, for the module kube_firewall_plan. */
+/** The nodes, without `inventory_hostname` if it is given. */
 export const kubeFirewallPeers = pure(
   (input: {
     firewall_nodes: Hosts
-    inventory_hostname: string
+    inventory_hostname?: string
     kube_servers: Hosts
     hostvars: HostVars<{
       firewall_node_ips: readonly string[]
@@ -38,6 +41,27 @@ export const kubeFirewallPeers = pure(
           facts: input.firewall_seen.includes(host) ? (peer.facts.network ?? {}) : null,
         }
       }),
+)
+
+/** The same for all hosts: many agents become one peer with their networks, so that no host goes through all of them. */
+export const kubeGroupedPeers = pure(
+  (input: {
+    firewall_all_peers: readonly GivenPeer[]
+    firewall_node_networks: readonly string[]
+    firewall_networks: readonly string[]
+  }): readonly GivenPeer[] => {
+    const { firewall_all_peers: peers } = input
+    const agents = peers.filter(({ server }) => !server)
+    if (agents.length <= maxSingleSources) return peers
+    const dualStack = input.firewall_networks.some((cidr) => cidr.includes(':'))
+    const addresses = agents.flatMap((peer) => addressesOf(readPeer(peer), dualStack))
+    // The module refuses what is no network.
+    const blocks = compact([...addresses, ...input.firewall_node_networks.filter(isCidr)])
+    const all = { host: '', server: false, node_ips: blocks, external_ips: [], address: '', facts: null }
+    // One agent without facts is enough to keep the present rules. Two, because a host is no peer of itself.
+    const unseen = agents.filter(({ facts, node_ips: own }) => facts === null && own.length === 0).slice(0, 2)
+    return [...peers.filter(({ server }) => server), all, ...unseen]
+  },
 )
 
 /** Addresses of load balancers. A removed server does not count, although api_endpoint may still be its address. */

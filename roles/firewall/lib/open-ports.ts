@@ -1,9 +1,12 @@
 import type { NodePorts, Port } from 'tsplay/roles/kube_cluster/lib/ports.js'
+import { compact } from './blocks.js'
 import { type AllowedSource, addressesOf, type FirewallPeer, keptSources } from './sources.js'
 
 export interface FirewallRequest {
   readonly ports: NodePorts
   readonly peers: readonly FirewallPeer[]
+  /** Networks whose hosts all count as nodes. */
+  readonly nodeNetworks?: readonly string[]
   /** The networks of pods and services. */
   readonly clusterNetworks: readonly string[]
   /** The port of `api_endpoint`: a virtual address on the servers may have one of its own. */
@@ -46,17 +49,18 @@ export function firewallTable(request: FirewallRequest): readonly FirewallLine[]
   const dualStack = request.clusterNetworks.some((cidr) => cidr.includes(':'))
   const api = node.server ? [...request.loadBalancers, ...request.apiFrom] : []
   const nodePort = node.agent ? '10250' : String(node.api)
-  const kept = keptSources(peers, request.allowed, nodePort, [...gone, ...api])
-  const sources = (those: readonly FirewallPeer[], more: readonly string[]) => [
-    ...those.flatMap((peer) => addressesOf(peer, dualStack)),
-    ...more,
+  const strangers = [...api, ...node.vpn_networks, ...request.clusterNetworks]
+  const kept = keptSources(peers, request.allowed, nodePort, gone, strangers)
+  const addresses = (those: readonly FirewallPeer[]) => those.flatMap((peer) => addressesOf(peer, dualStack))
+  const servers = [
+    ...addresses(peers.filter((peer) => peer.server)),
+    ...keptSources(peers, request.allowed, etcd, gone, strangers),
     ...node.vpn_networks,
   ]
-  const servers = sources(
-    peers.filter((peer) => peer.server),
-    kept.filter((from) => request.allowed.some((rule) => rule.from === from && rule.ports.includes(etcd))),
-  )
-  const nodes = sources(peers, kept)
+  const nodes = [
+    ...compact([...addresses(peers), ...kept, ...(request.nodeNetworks ?? [])]),
+    ...node.vpn_networks,
+  ]
   const listeners = node.listeners.filter(({ from }) => from !== 'host')
   const more: Readonly<Record<string, readonly string[]>> = {
     api: [`${request.endpointPort}/tcp`],

@@ -4,6 +4,7 @@ import { portsArgument, portsText } from 'tsplay/roles/kube_cluster/lib/ports.js
 import { allowedByFirewalld, firewalldChanges, richRules } from '../lib/firewalld.js'
 import { allowedByNftables, closingRules, openingRules } from '../lib/nftables.js'
 import { type FirewallRequest, firewallTable } from '../lib/open-ports.js'
+import { readPeer } from '../lib/sources.js'
 import { allowedByUfw, ufwChanges } from '../lib/ufw.js'
 
 const texts = z.array(text)
@@ -29,6 +30,10 @@ const peer = z.strictObject({
 const cluster = z.strictObject({
   ports: portsArgument.describe(portsText),
   peers: z.array(peer).describe('The other nodes.'),
+  node_networks: z
+    .array(text.refine(isCidr, 'must be a network such as 192.0.2.0/24'))
+    .default([])
+    .describe('Networks whose hosts all count as nodes.'),
   networks: texts.describe('Networks of pods and services.'),
   endpoint_port: port.describe('Port of `api_endpoint`.'),
   load_balancers: texts.default([]).describe('Addresses of load balancers in front of the servers.'),
@@ -109,15 +114,8 @@ export const kubeFirewallPlanModule = defineControl({
 function requestOf(given: z.output<typeof cluster>): Omit<FirewallRequest, 'allowed'> {
   return {
     ports: given.ports,
-    peers: given.peers.map(({ facts, node_ips: nodeIps, external_ips: externalIps, ...rest }) => ({
-      ...rest,
-      nodeIps,
-      externalIps,
-      defaults: facts && {
-        ipv4: facts.default_ipv4?.address ?? null,
-        ipv6: facts.default_ipv6?.address ?? null,
-      },
-    })),
+    peers: given.peers.map(readPeer),
+    nodeNetworks: given.node_networks,
     clusterNetworks: given.networks,
     endpointPort: given.endpoint_port,
     loadBalancers: given.load_balancers,

@@ -9,3 +9,4 @@ argument_specs:
       firewall_node_ports_from: { type: list, elements: str, default: [], description: 'Addresses and networks that may use the node ports of Services, or any.' }
       firewall_web_from: { type: list, elements: str, default: [], description: 'Addresses and networks that may use ports 80 and 443, or any.' }
       firewall_between_nodes: { type: list, elements: str, default: [], description: 'Additional ports to allow between nodes, for other network plugins: 179/tcp, 4789/udp.' }
+      firewall_node_networks: { type: list, elements: str, default: [], description: 'Networks whose hosts all count as nodes. One rule then serves any number of nodes.' }

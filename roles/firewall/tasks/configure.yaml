@@ -3,7 +3,7 @@
     that: firewall_unknown.length === 0
     fail_msg: "the address of <%= firewall_unknown.join(', ') %> is unknown: set k3s_node_ip for each of these hosts"
   vars:
-    firewall_unknown: <%= kubeUnknownPeers({ firewall_peers }) %>
+    firewall_unknown: <%= firewall_unknown_peers.filter(host => host !== inventory_hostname) %>
 
 - include_role: { name: kube_distribution, tasks_from: ports }
 

@@ -22,7 +22,11 @@ firewall_external_ips: <%= [kube_kubelet.external_ip ?? []].flat().flatMap(each 
 firewall_nodes: <%= kube_members %>
 firewall_seen: <%= ansible_play_hosts %>
 firewall_gone: []
-firewall_peers: <%= kubeFirewallPeers({ firewall_nodes, inventory_hostname, kube_servers, hostvars, kube_addresses, firewall_seen }) %>
+firewall_all_peers: <%= kubeFirewallPeers({ firewall_nodes, kube_servers, hostvars, kube_addresses, firewall_seen }) %>
+firewall_unknown_peers: '<%= kubeUnknownPeers({ firewall_peers: firewall_all_peers }) %>'
+firewall_grouped_peers: <%= kubeGroupedPeers({ firewall_all_peers, firewall_node_networks, firewall_networks }) %>
+firewall_peers: <%= firewall_grouped_peers.filter(peer => peer.host !== inventory_hostname) %>
+firewall_networks: <%= [...kube_networks.pods, ...kube_networks.services].map(cidr => cidr.trim()) %>
 
 # An api_endpoint that is no server: a load balancer, whose packets come from an address of its own.
 firewall_balancer: "<%= kube_is_server && kube_endpoint_server === null ? api_endpoint : '' %>"
@@ -35,7 +39,8 @@ firewall_balancers: >-
 firewall_cluster:
   ports: <%= kube_ports %>
   peers: <%= firewall_peers %>
-  networks: <%= [...kube_networks.pods, ...kube_networks.services].map(cidr => cidr.trim()) %>
+  node_networks: <%= firewall_node_networks %>
+  networks: <%= firewall_networks %>
   endpoint_port: <%= api_port %>
   load_balancers: <%= firewall_balancers %>
   vrrp: <%= api_vip !== null %>

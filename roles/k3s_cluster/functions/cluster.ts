@@ -1,6 +1,7 @@
 import { pure } from 'tsplay'
 import { largestBatch } from 'tsplay/roles/kube_cluster/lib/batches.js'
 import type { Hosts, HostVars, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { type GivenNode, nodesToCompare } from '../lib/network-nodes.js'
 import type { HostFacts } from '../lib/types.js'
 
 /** Servers in upgrade order: etcd-only servers first, control-plane-only servers last. */
@@ -82,7 +83,7 @@ export const k3sDefaultAddress = pure(
   },
 )
 
-/** All nodes, for the choice of `node-ip` and `flannel-iface`. */
+/** For each host, the nodes that decide its `node-ip` and `flannel-iface`. */
 export const k3sNetworkNodes = pure(
   ({
     k3s_nodes: nodes,
@@ -96,16 +97,18 @@ export const k3sNetworkNodes = pure(
       kube_own_facts: HostFacts | null
     }>
   }) =>
-    nodes.map((host) => {
-      const node = hostvars[host]!
-      return {
-        host,
-        address: node.ansible_host ?? host,
-        node_ip: node.k3s_node_ip ?? node.k3s_settings['node-ip'] ?? null,
-        flannel_iface: node.k3s_settings['flannel-iface'] ?? null,
-        facts: node.kube_own_facts,
-      }
-    }),
+    nodesToCompare(
+      nodes.map((host) => {
+        const node = hostvars[host]!
+        return {
+          host,
+          address: node.ansible_host ?? host,
+          node_ip: node.k3s_node_ip ?? node.k3s_settings['node-ip'] ?? null,
+          flannel_iface: node.k3s_settings['flannel-iface'] ?? null,
+          facts: node.kube_own_facts,
+        } as GivenNode
+      }),
+    ),
 )
 
 /** The port of the embedded registry, which only the environment of k3s can change. */

@@ -97,7 +97,7 @@ const interfaceOf = (network: HostNetwork, address: string): Interface | undefin
 
 const defaultRoute = (network: HostNetwork, { families }: ClusterNetwork): DefaultRoute =>
   network.defaults[families[0] ?? 4]
-const defaultAddress = (network: HostNetwork, cluster: ClusterNetwork): string | null =>
+export const defaultAddress = (network: HostNetwork, cluster: ClusterNetwork): string | null =>
   defaultRoute(network, cluster).address
 
 /** Whether an address is on another interface than k3s would take. */
@@ -108,7 +108,10 @@ const leavesDefault = (
 ): boolean => holder !== undefined && holder.name !== defaultRoute(network, cluster).interface
 
 /** A node that runs well on the default route, although the inventory names another network: new nodes do as it does. */
-function runsByDefaultRoute({ network, current, address }: NetworkNode, cluster: ClusterNetwork): boolean {
+export function runsByDefaultRoute(
+  { network, current, address }: NetworkNode,
+  cluster: ClusterNetwork,
+): boolean {
   if (network === null || current === null || current.nodeIp !== null) return false
   return leavesDefault(network, interfaceOf(network, address), cluster)
 }

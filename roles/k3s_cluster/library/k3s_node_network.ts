@@ -1,6 +1,7 @@
 import { defineControl, z } from 'tsplay'
 import { bool, text, textList } from 'tsplay/kit'
-import { type HostNetwork, type NetworkNode, planNodeNetwork } from '../lib/node-network.js'
+import { readNode } from '../lib/network-nodes.js'
+import { planNodeNetwork } from '../lib/node-network.js'
 
 const route = z
   .looseObject({ address: text.nullable().default(null), interface: text.nullable().default(null) })
@@ -40,10 +41,10 @@ export const k3sNodeNetworkModule = defineControl({
     summary: 'Choose the address and network interface of a k3s node for the traffic between nodes',
     description:
       'Sets the variable `k3s_node_network` of the host. `node_ip` and `flannel_iface` are null if the defaults of k3s are right; `problem` is a text if no address is usable.',
-    examples: ['- k3s_node_network: { nodes: <%= k3s_network_nodes %>, families: [4] }'],
+    examples: ['- k3s_node_network: { nodes: <%= k3s_network_nodes[inventory_hostname] %>, families: [4] }'],
   },
   args: z.strictObject({
-    nodes: z.array(node).describe('All nodes of the cluster.'),
+    nodes: z.array(node).describe('The node itself, and the nodes to compare it with.'),
     families: z
       .array(z.union([z.literal(4), z.literal(6)]))
       .describe('IP versions of `cluster-cidr`: 4, 6 or both.'),
@@ -58,22 +59,4 @@ export const k3sNodeNetworkModule = defineControl({
     const chosen = { node_ip: nodeIp, flannel_iface: flannelIface, problem }
     return { fields: chosen, facts: { k3s_node_network: chosen } }
   },
-})
-
-function readNode({ host, address, facts, ...wanted }: z.output<typeof node>): NetworkNode {
-  const k3s = facts?.k3s
-  return {
-    host,
-    address,
-    network: facts?.network ? readNetwork(facts.network) : null,
-    wanted: { nodeIp: wanted.node_ip?.join(',') ?? null, flannelIface: wanted.flannel_iface },
-    current: k3s?.role ? { nodeIp: k3s.node_ip, flannelIface: k3s.flannel_iface } : null,
-  }
-}
-
-type NetworkFacts = NonNullable<NonNullable<z.output<typeof node>['facts']>['network']>
-
-const readNetwork = ({ interfaces, default_ipv4, default_ipv6 }: NetworkFacts): HostNetwork => ({
-  interfaces: interfaces.map(({ name, ipv4, ipv6 }) => ({ name, addresses: [...ipv4, ...ipv6] })),
-  defaults: { 4: default_ipv4, 6: default_ipv6 },
 })

@@ -1,7 +1,7 @@
 # Once a run, before the configuration of k3s is written. Sets the variable k3s_node_network.
 - name: Choose the node's address and interface
   k3s_node_network:
-    nodes: <%= k3s_network_nodes %>
+    nodes: <%= k3s_network_nodes[inventory_hostname] ?? [] %>
     families: "<%= unique(k3s_cluster_cidrs.map(cidr => cidr.includes(':') ? 6 : 4)) %>"
     flannel: <%= k3s_network.flannel_backend !== 'none' %>
   when: vars.k3s_node_network === undefined && !k3s_network.vpn

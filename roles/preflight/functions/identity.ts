@@ -1,4 +1,6 @@
 import { pure } from 'tsplay'
+import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { type HostIdentity, medianClock, twinsOf } from '../lib/host.js'
 
 /** The names that systemd-detect-virt and the runtimes give to containers. */
 const containers = /^(systemd-nspawn|lxc.*|openvz|docker|podman|oci|rkt|wsl|proot|pouch|container-other)$/
@@ -11,5 +13,13 @@ export const kubeProductUuid = pure(
   ({ firmware, virtualization }: { firmware?: { product_uuid?: string }; virtualization?: string }) => {
     const id = firmware?.product_uuid?.toLowerCase()
     return !id || placeholders.test(id) || containers.test(virtualization ?? '') ? null : id
+  },
+)
+
+/** Compares all hosts once: the twins of each, and the clock of most. */
+export const kubeComparedHosts = pure(
+  (input: { preflight_hosts: Hosts; hostvars: HostVars<{ preflight_identity: HostIdentity }> }) => {
+    const all = input.preflight_hosts.map((host) => input.hostvars[host]!.preflight_identity)
+    return { twins: twinsOf(all), clock_ms: medianClock(all) }
   },
 )

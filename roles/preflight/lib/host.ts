@@ -43,10 +43,11 @@ export function identityProblems(
   /** Names of nodes whose hosts this run does not see. */
   taken: readonly string[],
   { clock_skew_ms }: Pick<HostLimits, 'clock_skew_ms'>,
+  usualClockMs = medianClock(all),
 ): readonly string[] {
   const { node_name: name, machine_id: id, mac } = own
   const others = all.filter(({ host }) => host !== own.host)
-  const skew = own.clock_ms - median(all.map(({ clock_ms }) => clock_ms))
+  const skew = own.clock_ms - usualClockMs
   return [
     ...(isNodeName(name)
       ? []
@@ -88,8 +89,28 @@ export const sameMachines = (own: HostIdentity, all: readonly HostIdentity[]): r
 const isNodeName = (name: string): boolean =>
   name.length <= 253 && /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/.test(name)
 
-const median = (values: readonly number[]): number =>
-  [...values].sort((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? 0
+export const medianClock = (hosts: readonly HostIdentity[]): number =>
+  hosts.map(({ clock_ms }) => clock_ms).sort((a, b) => a - b)[Math.floor((hosts.length - 1) / 2)] ?? 0
+
+/** A message names no more hosts with the same value. */
+const maxTwins = 10
+
+/** For each host, the others that have one of its unique values. */
+export function twinsOf(hosts: readonly HostIdentity[]): Readonly<Record<string, readonly HostIdentity[]>> {
+  const keysOf = (own: HostIdentity): string[] =>
+    (['node_name', 'machine_id', 'mac', 'product_uuid'] as const).flatMap((field) =>
+      own[field] === null ? [] : [`${field} ${own[field]}`],
+    )
+  const holders = new Map<string, HostIdentity[]>()
+  for (const own of hosts)
+    for (const key of keysOf(own)) {
+      const found = holders.get(key) ?? []
+      if (found.length <= maxTwins) holders.set(key, [...found, own])
+    }
+  const twins = (own: HostIdentity): HostIdentity[] =>
+    [...new Set(keysOf(own).flatMap((key) => holders.get(key)!))].filter((other) => other !== own)
+  return Object.fromEntries(hosts.map((own) => [own.host, twins(own)]))
+}
 
 /** Checks the requirements of a node for the machine. */
 export function systemProblems(

@@ -19,6 +19,10 @@ const identity = z.strictObject({
 const args = z.strictObject({
   identity: identity.describe('The host to check.'),
   others: z.array(identity).describe('The hosts to compare it with. They may include the host itself.'),
+  usual_clock_ms: z
+    .number()
+    .optional()
+    .describe('The `clock_ms` of most hosts. Default: the median of `others`.'),
   taken: texts.default([]).describe('Names of existing nodes whose hosts are not in this run.'),
   host: z
     .strictObject({
@@ -92,7 +96,13 @@ export const kubePreflightModule = defineControl({
     // Nodes that work with one UUID keep working.
     const clones = sameMachines(given.identity, given.others)
     const problems = [
-      ...identityProblems(given.identity, given.others, role ? [] : given.taken, limits),
+      ...identityProblems(
+        given.identity,
+        given.others,
+        role ? [] : given.taken,
+        limits,
+        given.usual_clock_ms,
+      ),
       ...(role ? [] : clones),
       ...systemProblems(facts, limits, { server: host.server, distribution: cluster.distribution }),
       ...(cgroup === null ? [] : [`cgroup: ${cgroup}`]),

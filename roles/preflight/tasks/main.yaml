@@ -17,7 +17,8 @@
 - name: Check that this host can be a node
   kube_preflight:
     identity: <%= preflight_identity %>
-    others: <%= preflight_hosts.map(host => hostvars[host].preflight_identity) %>
+    others: <%= preflight_compared.twins[inventory_hostname] ?? [] %>
+    usual_clock_ms: <%= preflight_compared.clock_ms %>
     taken: <%= preflight_taken %>
     host: <%= preflight_host %>
     limits: <%= preflight_limits %>

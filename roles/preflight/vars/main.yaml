@@ -15,6 +15,7 @@ preflight_identity:
   mac: <%= facts.network.interfaces.find(link => link.name === facts.network.default_ipv4.interface)?.mac ?? null %>
   product_uuid: <%= kubeProductUuid(facts) %>
   clock_ms: <%= facts.time.offset_ms %>
+preflight_compared: <%= kubeComparedHosts({ preflight_hosts, hostvars }) %>
 
 # Nodes that a new one connects to, without those whose firewall this run will open.
 preflight_closed: <%= vars.manage_firewall !== false && preflight_firewalls.includes('active') %>
@@ -22,9 +23,11 @@ preflight_firewalls: <%= ['ufw', 'firewalld', 'nftables'].map(kind => facts.fire
 preflight_open_hosts: <%= preflight_hosts.filter(host => !hostvars[host].preflight_closed) %>
 preflight_peers: >-
   <%= preflight_other_hosts.map(host => ({ address: kube_addresses[host], ports: hostvars[host].kube_ports })) %>
-preflight_other_hosts: <%= preflight_open_hosts.filter(host => host !== inventory_hostname) %>
+# Agents connect only to servers.
+preflight_open_servers: <%= preflight_open_hosts.filter(host => kube_servers.includes(host)) %>
+preflight_other_hosts: "<%= kube_is_server ? preflight_open_hosts.filter(host => host !== inventory_hostname) : preflight_open_servers %>"
 # A load balancer answers once a server runs.
-preflight_balancer: <%= api_vip === null && kube_endpoint_server === null && kube_running_servers.some(host => preflight_open_hosts.includes(host)) %>
+preflight_balancer: <%= api_vip === null && kube_endpoint_server === null && kube_running_servers.some(host => preflight_open_servers.includes(host)) %>
 preflight_look_words:
   - <%= kube_data_dir %>
   - <%= String(preflight_connect_timeout) %>

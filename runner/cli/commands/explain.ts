@@ -8,7 +8,7 @@ import { resolvePattern } from '../../inventory/index.js'
 import type { Inventory } from '../../inventory/inventory.js'
 import { loadPlan } from '../../plan/load.js'
 import type { PlanNode, Play } from '../../plan/plays.js'
-import { staticScope } from '../../plan/read/static-scope.js'
+import { staticScopes } from '../../plan/read/static-scope.js'
 import { Secret } from '../../secrets/secret.js'
 import { formatPosition } from '../../source.js'
 import type { Files } from '../../syntax/files.js'
@@ -59,7 +59,7 @@ export async function explainCommand(argv: readonly string[], world: CommandWorl
   if (host === undefined || others.length > 0)
     throw usage(`${pattern} matches ${others.length > 0 ? 'more than one host' : 'no host'}`)
   const views = plays.flatMap(({ layers, secrets, nodes, handlers }) => {
-    const scope = staticScope(inventory, host, [...layers, extraLayer(extraVars)])
+    const scope = staticScopes(inventory, [...layers, extraLayer(extraVars)])(host)
     const inRoles = rolesOf([...nodes, ...handlers]).map((each) => ({
       role: each.role,
       scope: scope.extend(each.layers),

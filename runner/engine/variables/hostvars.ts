@@ -4,7 +4,11 @@ import type { Run } from '../context.js'
 import { createHostRun, type HostRun } from '../host/host.js'
 
 /** `hostvars[name]`: each host's variables, looked up when they are asked for. */
-export function hostVariables(run: Run, reader: HostRun, scopeOf: (host: HostRun, run: Run) => HostScope): object {
+export function hostVariables(
+  run: Run,
+  reader: HostRun,
+  scopeOf: (host: HostRun, run: Run) => HostScope,
+): object {
   const newView = (host: HostRun): object => {
     const guarded = run.shard?.lookingAt(run, reader, host) ?? run
     return viewOf(guarded, host, scopeOf(host, guarded))

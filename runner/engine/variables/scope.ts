@@ -3,11 +3,11 @@ import type { Layer } from '../../vars/layers.js'
 import { createScope, createSharingScope, type HostScope } from '../../vars/scope.js'
 import type { Batch, Run } from '../context.js'
 import type { HostRun } from '../host/host.js'
+import { confirmReads } from './comparisons.js'
 import { type FilesOfHost, filesOfHost } from './host-vars-files.js'
 import { hostVariables } from './hostvars.js'
 import { extraVarsOf, layerOf } from './layers.js'
 import { MagicOfPlace, type ScopeParts } from './magic.js'
-import { confirmReads } from './comparisons.js'
 import { stackFor } from './stacks.js'
 
 /** Everything that a task on a host can name. */

@@ -3,7 +3,7 @@ import type { Inventory } from '../../inventory/inventory.js'
 import type { Layer } from '../../vars/layers.js'
 import type { HostScope } from '../../vars/scope.js'
 import type { Task } from '../plays.js'
-import { staticScope } from '../read/static-scope.js'
+import { staticScopes } from '../read/static-scope.js'
 
 /**
  * Variables that need each other for ever. Whether they do depends on which definitions win on a host, so the names are
@@ -20,13 +20,10 @@ export function checkCycles(
   const all = [...hosts.flatMap((host) => inventory.layersFor(host)), ...layers, ...own]
   const suspects = inCircles(namesOf(new Set(all)))
   if (suspects.size === 0) return
-  for (const host of hosts) {
-    const places = [[], ...[...own].filter((layer) => holdsAny(layer, suspects)).map((layer) => [layer])]
-    for (const more of places) {
-      const scope = staticScope(inventory, host, [...layers, ...more])
-      for (const name of suspects) confirm(name, scope, report)
-    }
-  }
+  const places = [[], ...[...own].filter((layer) => holdsAny(layer, suspects)).map((layer) => [layer])]
+  const scopes = places.map((more) => staticScopes(inventory, [...layers, ...more]))
+  for (const scope of hosts.flatMap((host) => scopes.map((scopeOf) => scopeOf(host))))
+    for (const name of suspects) confirm(name, scope, report)
 }
 
 function holdsAny(layer: Layer, names: ReadonlySet<string>): boolean {

@@ -7,7 +7,7 @@ import type { Layer } from '../../vars/layers.js'
 import { environmentName, magicNames } from '../../vars/magic.js'
 import type { Keywords, Plan, PlanNode, Play, Task } from '../plays.js'
 import { nearestWins } from '../read/inherit.js'
-import { staticScope } from '../read/static-scope.js'
+import { staticScopes } from '../read/static-scope.js'
 import { checkCycles } from './cycles.js'
 import { checkDelegate } from './delegate.js'
 import { checkAbsentGroups, hostsOf, type KnownHosts } from './hosts.js'
@@ -100,8 +100,7 @@ function checkHosts(
 ): KnownHosts {
   for (const task of tasks) checkDelegate(task, inventory, report)
   const layers = [...play.layers, extraLayer(extraVars)]
-  const scopeOf = (host: string) =>
-    staticScope(inventory, host, layers, { functions, effects: new ForbiddenEffects('volatile') })
+  const scopeOf = staticScopes(inventory, layers, { functions, effects: new ForbiddenEffects('volatile') })
   const known = hostsOf(play, inventory, scopeOf('localhost'), report)
   const hosts = known.names ?? []
   const late = new Set([...produced, ...play.prompts.map((prompt) => prompt.name)])

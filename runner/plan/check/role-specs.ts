@@ -9,7 +9,7 @@ import type { Layer, Variable } from '../../vars/layers.js'
 import type { HostScope } from '../../vars/scope.js'
 import { typedValue } from '../../vars/typed.js'
 import type { PlanNode, Task } from '../plays.js'
-import { staticScope } from '../read/static-scope.js'
+import { staticScopes } from '../read/static-scope.js'
 
 /** What a role's argument spec is held against before the run. */
 export interface SpecChecks {
@@ -29,9 +29,8 @@ export interface SpecChecks {
  */
 export function checkSpecs(nodes: readonly PlanNode[], checks: SpecChecks): void {
   const checked = new Set<Variable>()
-  const scopes = checks.hosts.map(
-    (host) => [host, staticScope(checks.inventory, host, checks.layers)] as const,
-  )
+  const scopeOf = staticScopes(checks.inventory, checks.layers)
+  const scopes = checks.hosts.map((host) => [host, scopeOf(host)] as const)
   for (const task of nodes.flatMap(certain)) {
     if (task.action.module !== validateArgumentSpecModule || task.action.parts.length > 0) continue
     const { argument_spec } = task.action.args.constant!.value as {

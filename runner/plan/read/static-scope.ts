@@ -1,42 +1,57 @@
+import type { Memory } from '../../expression/variable-cache.js'
 import type { Inventory } from '../../inventory/inventory.js'
 import type { Layer } from '../../vars/layers.js'
-import { type Calls, createScope, type HostScope } from '../../vars/scope.js'
+import { type Calls, createSharingScope, type HostScope } from '../../vars/scope.js'
+import { JoinedStack, newStack, stackOf } from '../../vars/stack.js'
 
-/** A host's variables outside of any run: what only a run knows, such as facts, is missing. */
-export function staticScope(
+/**
+ * The variables of each host outside of any run: what only a run knows, such as facts, is missing. Nothing changes them, so the
+ * hosts share `hostvars` and their computed values.
+ * @param layers those that are not of the inventory
+ */
+export function staticScopes(
   inventory: Inventory,
-  host: string,
   layers: readonly Layer[],
   calls?: Calls,
-): HostScope {
-  const groups = () =>
-    Object.fromEntries([...inventory.groups.keys()].map((name) => [name, inventory.hostsOf(name)]))
+): (host: string) => HostScope {
+  const around = newStack(layers)
+  const latest: Memory = new WeakMap()
   const views = new Map<string, object>()
-  const view = (other: string): object => {
-    const known = views.get(other)
+  let groups: object | undefined
+  const view = (host: string): object => {
+    const known = views.get(host)
     if (known) return known
-    const scope = staticScope(inventory, other, layers, calls)
+    const scope = scopeOf(host)
     const made = new Proxy(Object.create(null) as object, {
       get: (_, key) => (typeof key === 'string' ? scope.lookup(key)?.value : undefined),
       has: (_, key) => typeof key === 'string' && scope.lookup(key) !== undefined,
     })
-    views.set(other, made)
+    views.set(host, made)
     return made
   }
-  const hostvars = () =>
-    Object.defineProperties(
-      {},
-      Object.fromEntries(
-        [...inventory.hosts.keys()].map((other) => [other, { get: () => view(other), enumerable: true }]),
-      ),
-    )
-  const magic = new Map<string, () => unknown>([
-    ['inventory_hostname', () => host],
-    ['inventory_hostname_short', () => host.split('.')[0]],
-    ['group_names', () => inventory.groupNames(host)],
-    ['groups', groups],
-    ['hostvars', hostvars],
-    ['inventory_dir', () => inventory.dir],
-  ])
-  return createScope([...inventory.layersFor(host), ...layers], magic, calls)
+  const isHost = (key: string | symbol): key is string => typeof key === 'string' && inventory.hosts.has(key)
+  const hostvars = new Proxy(Object.create(null) as object, {
+    get: (_, key) => (isHost(key) ? view(key) : undefined),
+    has: (_, key) => isHost(key),
+    ownKeys: () => [...inventory.hosts.keys()],
+    getOwnPropertyDescriptor: (_, key) =>
+      isHost(key) ? { value: view(key), enumerable: true, configurable: true } : undefined,
+  })
+  const allGroups = (): object => {
+    groups ??= Object.fromEntries([...inventory.groups.keys()].map((name) => [name, inventory.hostsOf(name)]))
+    return groups
+  }
+  const scopeOf = (host: string): HostScope => {
+    const magic = new Map<string, () => unknown>([
+      ['inventory_hostname', () => host],
+      ['inventory_hostname_short', () => host.split('.')[0]],
+      ['group_names', () => inventory.groupNames(host)],
+      ['groups', allGroups],
+      ['hostvars', () => hostvars],
+      ['inventory_dir', () => inventory.dir],
+    ])
+    const stack = new JoinedStack(around, stackOf(inventory.layersFor(host)))
+    return createSharingScope({ stack, magic, cache: { own: new WeakMap(), latest }, ...calls })
+  }
+  return scopeOf
 }

@@ -59,7 +59,7 @@ k3s_network:
   vpn: <%= (k3s_settings['vpn-auth'] ?? k3s_settings['vpn-auth-file'] ?? '') !== '' %>
 # A file of k3s_files, or any other path.
 k3s_flannel_file: <%= (k3s_settings['flannel-conf'] ?? '').replace(k3s_files_dir + '/', '') %>
-# All nodes, for the choice of `node-ip` and `flannel-iface` (tasks/node-network.yaml).
+# For each host, the nodes that decide its `node-ip` and `flannel-iface` (tasks/node-network.yaml).
 k3s_network_nodes: <%= k3sNetworkNodes({ k3s_nodes, hostvars }) %>
 k3s_registry_port: <%= k3sRegistryPort({ extra_install_envs, extra_service_envs }) %>
 

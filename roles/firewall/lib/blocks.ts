@@ -1,0 +1,74 @@
+import { readAddress, writeAddress } from 'tsplay/kit'
+
+/** Consecutive addresses, from `first` to before `end`. */
+interface Range {
+  readonly version: 4 | 6
+  readonly first: bigint
+  readonly end: bigint
+}
+
+/** Up to this number, each address has a rule of its own. */
+export const maxSingleSources = 32
+
+const widthOf = (version: 4 | 6): number => (version === 4 ? 32 : 128)
+
+/** Whether a text is an address or a network. */
+export const isSource = (source: string): boolean => readAddress(source.split('/')[0]!) !== undefined
+
+/** Few addresses stay as they are. Many become the fewest networks that hold exactly these addresses. */
+export function compact(sources: readonly string[]): readonly string[] {
+  const ranges = merged(sources.map(rangeOf))
+  const count = ranges.reduce((sum, { first, end }) => sum + end - first, 0n)
+  return count <= maxSingleSources && !sources.some((each) => each.includes('/'))
+    ? sources
+    : ranges.flatMap(blocksOf)
+}
+
+/** The addresses of a source that are not among `removed`. */
+export function without(source: string, removed: readonly string[]): readonly string[] {
+  const cut = (ranges: readonly Range[], gap: Range): Range[] =>
+    ranges.flatMap((range) =>
+      gap.version !== range.version || gap.end <= range.first || gap.first >= range.end
+        ? [range]
+        : [
+            { ...range, end: gap.first },
+            { ...range, first: gap.end },
+          ],
+    )
+  if (!source.includes('/')) return removed.includes(source) ? [] : [source]
+  return removed
+    .filter(isSource)
+    .map(rangeOf)
+    .reduce(cut, [rangeOf(source)])
+    .flatMap(blocksOf)
+}
+
+function rangeOf(source: string): Range {
+  const [address = '', bits] = source.split('/')
+  const { version, value } = readAddress(address)!
+  const size = 1n << BigInt(widthOf(version) - Number(bits ?? widthOf(version)))
+  const first = value - (value % size)
+  return { version, first, end: first + size }
+}
+
+function merged(ranges: readonly Range[]): Range[] {
+  const result: Range[] = []
+  for (const range of ranges.toSorted((a, b) => a.version - b.version || Number(a.first - b.first))) {
+    const last = result.at(-1)
+    if (last?.version !== range.version || last.end < range.first) result.push(range)
+    else if (range.end > last.end) result[result.length - 1] = { ...last, end: range.end }
+  }
+  return result
+}
+
+function blocksOf({ version, first, end }: Range): string[] {
+  const blocks: string[] = []
+  for (let at = first; at < end; ) {
+    let bits = 0n
+    while (at % (2n << bits) === 0n && at + (2n << bits) <= end) bits++
+    const address = writeAddress({ version, value: at })
+    blocks.push(bits === 0n ? address : `${address}/${widthOf(version) - Number(bits)}`)
+    at += 1n << bits
+  }
+  return blocks
+}
