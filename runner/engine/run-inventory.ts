@@ -10,12 +10,15 @@ export interface LiveInventory {
   readonly hasChanged: boolean
   /** @throws ModuleFailure with what is wrong with the name, or with the variables of a group that is now there */
   add(addition: Addition): void
+  /** Call it when a task is over on all hosts: known hosts join known groups only then, in one step. */
+  finishTask(): void
   /** Reads the sources anew and puts in again what was added. @throws ModuleFailure with the mistakes in them */
   refresh(): void
 }
 
 export function createLiveInventory(loaded: LoadedInventory, hosts: Map<string, HostRun>): LiveInventory {
   const additions: Addition[] = []
+  const waiting: Addition[] = []
   let current = loaded
   let hasChanged = false
   const take = (change: (report: (diagnostic: Diagnostic) => void) => LoadedInventory): void => {
@@ -33,19 +36,23 @@ export function createLiveInventory(loaded: LoadedInventory, hosts: Map<string, 
     add(addition) {
       const one = named(addition)
       additions.push(one)
-      if (!isKnown(current, one)) take((report) => current.grown([one], report))
+      if (!onlyJoins(current, one)) take((report) => current.grown([...waiting.splice(0), one], report))
+      else if (!one.groups.every((group) => current.groups.get(group)!.hosts.has(one.host))) waiting.push(one)
+    },
+    finishTask() {
+      if (waiting.length > 0) take((report) => current.grown(waiting.splice(0), report))
     },
     refresh: () => take((report) => current.reread(report).grown(additions, report)),
   }
 }
 
-/** Nothing would change: `group_by` of a host that is in the group. */
-function isKnown(
+/** The host and its groups exist, so the addition cannot fail. */
+function onlyJoins(
   { hosts, groups }: LoadedInventory,
   { host, groups: wanted, parents, vars }: Addition,
 ): boolean {
   if (parents.some((parent) => parent !== 'all')) return false
-  return hosts.has(host) && vars.size === 0 && wanted.every((group) => groups.get(group)?.hosts.has(host))
+  return hosts.has(host) && vars.size === 0 && wanted.every((group) => groups.has(group))
 }
 
 /** `host:port` names the port too, as in inventory files. */

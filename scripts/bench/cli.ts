@@ -2,6 +2,7 @@ import { addAgent } from './add-agent.js'
 import type { Bench } from './bench.js'
 import { evaluations } from './evaluations.js'
 import { firstRun } from './first-run.js'
+import { fleet } from './fleet.js'
 import { languages } from './languages.js'
 import { mix } from './mix.js'
 import { writeSection } from './page.js'
@@ -25,6 +26,7 @@ const benches: readonly Bench[] = [
   firstRun,
   secondRun,
   addAgent,
+  fleet,
 ]
 
 /** @throws Error for a name that no benchmark has */

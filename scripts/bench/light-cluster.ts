@@ -17,6 +17,8 @@ export interface LightCluster {
 const script = '/usr/local/sbin/tsplay-light-agent'
 /** Light agents send no heartbeats. */
 const knobs = JSON.stringify({ knobs: { nodeGraceMs: 86_400_000, heartbeatMs: 86_400_000 } })
+/** Room for 1,024 nodes. */
+const podNetwork = { 'cluster-cidr': '10.44.0.0/14' }
 
 export async function withLightCluster<T>(
   bed: TestBed,
@@ -39,7 +41,11 @@ export async function withLightCluster<T>(
     await bed.fresh(name)
     await put(name, '/etc/tsplay-lab/k3s-faults.json', knobs)
   }
-  await runTsplay([...inventoryOf('real.yaml', [...servers, carrier!]), 'cluster.yaml'])
+  const settings = [
+    '-i',
+    bed.write('settings.yaml', JSON.stringify({ all: { vars: { server_config_yaml: podNetwork } } })),
+  ]
+  await runTsplay([...inventoryOf('real.yaml', [...servers, carrier!]), ...settings, 'cluster.yaml'])
   await put(carrier!.name, script, readFileSync(new URL('light-agent.sh', import.meta.url), 'utf8'))
   const node = await kubectl(`get node ${carrier!.name} -o json`)
 
@@ -67,6 +73,7 @@ export async function withLightCluster<T>(
     const inventory = { k3s_cluster: { children: { agent: { children: light } } } }
     return [
       ...inventoryOf('servers.yaml', servers),
+      ...settings,
       '-i',
       bed.write(`light-${hosts}.yaml`, JSON.stringify(inventory)),
     ]

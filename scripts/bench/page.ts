@@ -12,7 +12,7 @@ export function replaceBetween(text: string, name: string, body: string): string
   return `${text.slice(0, from + start.length)}${body}${text.slice(to)}`
 }
 
-const mainSections = ['mix', 'second-run', 'true', 'scale']
+const mainSections = ['mix', 'second-run', 'true', 'scale', 'fleet']
 
 /** The page that has the section of a benchmark. */
 export const pageOf = (name: string): string =>

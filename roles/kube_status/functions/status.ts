@@ -13,21 +13,24 @@ export const kubeStatusAnswers = pure(
     }),
 )
 
-/** Whether this host runs a registered kubelet. */
+/** The names of the nodes in the answer of a server. */
+export const kubeStatusNames = pure(({ kube_status_said: answer }: { kube_status_said?: Text }) => {
+  const { items } = JSON.parse(answer ?? '{"items":[]}') as {
+    items: readonly (NodeObject & { kind: string })[]
+  }
+  return items.filter(({ kind }) => kind === 'Node').map(({ metadata }) => metadata.name)
+})
+
+/** Whether this host runs a registered kubelet. It takes the names of the nodes, or the answer that has them. */
 export const kubeStatusIsNode = pure(
-  ({
-    kube_status_probe: look,
-    kube_status_said: answer,
-    kube_node_name: name,
-  }: {
+  (input: {
     kube_status_probe: { stdout: string }
-    kube_status_said: Text
     kube_node_name: string
-  }) => {
-    if (!/^state active$/m.test(look.stdout) || answer === null) return false
-    const { items } = JSON.parse(answer) as { items: readonly (NodeObject & { kind: string })[] }
-    return items.some(({ kind, metadata }) => kind === 'Node' && metadata.name === name)
-  },
+    kube_status_names?: Hosts
+    kube_status_said?: Text
+  }) =>
+    /^state active$/m.test(input.kube_status_probe.stdout) &&
+    (input.kube_status_names ?? kubeStatusNames(input)).includes(input.kube_node_name),
 )
 
 /** The argument `hosts` of the module kube_status. */

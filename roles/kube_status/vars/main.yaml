@@ -6,8 +6,9 @@ kube_status_first: <%= kube_status_running[0] ?? null %>
 kube_status_answers: <%= kubeStatusAnswers({ kube_status_running, hostvars }) %>
 kube_status_answered: <%= kube_status_answers[0]?.host ?? null %>
 kube_status_said: <%= kube_status_answers[0]?.text ?? null %>
+kube_status_names: <%= kubeStatusNames({ kube_status_said }) %>
 # Whether this host runs a registered kubelet.
-kube_status_is_node: <%= kubeStatusIsNode({ kube_status_probe, kube_status_said, kube_node_name }) %>
+kube_status_is_node: <%= kubeStatusIsNode({ kube_status_probe, kube_status_names, kube_node_name }) %>
 
 # The argument `hosts` of the module kube_status.
 kube_status_hosts: <%= kubeStatusHosts({ kube_nodes, ansible_play_hosts_all, hostvars, kube_status_silent, kube_servers }) %>

@@ -29,7 +29,7 @@ export function findPast(folder: string | undefined, wanted: string, now: StartL
   const run = wanted === 'last' ? lastRun(folder, now) : namedRun(folder, wanted)
   const lines = readProgress(folder, run) as ResumeLine[] | undefined
   const [start] = lines ?? []
-  if (!lines || start?.type !== 'start' || start.v !== resumeVersion)
+  if (!lines || start?.type !== 'start' || !(start.v <= resumeVersion))
     throw problem(`the journal of ${run} does not have what is needed to continue it`, again)
   if (!isSame(start, now))
     throw problem(

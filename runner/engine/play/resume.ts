@@ -19,8 +19,8 @@ export function createResumableStepper(run: Run, batch: Batch, controllers: Cont
   if (!progress) return stepper
   const print = (task: Task): string => fingerprintOf(task, batch.play)
 
-  const record = (step: Step, task: Task, host: HostRun, before: HostRun['variables'], done: StepOutcome) =>
-    progress.done(host.name, step.path, recordOf(run, step, task, print(task), host, before, done))
+  const record = (step: Step, task: Task, host: HostRun, values: SetValues, done: StepOutcome) =>
+    progress.done(host.name, step.path, recordOf(run, step, task, print(task), host, values, done))
 
   /** What the earlier run left waiting is called as soon as the host comes to a play that has such a handler. */
   const callPending = (host: HostRun): void => {
@@ -47,18 +47,20 @@ export function createResumableStepper(run: Run, batch: Batch, controllers: Cont
       if (!isOver(what, endingOf(run, step, outcome, host))) {
         if (step.failedBlock) progress.returnTo(host.name, step.failedBlock)
       } else if (isRepeated) progress.pass(host.name, step.path)
-      else record(step, what, host, before, outcome)
+      else record(step, what, host, valuesSet(run, what, host, before), outcome)
       return outcome
     },
     share(step, from, to, done) {
-      const before = new Map(to.map((host) => [host, host.variables]))
+      const before = to[0]?.variables
       stepper.share(step, from, to, done)
       const { what } = step
       if (what.kind !== 'task' || isFactTask(what)) return
+      const [first] = to
+      const values = first ? valuesSet(run, what, first, before!) : {}
       for (const host of to)
         if (isOver(what, endingOf(run, step, done, host))) {
           if (progress.next(host.name, print(what))) progress.pass(host.name, step.path)
-          else record(step, what, host, before.get(host)!, done)
+          else record(step, what, host, values, done)
         }
     },
     async recall(group) {
@@ -176,26 +178,34 @@ function missingValue(name: string): Compiled {
   }
 }
 
+type SetValues = Pick<StepRecord, 'vars' | 'hidden'>
+
+/** The variables that a task has set on a host. */
+function valuesSet(run: Run, task: Task, host: HostRun, before: HostRun['variables']): SetValues {
+  if (host.variables === before) return {}
+  const set = [...host.variables].filter(([name, variable]) => before.get(name) !== variable)
+  return splitValues(
+    run.redactor,
+    task,
+    Object.fromEntries(set.map(([name, { value }]) => [name, value.constant?.value])),
+  )
+}
+
 function recordOf(
   run: Run,
   step: Step,
   task: Task,
   print: string,
   host: HostRun,
-  before: HostRun['variables'],
+  values: SetValues,
   { status = 'ok', result, fatal }: StepOutcome,
 ): StepRecord {
-  const set =
-    host.variables === before
-      ? []
-      : [...host.variables].filter(([name, variable]) => before.get(name) !== variable)
-  const values = Object.fromEntries(set.map(([name, { value }]) => [name, value.constant?.value]))
   const failure = result.failed ? host.failure : undefined
   const told = failure && splitValues(run.redactor, task, { result: failure.result })
   return {
     task: print,
     status,
-    ...(set.length > 0 && splitValues(run.redactor, task, values)),
+    ...values,
     ...(result.failed && { failed: true }),
     ...(failure && {
       failure: { ...failure, task: run.redactor.text(failure.task), result: told?.vars?.result },

@@ -99,10 +99,11 @@ async function performGroup(
   group: readonly HostCursor[],
   slot?: Slot,
 ): Promise<Map<HostCursor, StepOutcome>> {
-  const done = await stepper.recall?.(group)
-  if (!done || done.size === 0) return performNow(run, stepper, group, slot)
-  const left = group.filter((cursor) => !done.has(cursor))
-  return left.length === 0 ? done : new Map([...done, ...(await performNow(run, stepper, left, slot))])
+  const recalled = (await stepper.recall?.(group)) ?? new Map<HostCursor, StepOutcome>()
+  const left = recalled.size === 0 ? group : group.filter((cursor) => !recalled.has(cursor))
+  const done = left.length === 0 ? recalled : await performNow(run, stepper, left, slot)
+  run.inventory.finishTask()
+  return recalled.size === 0 ? done : new Map([...recalled, ...done])
 }
 
 /** Those that were interrupted before they began have no outcome. */

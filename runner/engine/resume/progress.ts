@@ -34,6 +34,7 @@ export function createProgress(
   }
   const recordOf = (host: string): HostRecord => past.get(host) ?? emptyRecord()
   const isBehind = (host: string): boolean => pathsOf(host).length < recordOf(host).done.length
+  let lastVars: StepRecord['vars']
   return {
     isBehind,
     next(host, task) {
@@ -50,7 +51,13 @@ export function createProgress(
     done(host, path, step) {
       pathsOf(host).push(path)
       past.get(host)?.doubtful.delete(step.task)
-      write({ type: 'done', host, step })
+      const { vars, ...rest } = step
+      write(
+        vars && vars === lastVars
+          ? { type: 'done', host, step: rest, sameVars: true }
+          : { type: 'done', host, step },
+      )
+      lastVars = vars ?? lastVars
     },
     returnTo(host, path) {
       const keep = pathsOf(host).findIndex((each) => comparePaths(each, path) >= 0)

@@ -25,7 +25,8 @@ export interface StepRecord {
 export type ProgressLine =
   /** The task may change the host from now on. */
   | { readonly type: 'begun'; readonly host: string; readonly task: string }
-  | { readonly type: 'done'; readonly host: string; readonly step: StepRecord }
+  /** With `sameVars`, the step has the `vars` of the last line that has any: all hosts share the result of `run_once`. */
+  | { readonly type: 'done'; readonly host: string; readonly step: StepRecord; readonly sameVars?: true }
   /** The host continues after its first `keep` tasks: those behind them are to be run again. */
   | { readonly type: 'back'; readonly host: string; readonly keep: number }
 
@@ -46,13 +47,15 @@ export function emptyRecord(): HostRecord {
 /** Where each host stands after these lines. */
 export function readRecords(lines: readonly ProgressLine[]): Map<string, HostRecord> {
   const hosts = new Map<string, HostRecord>()
+  let vars: StepRecord['vars']
   for (const line of lines) {
     const record = hosts.get(line.host) ?? emptyRecord()
     hosts.set(line.host, record)
     if (line.type === 'begun') record.doubtful.add(line.task)
     else if (line.type === 'back') takeBack(record, line.keep)
     else {
-      record.done.push(line.step)
+      vars = line.step.vars ?? vars
+      record.done.push(line.sameVars ? { ...line.step, vars } : line.step)
       record.doubtful.delete(line.step.task)
       if (line.step.handler !== undefined) record.pending.delete(line.step.handler)
     }

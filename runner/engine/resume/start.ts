@@ -36,7 +36,7 @@ export interface EndLine {
 
 export type ResumeLine = StartLine | FileLine | ProgressLine | EndLine
 
-export const resumeVersion = 1
+export const resumeVersion = 2
 
 export function checksOf(extraVars: ReadonlyMap<string, unknown>): Record<string, string> {
   return Object.fromEntries([...extraVars].map(([name, value]) => [name, checkOf(value)]))

@@ -11,6 +11,7 @@ import { keyringFor } from '../vault.js'
 import { controller } from './controller.js'
 import { hasDefault } from './defaults.js'
 import { ansibleConstant, ansibleFact, ansibleFacts, factNameOf, isPlainFact } from './facts.js'
+import { factsIn, type HostVariables, withFacts } from './hostvars.js'
 import type { LookupContext } from './lookups/define.js'
 import { findFile, readClearText } from './lookups/read.js'
 import { hasLookup, lookupOf } from './lookups.js'
@@ -156,57 +157,7 @@ function usualConnection(scope: Scope): string {
   return localNames.has(String(name)) && !scope.lookup('ansible_host') ? 'local' : 'ssh'
 }
 
-/** Facts that were not gathered are none in Ansible, where templates ask whether they are defined. */
-function factsIn<T>(read: () => T): T | undefined {
-  try {
-    return read()
-  } catch (error) {
-    if (error instanceof EvaluationError && !(error instanceof RefusedValueError)) return undefined
-    throw error
-  }
-}
-
 function factNamed(scope: Scope, name: string): { readonly value: unknown } | undefined {
   const facts = factsIn(() => scope.lookup('facts')?.value) as Readonly<Record<string, unknown>> | undefined
   return facts && Object.hasOwn(facts, name) ? { value: facts[name] } : undefined
-}
-
-type HostVariables = Readonly<Record<string, Readonly<Record<string, unknown>> | undefined>>
-
-/** `hostvars` with the facts of each host under their names in Ansible. */
-function withFacts(hosts: HostVariables, hasModules: boolean): HostVariables {
-  return new Proxy(hosts, {
-    get(_, host) {
-      const variables = typeof host === 'string' ? hosts[host] : undefined
-      return variables && (hasModules ? withModuleFacts(hostView(variables)) : hostView(variables))
-    },
-  })
-}
-
-function withModuleFacts(view: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
-  return new Proxy(view, {
-    get(_, name) {
-      if (typeof name !== 'string') return undefined
-      const own = view[name]
-      if (name !== 'ansible_facts') return own === undefined ? view[moduleFactName(name)] : own
-      return { ...moduleFacts(Object.keys(view), (each) => view[each]), ...(own as object) }
-    },
-  })
-}
-
-function hostView(variables: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
-  return new Proxy(variables, {
-    get(_, name) {
-      if (typeof name !== 'string') return undefined
-      const own = variables[name]
-      if (own !== undefined) return own
-      if (name === 'ansible_connection' && variables.inventory_hostname === 'localhost')
-        return variables.ansible_host === undefined ? 'local' : undefined
-      const fact = factNameOf(name)
-      if (name !== 'ansible_facts' && fact === undefined) return undefined
-      const facts = factsIn(() => variables.facts)
-      if (facts === undefined) return fact === undefined ? {} : undefined
-      return fact === undefined ? ansibleFacts(facts) : ansibleFact(facts, fact)
-    },
-  })
 }

@@ -9,7 +9,7 @@ export const groupByModule = defineControl({
   name: 'group_by',
   doc: {
     summary: 'Add hosts to groups during a run',
-    description: 'Later plays can use the groups. The task reports `ok`.',
+    description: 'Later tasks and plays can use the groups. The task reports `ok`.',
     examples: [
       '- group_by: { key: "os_<%= facts.os.id %>" }',
       '- group_by: { key: "gpu_<%= vars.gpu ?? false %>", parents: [agent] }',

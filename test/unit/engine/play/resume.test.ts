@@ -249,3 +249,53 @@ describe('--resume', () => {
     await refused('no run 2020-01-01 is recorded', '2020-01-01')
   })
 })
+
+describe('the result of run_once', () => {
+  const site = `- hosts: web
+  gather_facts: false
+  tasks:
+    - { shell: 'echo once >><%= playbook_dir %>/ran; echo shared-$((1 + 1))', run_once: true, register: once }
+    - command: test -e <%= playbook_dir %>/open-h1
+    - debug: { msg: <%= once.stdout %> }
+`
+  const fail = async () => {
+    const ground = playground()
+    const run = (...args: string[]) =>
+      play(site, { dir: ground.dir, hosts: 4, args: ['--journal', ground.journal, ...args] })
+    await run()
+    expect(ground.ran()).toBe('once')
+    ground.open('h1')
+    const expectResumed = async () => {
+      expect((await run('--resume')).messages.toSorted()).toEqual([1, 2, 3, 4].map((n) => `h${n}: shared-2`))
+      expect(ground.ran()).toBe('')
+    }
+    return { ground, expectResumed }
+  }
+
+  it('is not stored for each host, and all get it back', async () => {
+    const { ground, expectResumed } = await fail()
+    expect(ground.record().match(/"stdout":"shared-2"/g)).toHaveLength(2)
+    await expectResumed()
+  })
+
+  it('is read from format 1, which has it for each host', async () => {
+    const { ground, expectResumed } = await fail()
+    const lines = ground
+      .record()
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line))
+    const { vars } = lines.find((line) => line.step?.vars).step
+    const old = lines.map(({ sameVars, ...line }) => ({
+      ...line,
+      ...(line.v && { v: 1 }),
+      ...(sameVars && { step: { ...line.step, vars } }),
+    }))
+    const path = join(
+      ground.journal,
+      readdirSync(ground.journal).find((name) => name.endsWith('.resume.jsonl'))!,
+    )
+    writeFileSync(path, old.map((line) => `${JSON.stringify(line)}\n`).join(''))
+    await expectResumed()
+  })
+})

@@ -1,0 +1,76 @@
+import type { Bench } from './bench.js'
+import { checkRecap } from './lib/recap.js'
+import { withTarget } from './lib/statistics.js'
+import { withLightCluster } from './light-cluster.js'
+import { table } from './page.js'
+import { measureTsplay, type Usage } from './process.js'
+
+/** The smallest cluster gives the cost that does not depend on the hosts. */
+const sizes = [4, 50, 500] as const
+
+const extract = `- hosts: all
+  gather_facts: false
+  vars: { addresses: "{{ groups.all | map('extract', hostvars, 'ansible_host') | list }}" }
+  tasks:
+    - assert: { that: ansible_host in addresses, quiet: true }
+`
+
+/** The cost of the controller for the cluster playbooks, at 50 and 500 hosts. */
+export const fleet: Bench = {
+  name: 'fleet',
+  run: {
+    on: 'lab',
+    measure: (bed) =>
+      withLightCluster(bed, async (cluster) => {
+        const runs = [
+          { name: '`cluster.yaml`, second run', args: ['cluster.yaml'] },
+          { name: '`cluster.yaml --check`', args: ['cluster.yaml', '--check'] },
+          { name: '`status.yaml`', args: ['status.yaml'] },
+          { name: "`map('extract', hostvars, …)`", args: [bed.write('extract.yaml', extract)] },
+          { name: '`scale.yaml`, one new agent', args: ['scale.yaml'], joins: true },
+        ].map((run) => ({ ...run, usages: [] as Usage[] }))
+        for (const hosts of sizes) {
+          const inventory = await cluster.resize(hosts)
+          for (const { name, args, joins, usages } of runs) {
+            const all = [
+              ...inventory,
+              ...(joins ? await cluster.newAgent() : []),
+              ...args,
+              '--output',
+              'plain',
+            ]
+            const { stdout, usage, seconds } = await measureTsplay(all, { timeoutMs: 1_800_000 })
+            checkRecap(stdout, joins ? hosts + 1 : hosts, joins ? 'any' : 0)
+            usages.push(usage)
+            console.log(`${name}, ${hosts} hosts: ${seconds.toFixed(1)} s, ${JSON.stringify(usage)}`)
+          }
+        }
+        const head = ['', 'CPU at 4, 50, 500 hosts, s', 'growth', 'memory, MiB', 'growth']
+        const rows = runs.map(({ name, usages }) => [
+          name,
+          ...cells(
+            `${name}, CPU`,
+            usages.map(({ cpuSeconds }) => cpuSeconds),
+            1,
+          ),
+          ...cells(
+            `${name}, memory`,
+            usages.map(({ residentKiB }) => residentKiB / 1024),
+            0,
+          ),
+        ])
+        return table(head, rows)
+      }),
+  },
+}
+
+/** The measured values, and the cost of 500 hosts divided by that of 50, both without the start. */
+function cells(what: string, values: readonly number[], digits: number): string[] {
+  const [least, few, many] = values as [number, number, number]
+  // The smallest cluster has hosts too.
+  const start = least - ((few - least) * sizes[0]) / (sizes[1] - sizes[0])
+  return [
+    values.map((value) => value.toFixed(digits)).join(', '),
+    withTarget(what, (many - start) / (few - start), '≤', 12, 1),
+  ]
+}
