@@ -6,6 +6,8 @@ export {
   cidrsOverlap,
   ipVersion,
   isCidr,
+  readAddress,
+  writeAddress,
 } from '../expression/helpers/addresses.js'
 export { text as helperText } from '../expression/helpers/argument.js'
 export { readFile } from '../expression/helpers/controller.js'

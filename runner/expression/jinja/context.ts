@@ -1,7 +1,7 @@
 import { dirname } from 'node:path'
 import type { SourceFile, Span } from '../../source.js'
 import { localNames } from '../../transport/transport.js'
-import { EvaluationError, RefusedValueError, type Scope } from '../compiled.js'
+import { EvaluationError, type Scope } from '../compiled.js'
 import { isLazy, reveal, seal } from '../data.js'
 import { fromYaml } from '../helpers/data.js'
 import { defaultPrefix, hostVarsName, ownFactsName, varsName } from '../javascript/names.js'

@@ -1,4 +1,4 @@
-import { EvaluationError } from '../compiled.js'
+import { EvaluationError, RefusedValueError } from '../compiled.js'
 import { ansibleFact, ansibleFacts, factNameOf } from './facts.js'
 import { moduleFactName, moduleFacts } from './module-facts.js'
 

@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from 'vitest'
-import { readsAreCurrent } from '../../../../runner/expression/variable-cache.js'
+import { noteChange } from '../../../../runner/engine/host/revisions.js'
+import { confirmReads } from '../../../../runner/engine/variables/comparisons.js'
+import { withFacts } from '../../../../runner/expression/jinja/hostvars.js'
 import { play } from '../../../support/playbook.js'
-
-vi.mock('../../../../runner/expression/variable-cache.js', { spy: true })
 
 const hosts = 20
 const all = (name: string) => `groups.web.map(host => hostvars[host].${name} ?? '-').join('')`
@@ -107,16 +107,43 @@ ${[show, show, ...tasks, show].map((task) => `    ${task.replaceAll('\n', '\n   
     expect(messages).toEqual([`${odd} 9 a`, `${odd} 9 b`, `${odd} out-9`])
   })
 
-  it.each([
-    ['a variable', `vars: { v: "<%= ${all('own')} %>" }`, '<%= v %>'],
-    ['the text of a task', '', "{{ groups.web | map('extract', hostvars, 'own') | list }}"],
-  ])('is compared once for all hosts, as %s', async (_, vars, text) => {
-    vi.mocked(readsAreCurrent).mockClear()
-    await play(
-      `- hosts: web\n  gather_facts: false\n  ${vars}\n  tasks:\n    - set_fact: { t: "${text}" }\n`,
-      { hosts },
-    )
-    expect(readsAreCurrent).toHaveBeenCalledOnce()
+  it('is computed once for all hosts in the text of a task', async () => {
+    const count = `import { pure } from 'tsplay'
+let calls = 0
+export const count = pure(() => ++calls)`
+    const playbook = `- hosts: web
+  gather_facts: false
+  tasks:
+    - debug: { msg: "<%= count(${all('own')}) %>" }
+`
+    const { messages } = await play(playbook, {
+      hosts,
+      files: { 'roles/r/functions/count.ts': count, 'roles/r/tasks/main.yaml': '[]' },
+    })
+    expect(new Set(messages.map((line) => line.split(': ')[1]))).toEqual(new Set(['1']))
+  })
+
+  it('is compared once for a batch, and again after a variable that it needs is set', () => {
+    const reads = Array.from({ length: hosts }, () => ({ host: 'h', name: 'size', was: 1 }))
+    const run = { options: { prefetch: true }, inventory: {}, secretNames: new Set() }
+    const hostvarsIn = vi.fn(({ onVariable }) => {
+      onVariable('needed')
+      return { h: { size: 1 } }
+    })
+    const batch = { hosts: [] }
+    const comparisonsAfter = (name: string) => {
+      noteChange(name)
+      expect(confirmReads(reads, run as never, batch as never, hostvarsIn)).toBe(true)
+      return hostvarsIn.mock.calls.length
+    }
+    expect(['other', 'other', 'needed', 'other'].map(comparisonsAfter)).toEqual([1, 1, 2, 2])
+  })
+
+  it('asks a host for one name only in Jinja', () => {
+    const getOwnPropertyDescriptor = vi.fn()
+    const view = new Proxy({}, { get: () => 1, getOwnPropertyDescriptor })
+    expect((withFacts({ h: view }, true).h as { size: number }).size).toBe(1)
+    expect(getOwnPropertyDescriptor).not.toHaveBeenCalled()
   })
 })
 

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
-import { renderInventory } from '../../test/lab/inventory.js'
-import { labDir } from '../../test/lab/paths.js'
-import { readState } from '../../test/lab/state.js'
-import { manyHosts, withManyHosts } from './many-hosts.js'
-import { runTsplay } from './process.js'
-import type { TestBed } from './test-bed.js'
+import { renderInventory } from '../../../test/lab/inventory.js'
+import { labDir } from '../../../test/lab/paths.js'
+import { readState } from '../../../test/lab/state.js'
+import { manyHosts, withManyHosts } from '../many-hosts.js'
+import { runTsplay } from '../process.js'
+import type { TestBed } from '../test-bed.js'
 
 /** Three servers with the k3s stand-in, and many light agents: addresses of one real agent, whose files and service they share. */
 export interface LightCluster {

@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { kubeGroupedPeers } from '../../../roles/firewall/functions/firewall.js'
-import { compact, without } from '../../../roles/firewall/lib/blocks.js'
-import { firewallTable } from '../../../roles/firewall/lib/open-ports.js'
-import { type GivenPeer, readPeer } from '../../../roles/firewall/lib/sources.js'
-import { nodesToCompare, readNode } from '../../../roles/k3s_cluster/lib/network-nodes.js'
-import { planNodeNetwork } from '../../../roles/k3s_cluster/lib/node-network.js'
-import { identityProblems, medianClock, sameMachines, twinsOf } from '../../../roles/preflight/lib/host.js'
-import { cidrContains } from '../../../runner/expression/helpers/addresses.js'
+import { kubeGroupedPeers } from '../../../../roles/firewall/functions/firewall.js'
+import { compact, without } from '../../../../roles/firewall/lib/blocks.js'
+import { firewallTable } from '../../../../roles/firewall/lib/open-ports.js'
+import { type GivenPeer, readPeer } from '../../../../roles/firewall/lib/sources.js'
+import { nodesToCompare, readNode } from '../../../../roles/k3s_cluster/lib/network-nodes.js'
+import { planNodeNetwork } from '../../../../roles/k3s_cluster/lib/node-network.js'
+import { identityProblems, medianClock, sameMachines, twinsOf } from '../../../../roles/preflight/lib/host.js'
+import { cidrContains } from '../../../../runner/expression/helpers/addresses.js'
 
 const address = (n: number) => `10.0.${n >> 8}.${n & 255}`
 const numbers = (from: number, count: number) => Array.from({ length: count }, (_, n) => from + n)

@@ -1,9 +1,9 @@
-import type { Bench } from './bench.js'
-import { checkRecap } from './lib/recap.js'
-import { withTarget } from './lib/statistics.js'
+import type { Bench } from '../bench.js'
+import { checkRecap } from '../lib/recap.js'
+import { withTarget } from '../lib/statistics.js'
+import { table } from '../page.js'
+import { measureTsplay, type Usage } from '../process.js'
 import { withLightCluster } from './light-cluster.js'
-import { table } from './page.js'
-import { measureTsplay, type Usage } from './process.js'
 
 /** The smallest cluster gives the cost that does not depend on the hosts. */
 const sizes = [4, 50, 500] as const
