@@ -175,6 +175,13 @@ describe('a firewall of each kind', () => {
     await secondAddress(agent, false)
   })
 
+  it('lets in the networks of nodes, but not to etcd', async () => {
+    const inventory = inventoryOf([], { firewall_node_networks: [gateway().replace(/1$/, '0/24')] })
+    expect(failures(await runRole(inventory))).toBe('')
+    expect(await reachedBy(agent)).toEqual(alike('22 6443 10250 8472u'))
+    expect(Object.values(changes(await runRole(inventory)))).toEqual([0, 0, 0])
+  })
+
   it('lets in whom the inventory names, and no longer a node that left', async () => {
     // From here on, ufw is a program that starts it: its rules go one by one.
     const wrapper = '"#!/bin/sh" "exec /usr/sbin/ufw \\"\\$@\\""'
