@@ -65,11 +65,11 @@ export function createControllers(files: Files): ControllerFactory {
       },
       encrypted,
       outputDirectory: isJinja(task.span.file) ? playbookDir : undefined,
-      render(path, { syntax = {}, dest } = {}) {
+      render(path, { syntax = {}, src, dest } = {}) {
         const prefersJinja = path.endsWith('.j2') || isJinja(task.span.file)
         return String(
           template(path, syntax, prefersJinja).evaluate(
-            prefersJinja ? withTemplateNames(scope, path, dest) : scope,
+            prefersJinja ? withTemplateNames(scope, path, { src, dest }) : scope,
           ),
         )
       },

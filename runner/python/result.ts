@@ -8,7 +8,6 @@ export interface ModuleResult {
   /** As Ansible registers them. */
   readonly fields: ResultFields
   readonly differences: readonly Difference[]
-  readonly warnings: readonly string[]
   readonly facts: Mapping | undefined
 }
 
@@ -44,7 +43,6 @@ export function readResult(
       .flat()
       .filter(isMapping)
       .flatMap((diff) => differenceOf(name, diff)),
-    warnings,
     facts: !failed && isMapping(result.ansible_facts) ? result.ansible_facts : undefined,
   }
 }

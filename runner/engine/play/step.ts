@@ -183,6 +183,7 @@ function concludeTask(
   const { result, shown, effective } = notified(run, batch, step, task, host, outcome)
   countResult(host.stats, result, step.rescuable)
   beginRole(host, task.role, result.status)
+  if (task.action.kind === 'module') showWarnings(run, task, shown)
   run.emit({ type: 'host_finished', task: info, result: shown })
   const failed = result.status === 'failed' && !result.ignored
   // Where another run holds a host, this one goes no further anywhere.
@@ -212,6 +213,12 @@ function concludeTask(
     unreachable,
     fatal: locked ? 'play' : isFatal ? endOf(step) : undefined,
   }
+}
+
+function showWarnings({ emit }: Run, { action }: Task, { host, items }: HostTaskResult): void {
+  for (const text of items.flatMap(({ result }) => result.warnings ?? []))
+    if (typeof text === 'string')
+      emit({ type: 'message', level: 'warning', text: `${host}: ${action.module.name}: ${text}` })
 }
 
 /** What a fatal failure ends for all hosts. */

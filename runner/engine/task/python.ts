@@ -24,7 +24,7 @@ export async function runPython(
   const host = await openHost(context, scope, effective, true)
   const interpreter = scopeOfTarget(context, scope, host.name).lookup('ansible_python_interpreter')?.value
   const { checkMode, diff, noLog } = effective
-  const { status, fields, differences, warnings, facts } = await callModule(
+  const { status, fields, differences, facts } = await callModule(
     module,
     host,
     args as Record<string, unknown>,
@@ -41,8 +41,6 @@ export async function runPython(
   if (run.options.check && status === 'skipped' && /does not support check mode/.test(String(fields.msg)))
     throw new UnknownError(title, `${module.python.name} has no check mode`)
   if (checkMode && status === 'changed') context.host.planned.push({ task: title, provides: ['*'] })
-  for (const text of noLog ? [] : warnings)
-    run.emit({ type: 'message', level: 'warning', text: `${host.name}: ${module.name}: ${text}` })
   return {
     status,
     message: status === 'failed' || status === 'skipped' ? messageOf(fields.msg, status) : undefined,

@@ -1,38 +1,77 @@
 import { statSync } from 'node:fs'
 import { hostname } from 'node:os'
-import type { Scope } from '../../expression/compiled.js'
+import { EvaluationError, type Scope } from '../../expression/compiled.js'
+import { defaultPrefix } from '../../expression/javascript/names.js'
+import { compileJinja } from '../../expression/jinja/compile.js'
+import { formatTime } from '../../expression/jinja/library/time.js'
 import { beforeImpure } from '../../expression/purity.js'
 import { markVolatile } from '../../expression/variable-cache.js'
+import { loginName } from '../../transport/login.js'
 
 const timeOf = (date: Date): string => date.toISOString().replace('T', ' ').replace(/Z$/, '000')
 
+/** The arguments of the task, as it has them. */
+interface TemplateTask {
+  readonly src?: string | undefined
+  readonly dest?: string | undefined
+}
+
 /** What Ansible's templates can name of themselves, by the path of the file. */
-const variables: Readonly<Record<string, (path: string, dest: string | undefined) => unknown>> = {
-  template_path: (path) => path.replace(/^.*\/templates\//, ''),
+const variables: Readonly<Record<string, (path: string, task: TemplateTask) => unknown>> = {
+  template_path: (path, { src }) => src ?? path.replace(/^.*\/templates\//, ''),
   template_fullpath: (path) => path,
-  template_destpath: (_, dest) => dest ?? null,
+  template_destpath: (_, { dest }) => dest ?? null,
   template_host: () => hostname(),
-  template_uid: (path) => statSync(path).uid,
+  template_uid: ownerOf,
   template_mtime: (path) => timeOf(statSync(path).mtime),
   template_run_date: () => timeOf(new Date()),
 }
 
+const managedName = `${defaultPrefix}ansible_managed`
+const fields: Readonly<Record<string, string>> = {
+  '{{': '{',
+  '}}': '}',
+  '{file}': '{{ template_path }}',
+  '{host}': '{{ template_host }}',
+  '{uid}': '{{ template_uid }}',
+}
+
+/** `ansible_managed` of ansible.cfg is a Python format, then a time format for the template's mtime, then Jinja. */
+function managedText(setting: string, path: string, scope: Scope): unknown {
+  markVolatile()
+  const formatted = setting.replace(/\{\{|\}\}|\{(?:file|host|uid)\}/g, (field) => fields[field]!)
+  const text = formatTime(statSync(path).mtime, formatted, false)
+  const span = { file: { path: 'ansible_managed', text }, start: 0, end: text.length }
+  const compiled = compileJinja(text, span, ({ message }) => {
+    throw new EvaluationError(`ansible_managed in ansible.cfg: ${message}`)
+  })
+  return compiled!.evaluate(scope)
+}
+
+/** The name of the owner, if that is the user of the run or root. */
+function ownerOf(path: string): string | number {
+  const { uid } = statSync(path)
+  return uid === 0 ? 'root' : uid === process.getuid?.() ? loginName() : uid
+}
+
 /** A scope in which a template sees its own names, where no variable has them. */
-export function withTemplateNames(scope: Scope, path: string, dest?: string): Scope {
+export function withTemplateNames(scope: Scope, path: string, task: TemplateTask): Scope {
   return {
     names: () => scope.names(),
     effects: scope.effects,
     functions: scope.functions,
     ...(scope.withValues && {
-      withValues: (values) => withTemplateNames(scope.withValues!(values), path, dest),
+      withValues: (values) => withTemplateNames(scope.withValues!(values), path, task),
     }),
     remember: (key, compute) => scope.remember?.(key, compute),
     lookup(name) {
       const found = scope.lookup(name)
+      if (name === managedName && typeof found?.value === 'string' && /[{%]/.test(found.value))
+        return { value: managedText(found.value, path, this) }
       if (found || !Object.hasOwn(variables, name)) return found
       markVolatile()
       if (name === 'template_run_date') beforeImpure(scope, 'volatile')
-      return { value: variables[name]!(path, dest) }
+      return { value: variables[name]!(path, task) }
     },
   }
 }

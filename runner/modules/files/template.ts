@@ -86,7 +86,7 @@ export const template = defineModule({
   canPrefetch: true,
   async prepare(args: Args, controller: Controller): Promise<Args> {
     const found = controller.find('templates', args.src)
-    const rendered = controller.render(found, { syntax: syntaxOf(args), dest: args.dest })
+    const rendered = controller.render(found, { syntax: syntaxOf(args), src: args.src, dest: args.dest })
     const wanted = contentOf(encodeAs(rendered, args.output_encoding))
     const sums = await reportedSums(args.checksum_algorithm, wanted)
     if (args.mode !== 'preserve') return { ...args, wanted, sums }

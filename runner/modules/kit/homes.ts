@@ -2,9 +2,13 @@ import { ModuleFailure, type ProbeHost } from './module.js'
 import { shellScript } from './script.js'
 
 /** Arguments that name files of the host. `src` does where the module looks there for it. */
-const hostPaths = new Set(['path', 'dest', 'creates', 'removes', 'chdir', 'paths', 'file'])
+const hostPaths = new Set(['path', 'dest', 'creates', 'removes', 'chdir', 'paths', 'file', 'shell'])
 
-const otherHome = /^~([\w.][\w.-]*)(?=\/|$)/
+/** The user whose home a path begins with. Scripts expand `~/` themselves, but `shell` is only stored: its user is ''. */
+function homeUser(key: string, value: unknown): string | undefined {
+  const user = typeof value === 'string' ? /^~([\w.][\w.-]*|)(?=\/|$)/.exec(value)?.[1] : undefined
+  return user === '' && key !== 'shell' ? undefined : user
+}
 
 /** Arguments without such a path. Where they have no templates, all hosts have the same object. */
 const withoutHomes = new WeakSet<object>()
@@ -13,7 +17,8 @@ const homeScript = shellScript(
   'find-home',
   'probe',
   ['user'],
-  `if command -v getent >/dev/null 2>&1; then
+  `[ -n "$user" ] || { printf '%s' "$HOME"; exit; }
+if command -v getent >/dev/null 2>&1; then
   entry=$(getent passwd -- "$user") || [ $? -eq 2 ] || exit 1
 else
   entry=$(awk -F: -v name="$user" '$1 == name' /etc/passwd) || exit 1
@@ -35,25 +40,26 @@ export async function withHomes(
   const given = args as Readonly<Record<string, unknown>>
   const isPath = (key: string) =>
     hostPaths.has(key) || (key === 'src' && (given.remote_src === true || typeof given.state === 'string'))
-  const expand = async (value: unknown): Promise<unknown> => {
-    if (Array.isArray(value)) return Promise.all(value.map(expand))
-    const user = typeof value === 'string' ? otherHome.exec(value)?.[1] : undefined
+  const expand = async (key: string, value: unknown): Promise<unknown> => {
+    if (Array.isArray(value)) return Promise.all(value.map((each) => expand(key, each)))
+    const user = homeUser(key, value)
     if (user === undefined) return value
     const home = homes.get(user) ?? homeOf(user, host)
-    homes.set(user, home)
+    // The own home depends on `become`.
+    if (user !== '') homes.set(user, home)
     home.catch(() => homes.delete(user))
     return (await home) + (value as string).slice(user.length + 1)
   }
   const entries = Object.entries(given)
   const isMeant = ([key, value]: [string, unknown]) =>
-    isPath(key) && [value].flat().some((each) => typeof each === 'string' && otherHome.test(each))
+    isPath(key) && [value].flat().some((each) => homeUser(key, each) !== undefined)
   if (!entries.some(isMeant)) {
     withoutHomes.add(args)
     return args
   }
   return Object.fromEntries(
     await Promise.all(
-      entries.map(async ([key, value]) => [key, isPath(key) ? await expand(value) : value] as const),
+      entries.map(async ([key, value]) => [key, isPath(key) ? await expand(key, value) : value] as const),
     ),
   )
 }

@@ -38,6 +38,8 @@ export interface ApplyHost extends ProbeHost {
 }
 
 export interface RenderOptions {
+  /** The name of the template in the task. */
+  readonly src?: string | undefined
   /** Options of Jinja by their names. A template with any of them is in Jinja. */
   readonly syntax?: Readonly<Record<string, string | boolean>>
   /** What the template sees as `template_destpath`. */

@@ -8,6 +8,9 @@ export interface Delimiters {
   readonly block_end_string: string
   readonly comment_start_string: string
   readonly comment_end_string: string
+  /** A line that begins with it is a statement; '' for none. */
+  readonly line_statement_prefix: string
+  readonly line_comment_prefix: string
   readonly newline_sequence: string
   /** Whether `\n` in a string is a line break: in template files and conditions, but not in strings of YAML. */
   readonly hasEscapes: boolean
@@ -23,6 +26,8 @@ export const ansibleDelimiters: Delimiters = {
   block_end_string: '%}',
   comment_start_string: '{#',
   comment_end_string: '#}',
+  line_statement_prefix: '',
+  line_comment_prefix: '',
   newline_sequence: '\n',
   hasEscapes: true,
 }

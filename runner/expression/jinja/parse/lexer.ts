@@ -10,9 +10,14 @@ export interface Token {
 const word =
   /\s+|[\p{L}_][\p{L}\p{N}_]*|\d[\d_]*(?:\.\d[\d_]*)?(?:[eE][+-]?\d+)?|"(?:\\[\s\S]|[^"\\])*"|'(?:\\[\s\S]|[^'\\])*'|\*\*|\/\/|==|!=|<=|>=|[-+*/%~|.,:()[\]{}<>=]/uy
 
+/** A line statement may end with a colon. It takes the empty lines after it. */
+const lineEnd = /:?\s*(?:\n|$)/y
+
 interface Opening {
   readonly kind: 'comment' | 'statement' | 'print'
   readonly mark: string
+  /** Finds a mark whose tag ends with its line. */
+  readonly ofLine?: RegExp
   /** The next position of each mark, if known. Searching again after each tag would take quadratic time. */
   next: number
 }
@@ -36,12 +41,16 @@ class Lexer {
       { kind: 'comment', mark: delimiters.comment_start_string, next: -1 },
       { kind: 'statement', mark: delimiters.block_start_string, next: -1 },
       { kind: 'print', mark: delimiters.variable_start_string, next: -1 },
+      ...lineOpening('statement', '^[ \\t\\v]*', delimiters.line_statement_prefix),
+      ...lineOpening('comment', '(?:^|(?<=\\S))[^\\S\\r\\n]*', delimiters.line_comment_prefix),
     ]
   }
 
   /** @throws JinjaSyntaxError */
   read(): Token[] {
-    for (let next = this.nextOpening(); next; next = this.nextOpening()) this.readTag(next.opening, next.at)
+    for (let next = this.nextOpening(); next; next = this.nextOpening())
+      if (next.opening.ofLine) this.readLine(next.opening, next.at)
+      else this.readTag(next.opening, next.at)
     this.pushText(this.source.length, '', 'print')
     this.tokens.push({ type: 'end', value: '', at: this.source.length })
     return this.tokens
@@ -51,7 +60,7 @@ class Lexer {
     let best: { readonly opening: Opening; readonly at: number } | undefined
     for (const opening of this.openings) {
       if (opening.next < this.at) {
-        const found = this.source.indexOf(opening.mark, this.at)
+        const found = this.find(opening)
         opening.next = found < 0 ? Number.POSITIVE_INFINITY : found
       }
       const at = opening.next
@@ -63,6 +72,30 @@ class Lexer {
     return best
   }
 
+  private find({ mark, ofLine }: Opening): number {
+    if (!ofLine) return this.source.indexOf(mark, this.at)
+    ofLine.lastIndex = this.at
+    return ofLine.exec(this.source)?.index ?? -1
+  }
+
+  private readLine({ kind, mark }: Opening, at: number): void {
+    this.pushText(at, '', 'print')
+    this.strips = false
+    const inside = this.source.indexOf(mark, at) + mark.length
+    if (kind === 'comment') {
+      const end = this.source.indexOf('\n', inside)
+      this.at = end < 0 ? this.source.length : end
+      return
+    }
+    this.tokens.push({ type: 'statement', value: mark, at })
+    const end = this.readWords(inside, (cursor) => {
+      lineEnd.lastIndex = cursor
+      return lineEnd.test(this.source)
+    })
+    this.tokens.push({ type: 'close', value: 'the end of the line', at: end })
+    this.at = lineEnd.lastIndex
+  }
+
   private readTag({ kind, mark }: Opening, at: number): void {
     const sign = signAt(this.source, at + mark.length)
     this.pushText(at, sign, kind)
@@ -70,7 +103,7 @@ class Lexer {
     if (kind === 'comment') this.skipComment(inside, at)
     else if (kind === 'print' || !this.readRaw(inside, at)) {
       this.tokens.push({ type: kind, value: mark, at })
-      this.readWords(kind, inside)
+      this.readInside(kind, inside)
     }
   }
 
@@ -124,17 +157,22 @@ class Lexer {
     return true
   }
 
-  private readWords(kind: 'statement' | 'print', from: number): void {
+  private readInside(kind: 'statement' | 'print', from: number): void {
     const close =
       kind === 'statement' ? this.delimiters.block_end_string : this.delimiters.variable_end_string
+    const end = this.readWords(from, (cursor) =>
+      this.source.startsWith(close, cursor + signAt(this.source, cursor).length),
+    )
+    const sign = signAt(this.source, end)
+    this.tokens.push({ type: 'close', value: close, at: end })
+    this.endTag(kind, end + sign.length + close.length, sign)
+  }
+
+  /** Reads up to the first end outside of brackets, and returns its position. */
+  private readWords(from: number, isEnd: (cursor: number) => boolean): number {
     let cursor = from
     for (let depth = 0; ; ) {
-      const sign = signAt(this.source, cursor)
-      if (depth === 0 && this.source.startsWith(close, cursor + sign.length)) {
-        this.tokens.push({ type: 'close', value: close, at: cursor })
-        this.endTag(kind, cursor + sign.length + close.length, sign)
-        return
-      }
+      if (depth === 0 && isEnd(cursor)) return cursor
       word.lastIndex = cursor
       const value = word.exec(this.source)?.[0]
       if (value === undefined) throw this.unreadable(cursor)
@@ -165,6 +203,9 @@ export function tokenize(source: string, given: Delimiters): { tokens: Token[]; 
   const { delimiters, start } = delimitersOf(source, given)
   return { tokens: new Lexer(source, delimiters, start).read(), delimiters }
 }
+
+const lineOpening = (kind: Opening['kind'], before: string, mark: string): Opening[] =>
+  mark === '' ? [] : [{ kind, mark, ofLine: new RegExp(before + escaped(mark), 'gm'), next: -1 }]
 
 const signAt = (text: string, at: number): string => (text[at] === '-' || text[at] === '+' ? text[at]! : '')
 

@@ -31,3 +31,8 @@ it('leaves texts alone that are no paths of the host', async () => {
   )
   expect(ran.messages).toEqual([`h1: ~${me}/x`])
 })
+
+it('expands ~/ in the shell of a user', async () => {
+  const ran = await play(tasks(`user: { name: ${me}, shell: ~/own-shell }`), { args: ['--check'] })
+  expect(ran.stdout).toContain(`${homedir()}/own-shell`)
+})

@@ -55,3 +55,15 @@ test('user returns the ID of the primary group', async () => {
   )
   expect(messages).toEqual(['h1: 0'])
 })
+
+test('a template has line statements and line comments, and ansible_managed is a format', async () => {
+  const header = '#jinja2: line_statement_prefix:"%%", line_comment_prefix:"##"\n'
+  const lines =
+    'a ## gone\n  %% for x in [1,\n 2]:\n{{ x }} %% no\n## whole\n%% endfor\n\n\nb\n{{ ansible_managed }}\n'
+  const settings = '[defaults]\nansible_managed = {file} in %Y {{{{ word }}}}\n'
+  const { text } = await run(
+    { 't.j2': header + lines, 'ansible.cfg': settings },
+    'template: { src: t.j2, dest: out }',
+  )
+  expect(text('out')).toMatch(/^a\n1 %% no\n\n2 %% no\n\nb\nt\.j2 in 20\d\d 2\n$/)
+})
