@@ -1,8 +1,8 @@
 import type { Bench } from '../bench.js'
 import { checkRecap } from '../lib/recap.js'
-import { withTarget } from '../lib/statistics.js'
+import { median, withTarget } from '../lib/statistics.js'
 import { table } from '../page.js'
-import { measureTsplay, type Usage } from '../process.js'
+import { measureTsplay } from '../process.js'
 import { withLightCluster } from './light-cluster.js'
 
 /** The smallest cluster gives the cost that does not depend on the hosts. */
@@ -15,6 +15,12 @@ const extract = `- hosts: all
     - assert: { that: ansible_host in addresses, quiet: true }
 `
 
+/** Seconds and MiB. */
+interface Cost {
+  readonly cpu: number
+  readonly memory: number
+}
+
 /** The cost of the controller for the cluster playbooks, at 50 and 500 hosts. */
 export const fleet: Bench = {
   name: 'fleet',
@@ -26,23 +32,14 @@ export const fleet: Bench = {
           { name: '`cluster.yaml`, second run', args: ['cluster.yaml'] },
           { name: '`cluster.yaml --check`', args: ['cluster.yaml', '--check'] },
           { name: '`status.yaml`', args: ['status.yaml'] },
-          { name: "`map('extract', hostvars, …)`", args: [bed.write('extract.yaml', extract)] },
+          { name: "`map('extract', hostvars, …)`", args: [bed.write('extract.yaml', extract)], rounds: 15 },
           { name: '`scale.yaml`, one new agent', args: ['scale.yaml'], joins: true },
-        ].map((run) => ({ ...run, usages: [] as Usage[] }))
+        ].map((run) => ({ ...run, usages: [] as Cost[] }))
         for (const hosts of sizes) {
           const inventory = await cluster.resize(hosts)
-          for (const { name, args, joins, usages } of runs) {
-            const all = [
-              ...inventory,
-              ...(joins ? await cluster.newAgent() : []),
-              ...args,
-              '--output',
-              'plain',
-            ]
-            const { stdout, usage, seconds } = await measureTsplay(all, { timeoutMs: 1_800_000 })
-            checkRecap(stdout, joins ? hosts + 1 : hosts, joins ? 'any' : 0)
-            usages.push(usage)
-            console.log(`${name}, ${hosts} hosts: ${seconds.toFixed(1)} s, ${JSON.stringify(usage)}`)
+          for (const { args, joins, rounds = 1, usages } of runs) {
+            const all = [...inventory, ...(joins ? await cluster.newAgent() : []), ...args]
+            usages.push(await measure(all, rounds, joins ? hosts + 1 : hosts, joins ? 'any' : 0))
           }
         }
         const head = ['', 'CPU at 4, 50, 500 hosts, s', 'growth', 'memory, MiB', 'growth']
@@ -50,18 +47,37 @@ export const fleet: Bench = {
           name,
           ...cells(
             `${name}, CPU`,
-            usages.map(({ cpuSeconds }) => cpuSeconds),
-            1,
+            usages.map(({ cpu }) => cpu),
+            2,
           ),
           ...cells(
             `${name}, memory`,
-            usages.map(({ residentKiB }) => residentKiB / 1024),
+            usages.map(({ memory }) => memory),
             0,
           ),
         ])
         return table(head, rows)
       }),
   },
+}
+
+async function measure(
+  args: readonly string[],
+  rounds: number,
+  hosts: number,
+  changes: 0 | 'any',
+): Promise<Cost> {
+  const costs: Cost[] = []
+  for (let round = 0; round < rounds; round++) {
+    const { stdout, usage, seconds } = await measureTsplay([...args, '--output', 'plain'], {
+      timeoutMs: 1_800_000,
+    })
+    checkRecap(stdout, hosts, changes)
+    costs.push({ cpu: usage.cpuSeconds, memory: usage.residentKiB / 1024 })
+    if (round === 0)
+      console.log(`${args.at(-1)}, ${hosts} hosts: ${seconds.toFixed(1)} s, ${JSON.stringify(usage)}`)
+  }
+  return { cpu: median(costs.map(({ cpu }) => cpu)), memory: median(costs.map(({ memory }) => memory)) }
 }
 
 /** The measured values, and the cost of 500 hosts divided by that of 50, both without the start. */
