@@ -16,6 +16,8 @@
       vars: { k3s_release_asked: <%= k3s_version %> }
       when: airgap_dir !== null && k3s_version !== null
 
+- import_playbook: parts/own-cas.yaml
+
 - import_playbook: pools.yaml
 
 - name: Prepare the nodes

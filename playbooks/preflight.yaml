@@ -4,6 +4,8 @@
 
 - import_playbook: kubeadm/check.yaml
 
+- import_playbook: parts/own-cas.yaml
+
 - import_playbook: pools.yaml
 
 - name: Check the hosts

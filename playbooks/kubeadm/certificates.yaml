@@ -9,7 +9,7 @@
     - name: Refuse to replace CAs and keys
       assert:
         that: (vars.ca_dir ?? null) === null && !toBool(vars.service_account_key ?? false)
-        fail_msg: ca_dir and service_account_key are only supported with k3s. Nothing was changed
+        fail_msg: ca_dir and service_account_key are only supported with k3s; a new cluster takes cluster_ca_dir. Nothing was changed
         quiet: true
       run_once: true
 

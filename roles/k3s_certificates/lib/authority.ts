@@ -1,4 +1,5 @@
 import { generateKeyPairSync, X509Certificate } from 'node:crypto'
+import { isIssuedBy } from 'tsplay/roles/kube_cluster/lib/certificates.js'
 
 /** A file that `k3s certificate rotate-ca` replaces, by its path below `server/tls`. */
 export interface CaFile {
@@ -12,9 +13,6 @@ const certificatesIn = (pem: string): X509Certificate[] =>
   [...pem.matchAll(/-----BEGIN CERTIFICATE-----[\s\S]*?-----END CERTIFICATE-----/g)].map(
     ([text]) => new X509Certificate(text),
   )
-
-const isIssuedBy = (certificate: X509Certificate, issuer: X509Certificate): boolean =>
-  certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey)
 
 const isRoot = (certificate: X509Certificate): boolean => isIssuedBy(certificate, certificate)
 

@@ -15,7 +15,14 @@
 - include_tasks: manifests.yaml
   when: inventory_hostname === k3s_manifest_host && extra_manifests.length > 0
 
+- include_role: { name: kube_ca }
+  when: k3s_gets_own_cas
+
 - import_role: { name: k3s_service }
+
+# An external database that already has a cluster replaces them.
+- include_role: { name: kube_ca, tasks_from: compare }
+  when: k3s_gets_own_cas && k3s_external_database
 
 - import_tasks: kubeconfigs.yaml
   when: vars.k3s_start_only !== true

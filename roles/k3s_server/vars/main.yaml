@@ -1,5 +1,6 @@
 # The first server makes the cluster, unless it was taken in by others after it had left.
 k3s_joins: <%= !k3s_external_database && (!k3s_is_first_server || k3s_kept_url !== null) %>
+k3s_gets_own_cas: <%= kube_has_own_cas && k3s_is_first_server && !k3s_joins && facts.k3s.service !== 'active' %>
 # Whose token a joining server is given.
 k3s_token_keeper: >-
   <%= k3s_is_first_server ? kube_running_servers[0] ?? k3s_first_server : k3s_first_server %>

@@ -7,6 +7,7 @@ api_port: "<%= api_vip === null ? vars[kube_distribution + '_default_port'] : 84
 cluster_context: <%= vars[kube_distribution + '_default_name'] %>
 container_runtime: <%= vars[kube_distribution + '_runtime_default'] %>
 cgroup_driver: auto
+cluster_ca_dir: null
 
 k3s_node_ip: null
 k3s_node_labels: {}

@@ -1,5 +1,8 @@
 import { X509Certificate } from 'node:crypto'
 
+export const isIssuedBy = (certificate: X509Certificate, issuer: X509Certificate): boolean =>
+  certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey)
+
 /** The certificate files of a node, one after another: a line `== PATH`, then the text of the file. */
 export interface CertificateFiles {
   readonly host: string

@@ -2,6 +2,9 @@
 
 - import_tasks: mounted-files.yaml
 
+- include_role: { name: kube_ca }
+  when: kube_has_own_cas
+
 - name: Create the cluster
   kubeadm_step:
     src: init.sh

@@ -34,6 +34,13 @@ k3s_paths:
 k3s_data_dir: <%= k3s_settings['data-dir'] ?? '/var/lib/rancher/k3s' %>
 k3s_cni_dirs: { bin: '<%= k3s_data_dir %>/data/cni', conf: '<%= k3s_data_dir %>/agent/etc/cni/net.d' }
 
+k3s_authorities:
+  dir: <%= k3s_data_dir %>/server/tls
+  names: [server-ca, client-ca, request-header-ca, etcd/server-ca, etcd/peer-ca]
+  chains: true
+  service_key: service.key
+  service_public_key: null
+  advice: To replace them, run certificates.yaml -e ca_dir=DIRECTORY
 k3s_ports: <%= k3sPorts({ k3s_network }) %>
 k3s_networks:
   pods: <%= k3s_cluster_cidrs %>

@@ -10,6 +10,8 @@ kube_own_facts: >-
   <%= 'facts' in hostvars[inventory_hostname] ? hostvars[inventory_hostname].facts : null %>
 # Another distribution that is installed on this host, or null.
 kube_other_distribution: <%= ['k3s', 'kubeadm'].find(name => name !== kube_distribution && facts[name]?.role) ?? null %>
+# Whether the cluster has CAs of the user.
+kube_has_own_cas: <%= (hostvars[kube_servers[0] ?? '']?.cluster_ca_dir ?? null) !== null %>
 # The servers that share api_vip.
 kube_balancers: "<%= hostvars[kube_servers[0] ?? '']?.api_vip ? kube_api_servers : [] %>"
 

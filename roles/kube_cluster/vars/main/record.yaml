@@ -36,6 +36,9 @@ kube_paths: <%= vars[kube_distribution + '_paths'] %>
 kube_data_dir: <%= vars[kube_distribution + '_data_dir'] %>
 kube_cni_dirs: <%= vars[kube_distribution + '_cni_dirs'] %>
 
+# Where a server has its CAs: Layout in kube_ca/lib/authorities.ts. It needs no facts.
+kube_authorities: <%= vars[kube_distribution + '_authorities'] %>
+
 # The listening ports of this host: NodePorts in lib/ports.ts.
 kube_ports: <%= vars[kube_distribution + '_ports'] %>
 

@@ -33,6 +33,14 @@ kubeadm_paths:
 kubeadm_data_dir: /var/lib/kubelet
 kubeadm_cni_dirs: { bin: /opt/cni/bin, conf: /etc/cni/net.d }
 
+kubeadm_authorities:
+  dir: /etc/kubernetes/pki
+  names: "<%= ['ca', 'front-proxy-ca', ...kubeadm_has_etcd ? ['etcd/ca'] : []] %>"
+  # The controller manager refuses a file with more than one certificate.
+  chains: false
+  service_key: sa.key
+  service_public_key: sa.pub
+  advice: With kubeadm, only a new cluster can get other CAs
 kubeadm_ports: <%= kubeadmPorts({ kube_is_server, kubeadm_has_etcd, kubeadm_listen_port, kubeadm_pod_network }) %>
 kubeadm_networks: <%= kubeadmNetworks({ kubeadm_cluster_document }) %>
 kubeadm_kubelet:

@@ -1,0 +1,172 @@
+import { createPublicKey, type KeyObject, type X509Certificate } from 'node:crypto'
+import { isIssuedBy } from 'tsplay/roles/kube_cluster/lib/certificates.js'
+import { CaFileError, certificatesIn, keysIn, keyText, pathLength } from './pem.js'
+
+/** Where a distribution has its CAs: `kube_authorities` of its record. */
+export interface Layout {
+  readonly dir: string
+  /** Each has the files NAME.crt and NAME.key. The first one signs the certificate of the API. */
+  readonly names: readonly string[]
+  /** Whether NAME.crt may have more than one certificate. */
+  readonly chains: boolean
+  /** The optional key that signs the tokens of service accounts, and the file for its public key. */
+  readonly service_key: string
+  readonly service_public_key: string | null
+  /** How a running cluster gets other CAs. */
+  readonly advice: string
+}
+
+/** The texts of the files that exist, by name. */
+export type Given = ReadonlyMap<string, string>
+
+export interface HostFile {
+  readonly dest: string
+  readonly content: string
+  readonly mode: string
+}
+
+const rootFiles = ['root-ca.crt', 'root-ca.pem']
+const intermediateFiles = ['intermediate-ca.crt', 'intermediate-ca.pem']
+
+/** All files that are read. The keys of the root and of the intermediate are not among them. */
+export const fileNames = ({ names, service_key }: Layout): string[] => [
+  ...rootFiles,
+  ...intermediateFiles,
+  ...names.flatMap((name) => [`${name}.crt`, `${name}.key`]),
+  service_key,
+]
+
+/** The certificates from this one up to the root; undefined if there is no such chain. */
+function chainOf(
+  certificate: X509Certificate,
+  root: X509Certificate,
+  others: readonly X509Certificate[],
+): X509Certificate[] | undefined {
+  if (isIssuedBy(certificate, root)) return [certificate, root]
+  for (const next of others.filter((other) => other.ca && isIssuedBy(certificate, other))) {
+    const rest = chainOf(
+      next,
+      root,
+      others.filter((other) => other !== next),
+    )
+    if (rest) return [certificate, ...rest]
+  }
+  return undefined
+}
+
+const titleOf = ({ subject }: X509Certificate): string => `'${subject.replaceAll('\n', ', ')}'`
+
+function checkChain(file: string, chain: readonly X509Certificate[], now: number): void {
+  for (const [below, link] of chain.entries()) {
+    const where = `${file}: ${titleOf(link)}`
+    if (!link.ca)
+      throw new CaFileError(`${where} is no CA: it needs basicConstraints CA:true, and keyUsage keyCertSign`)
+    if (Date.parse(link.validTo) < now) throw new CaFileError(`${where} expired on ${link.validTo}`)
+    if (Date.parse(link.validFrom) > now)
+      throw new CaFileError(`${where} is not valid before ${link.validFrom}`)
+    if (pathLength(link) < below)
+      throw new CaFileError(
+        `${where} has pathlen:${pathLength(link)}, but the chain has ${below} CAs below it`,
+      )
+  }
+}
+
+interface Authority {
+  readonly name: string
+  /** The certificates that the server gets. */
+  readonly certificates: readonly [X509Certificate, ...X509Certificate[]]
+  readonly key: KeyObject
+}
+
+function refuseRootKey(file: string, keys: readonly KeyObject[], root: X509Certificate): void {
+  if (keys.some((key) => root.checkPrivateKey(key)))
+    throw new CaFileError(
+      `${file} is the key of the root, which must not be on a host: let the root sign a CA with another key`,
+    )
+}
+
+/** Reads the CAs, and checks their keys and chains. @throws CaFileError */
+export function readAuthorities(given: Given, layout: Layout, now: number) {
+  const rootFile = rootFiles.find((name) => given.has(name)) ?? rootFiles[0]!
+  const required = [rootFile, ...layout.names.flatMap((name) => [`${name}.crt`, `${name}.key`])]
+  const missing = required.filter((name) => !given.has(name))
+  if (missing.length > 0) throw new CaFileError(`these files are missing: ${missing.join(', ')}`)
+
+  const certificatesOf = (file: string) => certificatesIn(file, given.get(file)!)
+  const [root] = certificatesOf(rootFile)
+  if (!isIssuedBy(root, root))
+    throw new CaFileError(`${rootFile} is no root: ${titleOf(root)} is not a self-signed CA`)
+  const intermediates = intermediateFiles.filter((file) => given.has(file)).flatMap(certificatesOf)
+
+  const authorities = layout.names.map((name): Authority => {
+    const [own, ...issuers] = certificatesOf(`${name}.crt`)
+    const [key] = keysIn(`${name}.key`, given.get(`${name}.key`)!)
+    refuseRootKey(`${name}.key`, [key], root)
+    if (!own.checkPrivateKey(key))
+      throw new CaFileError(
+        `${name}.key is not the key of ${titleOf(own)}, the first certificate in ${name}.crt`,
+      )
+    const chain = chainOf(own, root, [...issuers, ...intermediates])
+    if (!chain)
+      throw new CaFileError(
+        `${name}.crt has no chain to ${rootFile}: let that root sign it, or put the certificates between them into intermediate-ca.crt`,
+      )
+    checkChain(`${name}.crt`, chain, now)
+    return { name, certificates: layout.chains ? [own, ...issuers] : [own], key }
+  })
+  for (const { name, key } of authorities) {
+    const first = authorities.find((other) => other.certificates[0].checkPrivateKey(key))!
+    if (first.name !== name)
+      throw new CaFileError(
+        `${first.name}.key and ${name}.key are the same key, so each would accept the clients of the other: give each CA its own`,
+      )
+  }
+
+  const service = given.get(layout.service_key)
+  const serviceKeys = service === undefined ? [] : keysIn(layout.service_key, service)
+  refuseRootKey(layout.service_key, serviceKeys, root)
+  return { authorities, serviceKeys }
+}
+
+export type Authorities = ReturnType<typeof readAuthorities>
+
+/** The files for the server. They are written from the parsed data, so nothing else in the given files reaches a host. */
+export function hostFiles({ authorities, serviceKeys }: Authorities, layout: Layout): HostFile[] {
+  const file = (name: string | null, parts: readonly unknown[], mode: string): HostFile[] =>
+    name === null || parts.length === 0
+      ? []
+      : [{ dest: `${layout.dir}/${name}`, content: parts.join(''), mode }]
+  const publicKeys = serviceKeys.map((key) => createPublicKey(key).export({ type: 'spki', format: 'pem' }))
+  return [
+    // The certificate comes first: after an interruption, it tells whose key is there.
+    ...authorities.flatMap(({ name, certificates, key }) => [
+      ...file(`${name}.crt`, certificates, '0644'),
+      ...file(`${name}.key`, [keyText(key)], '0600'),
+    ]),
+    ...file(layout.service_key, serviceKeys.map(keyText), '0600'),
+    ...file(layout.service_public_key, publicKeys, '0600'),
+  ]
+}
+
+/** Every certificate in the file of a CA for clients is a trust anchor. */
+export function trustWarnings({ authorities }: Authorities): string[] {
+  const wide = authorities.slice(1).filter(({ certificates }) => certificates.length > 1)
+  if (wide.length === 0) return []
+  return [
+    `the issuers in ${wide.map(({ name }) => `${name}.crt`).join(', ')} are trusted, too: the API and etcd then accept every client ` +
+      'certificate below them, and etcd those of users. Keep only the first certificate in these files',
+  ]
+}
+
+/** The CAs of a server that differ from the given ones. `present` has each after a line `== NAME`. */
+export function otherAuthorities({ authorities }: Authorities, present: string): string[] {
+  return present
+    .split(/^== /m)
+    .slice(1)
+    .flatMap((text) => {
+      const name = text.slice(0, text.indexOf('\n'))
+      const [found] = certificatesIn(`${name}.crt of the server`, text)
+      const wanted = authorities.find((authority) => authority.name === name)!
+      return wanted.certificates[0].raw.equals(found.raw) ? [] : `${name}.crt`
+    })
+}

@@ -1,0 +1,17 @@
+# On the server that creates the cluster, before its first start. The others get the CAs from the cluster.
+- import_tasks: compare.yaml
+
+- name: Read the CAs and their keys
+  kube_ca_files: { source: <%= kube_ca_request %>, with_keys: true }
+  no_log: true
+  register: kube_ca_read
+
+- name: Create the directories of the CAs
+  file: { path: <%= item %>, state: directory, mode: '0700' }
+  loop: <%= unique(kube_ca_read.files.map(file => dirname(file.dest))) %>
+
+- name: Write the CAs and their keys
+  copy: { content: <%= item.content %>, dest: <%= item.dest %>, mode: <%= item.mode %>, force: false }
+  loop: <%= kube_ca_read.files %>
+  loop_control: { label: <%= item.dest %> }
+  no_log: true

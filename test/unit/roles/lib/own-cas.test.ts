@@ -1,0 +1,149 @@
+import { execFileSync } from 'node:child_process'
+import { createPrivateKey, createPublicKey, generateKeyPairSync } from 'node:crypto'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { afterAll, expect, it } from 'vitest'
+import type { HostFile, Layout } from '../../../../roles/kube_ca/lib/authorities.js'
+import { kubeCaFilesModule } from '../../../../roles/kube_ca/library/kube_ca_files.js'
+import { issue, type Pair } from '../../../lab/k3s/src/pki/issue.js'
+
+const top = mkdtempSync(join(tmpdir(), 'tsplay-cas-'))
+afterAll(() => rmSync(top, { recursive: true }))
+
+const ca = (commonName: string, by?: Pair, more = {}): Pair =>
+  issue({ commonName, days: 30, isCa: true, ...(by && { ca: by }), ...more })
+const root = ca('root')
+const middle = ca('middle', root)
+const [api, etcd] = [ca('api', middle), ca('etcd', root)]
+
+type Files = Record<string, string | Buffer | undefined>
+const pair = (name: string, { cert, key }: Pair): Files => ({ [`${name}.crt`]: cert, [`${name}.key`]: key })
+const good: Files = {
+  ...pair('root-ca', root),
+  'intermediate-ca.pem': middle.cert,
+  ...pair('ca', api),
+  ...pair('etcd/ca', etcd),
+}
+const layout: Layout = {
+  dir: '/pki',
+  names: ['ca', 'etcd/ca'],
+  chains: true,
+  service_key: 'sa.key',
+  service_public_key: 'sa.pub',
+  advice: 'Advice',
+}
+
+async function read(changed: Files, { chains = true, present = '', folder = '' } = {}) {
+  const base = mkdtempSync(join(top, 'case-'))
+  for (const [name, content] of Object.entries({ ...good, ...changed })) {
+    const path = join(base, 'pki', folder, name)
+    mkdirSync(dirname(path), { recursive: true })
+    if (content !== undefined) writeFileSync(path, content)
+  }
+  const args = kubeCaFilesModule.args.parse({
+    source: { dir: 'pki', base, layout: { ...layout, chains } },
+    present,
+    with_keys: true,
+  })
+  const { fields } = await kubeCaFilesModule.run(args, { host: 's1', files: { readFile } } as never)
+  const { files, warnings } = fields as { files: HostFile[]; warnings: string[] }
+  return { warnings, files: Object.fromEntries(files.map(({ dest, content }) => [dest, content])) }
+}
+
+it('gives a server the CAs and their keys, and nothing else that is in the files', async () => {
+  const { files, warnings } = await read({
+    'ca.crt': `text\n${api.cert}${root.key}${middle.cert}`,
+    'ca.key': api.key + root.key,
+  })
+  expect(Object.keys(files)).toEqual(['/pki/ca.crt', '/pki/ca.key', '/pki/etcd/ca.crt', '/pki/etcd/ca.key'])
+  expect(files['/pki/ca.crt']).toBe(api.cert + middle.cert)
+  expect(files['/pki/ca.key']).toBe(createPrivateKey(api.key).export({ type: 'sec1', format: 'pem' }))
+  expect(warnings).toEqual([])
+})
+
+it('reads the subdirectory tls, CRLF, a BOM and UTF-16', async () => {
+  const files = {
+    'ca.crt': `\ufeff${api.cert.replaceAll('\n', '\r\n')}`,
+    'ca.key': Buffer.from(`\ufeff${api.key}`, 'utf16le'),
+  }
+  expect(await read(files, { folder: 'tls' })).toEqual(await read({}))
+})
+
+it('warns of a chain in a CA for clients, and drops chains where they are not allowed', async () => {
+  const files = { 'etcd/ca.crt': etcd.cert + root.cert }
+  expect((await read(files)).warnings).toEqual([
+    expect.stringContaining('the issuers in etcd/ca.crt are trusted'),
+  ])
+  expect(await read(files, { chains: false })).toEqual(await read({}))
+})
+
+it('derives the public key for service accounts', async () => {
+  const { key } = ca('tokens')
+  expect((await read({ 'sa.key': key })).files['/pki/sa.pub']).toBe(
+    createPublicKey(key).export({ type: 'spki', format: 'pem' }),
+  )
+})
+
+const pkcs8 = { type: 'pkcs8', format: 'pem' } as const
+const leaf = ca('leaf', root, { isCa: false })
+
+it.each<[string, Files, RegExp]>([
+  [
+    'missing files',
+    { 'root-ca.crt': undefined, 'etcd/ca.key': undefined },
+    /missing: root-ca.crt, etcd\/ca.key$/,
+  ],
+  ['the key of another CA', { 'ca.key': etcd.key }, /ca.key is not the key of 'CN=api'/],
+  ['a missing intermediate', { 'intermediate-ca.pem': undefined }, /ca.crt has no chain to root-ca.crt/],
+  ['another root with the same name', { 'root-ca.crt': ca('root').cert }, /ca.crt has no chain/],
+  ['a self-signed CA', pair('ca', ca('own')), /ca.crt has no chain/],
+  ['an intermediate as the root', { 'root-ca.crt': middle.cert }, /root-ca.crt is no root/],
+  ['the root as a CA', pair('ca', root), /ca.key is the key of the root/],
+  ['the key of the root for service accounts', { 'sa.key': root.key }, /sa.key is the key of the root/],
+  ['one key for two CAs', pair('etcd/ca', api), /ca.key and etcd\/ca.key are the same key/],
+  ['a certificate that is no CA', pair('ca', leaf), /'CN=leaf' is no CA/],
+  [
+    'an expired intermediate',
+    { 'intermediate-ca.pem': ca('middle', root, { key: middle.key, days: 0 }).cert },
+    /'CN=middle' expired on/,
+  ],
+  ['a file that is not PEM', { 'ca.crt': 'text' }, /ca.crt has no certificate in PEM/],
+  [
+    'a damaged certificate',
+    { 'ca.crt': api.cert.replace(/\n.*\n/, '\n') },
+    /ca.crt has a damaged certificate/,
+  ],
+  [
+    'a passphrase',
+    { 'ca.key': createPrivateKey(api.key).export({ ...pkcs8, cipher: 'aes-128-cbc', passphrase: 'word' }) },
+    /ca.key has a passphrase/,
+  ],
+  [
+    'Ed25519',
+    { 'ca.key': generateKeyPairSync('ed25519').privateKey.export(pkcs8) },
+    /ca.key must be an RSA key/,
+  ],
+])('refuses %s', async (_, files, message) => {
+  await expect(read(files)).rejects.toThrow(message)
+})
+
+it('refuses a chain that is longer than the root allows', async () => {
+  writeFileSync(join(top, 'root.key'), root.key)
+  const limited = (length: number) => {
+    const words = `req -x509 -key root.key -subj /CN=root -config /dev/null -addext basicConstraints=critical,CA:true,pathlen:${length}`
+    return read({ 'root-ca.crt': execFileSync('openssl', words.split(' '), { cwd: top }) })
+  }
+  await expect(limited(1)).rejects.toThrow(
+    /ca.crt: 'CN=root' has pathlen:1, but the chain has 2 CAs below it/,
+  )
+  await limited(2)
+})
+
+it('accepts a server with the same CAs, and names those that differ', async () => {
+  await read({}, { present: `== ca\n${api.cert}${root.cert}` })
+  await expect(read({}, { present: `== ca\n${api.cert}== etcd/ca\n${root.cert}` })).rejects.toThrow(
+    /s1 already has other CAs in \/pki \(etcd\/ca.crt\).*Advice$/,
+  )
+})
