@@ -9,4 +9,7 @@
     - include_role: { name: kubeadm_cluster, tasks_from: require-answer }
 
     - include_role: { name: k3s_kubeconfig }
-      when: inventory_hostname === kubeadm_api_host
+      when: inventory_hostname === kubeadm_api_host && vars.k3s_person === undefined
+
+    - include_role: { name: k3s_person }
+      when: inventory_hostname === kubeadm_api_host && vars.k3s_person !== undefined

@@ -19,6 +19,12 @@ export interface ClusterAccess {
   readonly server: string
   /** The kubeconfig that k3s writes on a server. */
   readonly admin: Kubeconfig
+  /** A person, whose user and context are added instead of the administrator's. */
+  readonly person?: {
+    readonly name: string
+    readonly namespace: string | null
+    readonly credentials: object
+  } | null
   /** Make it the current context. In an empty kubeconfig it becomes that anyway. */
   readonly use: boolean
 }
@@ -31,9 +37,16 @@ function withEntry(list: readonly NamedEntry[] | null | undefined, entry: NamedE
 }
 
 /** Adds the cluster to a kubeconfig. Everything else in it stays. */
-export function addCluster(present: Kubeconfig, { name, server, admin, use }: ClusterAccess): Kubeconfig {
+export function addCluster(present: Kubeconfig, access: ClusterAccess): Kubeconfig {
+  const { server, admin, person, use } = access
+  const name = person?.name ?? access.name
   const cluster = { ...(admin.clusters?.[0]?.cluster as object | undefined), server }
-  const context = present.contexts?.find((entry) => entry.name === name)?.context as object | undefined
+  // The namespace of a context is the user's choice.
+  const context = {
+    ...(present.contexts?.find((entry) => entry.name === name)?.context as object | undefined),
+    ...{ cluster: access.name, user: name },
+    ...(person?.namespace && { namespace: person.namespace }),
+  }
   return {
     apiVersion: 'v1',
     kind: 'Config',
@@ -41,9 +54,8 @@ export function addCluster(present: Kubeconfig, { name, server, admin, use }: Cl
     'current-context': name,
     ...present,
     ...(use && { 'current-context': name }),
-    clusters: withEntry(present.clusters, { name, cluster }),
-    users: withEntry(present.users, { name, user: admin.users?.[0]?.user }),
-    // The namespace of a context is the user's choice.
-    contexts: withEntry(present.contexts, { name, context: { ...context, cluster: name, user: name } }),
+    clusters: withEntry(present.clusters, { name: access.name, cluster }),
+    users: withEntry(present.users, { name, user: person ? person.credentials : admin.users?.[0]?.user }),
+    contexts: withEntry(present.contexts, { name, context }),
   }
 }

@@ -23,6 +23,15 @@ export const k3sKubeconfigModule = defineControl({
     name: text.describe('Name of the new cluster, user and context.'),
     server: text.describe('URL of the API server.'),
     admin: kubeconfig.describe('The kubeconfig of a server (/etc/rancher/k3s/k3s.yaml).'),
+    person: z
+      .strictObject({
+        name: text.describe('Name of the user and of the context.'),
+        namespace: text.nullable().describe('Namespace of the context.'),
+        credentials: z.looseObject({}).describe('The entry of the user.'),
+      })
+      .nullable()
+      .default(null)
+      .describe('A person to add instead of the administrator.'),
     present: kubeconfig.default({}).describe('The existing kubeconfig.'),
     use: bool.default(false).describe('Make it the current context.'),
   }),

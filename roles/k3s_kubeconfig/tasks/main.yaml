@@ -17,6 +17,7 @@
         name: <%= cluster_context %>
         server: <%= k3s_url %>
         admin: <%= fromYaml(k3s_admin_file.text) %>
+        person: <%= vars.k3s_kubeconfig_person ?? null %>
         present: <%= k3s_kubeconfig_old %>
         use: <%= use_context %>
       register: k3s_kubeconfig_new

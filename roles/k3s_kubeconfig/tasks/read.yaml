@@ -5,10 +5,10 @@
   no_log: true
   block:
     - name: Check whether there is a kubeconfig
-      stat: { path: <%= kubeconfig %>, follow: true }
+      stat: { path: <%= k3s_kubeconfig_path %>, follow: true }
       register: k3s_kubeconfig_stat
 
     - name: Read the present kubeconfig
-      slurp: { src: <%= kubeconfig %> }
+      slurp: { src: <%= k3s_kubeconfig_path %> }
       when: k3s_kubeconfig_stat.stat?.exists === true
       register: k3s_kubeconfig_now

@@ -5,17 +5,17 @@
   no_log: true
   block:
     - name: Create the directory of the kubeconfig
-      file: { path: <%= dirname(kubeconfig) %>, state: directory }
+      file: { path: <%= dirname(k3s_kubeconfig_path) %>, state: directory }
 
     - name: Write the kubeconfig
       copy:
         content: "<%= toYaml(k3s_kubeconfig_new.kubeconfig) + '\\n' %>"
-        dest: <%= kubeconfig %>
+        dest: <%= k3s_kubeconfig_path %>
         mode: '0600'
         follow: true
         backup: true
       when: toYaml(k3s_kubeconfig_new.kubeconfig) !== toYaml(k3s_kubeconfig_old)
 
     - name: Restrict the kubeconfig to its owner
-      file: { path: <%= kubeconfig %>, mode: '0600' }
+      file: { path: <%= k3s_kubeconfig_path %>, mode: '0600' }
       when: k3s_kubeconfig_stat.stat?.exists === true

@@ -1,0 +1,85 @@
+import { createHash } from 'node:crypto'
+
+/** What kubeconfig.yaml is to do for a person. */
+export interface UserRequest {
+  readonly user: string
+  readonly groups: readonly string[]
+  readonly seconds: number
+  readonly role: string | null
+  readonly namespace: string | null
+  readonly revoke: boolean
+  /** Names the objects of this user. A user name may have characters that their names cannot. */
+  readonly id: string
+}
+
+/** The options of the playbook; null if one is not given. */
+export interface UserOptions {
+  readonly user: string | null
+  readonly user_groups: readonly string[] | null
+  readonly lifetime: string | null
+  readonly role: string | null
+  readonly namespace: string | null
+  readonly revoke: boolean | null
+}
+
+const units = { m: 60, h: 3600, d: 86_400 }
+/** The limits of expirationSeconds in the certificates API. */
+const [shortest, longest] = [600, 2 ** 31 - 1]
+
+function secondsOf(lifetime: string): number {
+  const [, count, unit] = /^(\d+)([mhd])$/.exec(lifetime) ?? []
+  return Number(count) * units[unit as keyof typeof units]
+}
+
+function nameProblem(kind: string, name: string): string | false {
+  if (!/^[\p{L}\p{N}][\p{L}\p{N}_.:@+-]{0,63}$/u.test(name))
+    return `'${name}' is not valid for a ${kind}: use up to 64 letters, digits and _ . : @ + -`
+  return (
+    /^(system|kubeadm|k3s):/.test(name) &&
+    `the ${kind} ${name} belongs to the cluster, so its access could not be withdrawn: use role=cluster-admin for an administrator`
+  )
+}
+
+/** Why the options cannot be used. */
+export function optionProblems(options: UserOptions): string[] {
+  const { user, lifetime, role, namespace } = options
+  const given = (...names: (keyof UserOptions)[]) => names.filter((name) => options[name] !== null)
+  if (user === null)
+    return given('user_groups', 'lifetime', 'role', 'namespace', 'revoke').map(
+      (name) => `${name} needs -e user=NAME`,
+    )
+  const seconds = secondsOf(lifetime ?? '1d')
+  return [
+    nameProblem('user', user),
+    ...(options.user_groups ?? []).map((group) => nameProblem('group', group)),
+    !(seconds >= shortest && seconds <= longest) &&
+      `lifetime ${lifetime} is not valid: use 10m or more, such as 8h or 90d`,
+    role !== null &&
+      !/^\w[^\s/%]*$/.test(role) &&
+      `role '${role}' is not the name of a ClusterRole, such as view, edit or admin`,
+    namespace !== null &&
+      !/^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(namespace) &&
+      `'${namespace}' is not the name of a namespace`,
+    ...(options.revoke ? given('user_groups', 'lifetime', 'role') : []).map(
+      (name) => `revoke=true cannot be used with ${name}`,
+    ),
+  ].filter((problem) => problem !== false)
+}
+
+/** Null without a user: the kubeconfig is then that of the administrator. */
+export function userRequest({
+  user,
+  user_groups: groups,
+  lifetime,
+  role,
+  namespace,
+  revoke,
+}: UserOptions): UserRequest | null {
+  if (user === null) return null
+  return {
+    ...{ user, role, namespace, revoke: revoke ?? false },
+    groups: [...new Set(groups)].sort(),
+    seconds: secondsOf(lifetime ?? '30d'),
+    id: `tsplay-user-${createHash('sha256').update(user).digest('hex').slice(0, 16)}`,
+  }
+}

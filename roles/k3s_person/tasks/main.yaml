@@ -1,0 +1,46 @@
+# On a server whose API answers, after options.yaml.
+- name: Read the bindings, the role and the namespace
+  command: { argv: "<%= [...k3s_person_kubectl, ...item] %>", expand_argument_vars: false }
+  loop: <%= k3sPersonQueries(k3s_person) %>
+  loop_control: { label: "<%= item.slice(1, 3).join(' ') %>" }
+  check_mode: false
+  changed_when: false
+  register: k3s_person_answers
+
+- name: Plan the access
+  set_fact: { k3s_person_plan: "<%= k3sPersonPlan(k3s_person, k3s_person_objects) %>" }
+
+- name: Check that the role and the namespace exist
+  assert:
+    that: k3s_person_plan.problems.length === 0
+    fail_msg: <%= k3s_person_plan.problems.join('; ') %>. Nothing was changed
+    quiet: true
+
+- include_tasks: certificate.yaml
+  when: "!k3s_person.revoke"
+
+- name: Delete bindings of the user
+  k8s_manifest: { definition: <%= k3s_person_plan.deleted %>, state: absent, kubectl: <%= kube_kubectl %> }
+  when: k3s_person_plan.deleted.length > 0
+
+- name: Bind the role
+  k8s_manifest: { definition: <%= k3s_person_plan.applied %>, kubectl: <%= kube_kubectl %> }
+  # The API refuses another role for a binding that check mode has not deleted.
+  when: k3s_person_plan.applied.length > 0 && !(ansible_check_mode && k3s_person_plan.deleted.length > 0)
+
+- name: Show the access
+  debug: { msg: "<%= [`kubeconfig: ${k3s_person_file}`, ...k3sPersonReport(k3s_person, k3s_person_plan.access, k3s_person_certificate)] %>" }
+  when: "!k3s_person.revoke"
+
+- name: Check that no access remains
+  assert:
+    that: k3s_person_plan.access.length === 0
+    fail_msg: >-
+      <%= k3s_person.user %> keeps access<%= k3s_person_scope %>: <%= k3s_person_plan.access.join(', ') %>. <%= k3s_person_validity %>.
+      Remove the user or the group from these bindings, and give the other members of the group a new one
+    quiet: true
+  when: k3s_person.revoke
+
+- name: Show that the access is withdrawn
+  debug: { msg: "no binding gives <%= k3s_person.user %> access<%= k3s_person_scope %>. <%= k3s_person_validity %>" }
+  when: k3s_person.revoke

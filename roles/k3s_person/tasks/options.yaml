@@ -1,0 +1,16 @@
+# Before any host is contacted.
+- name: Check the options
+  k3s_person_request:
+    user: <%= vars.user ?? null %>
+    user_groups: <%= vars.user_groups ?? null %>
+    lifetime: <%= vars.lifetime ?? null %>
+    role: <%= vars.role ?? null %>
+    namespace: <%= vars.namespace ?? null %>
+    revoke: <%= vars.revoke ?? null %>
+  register: k3s_person_options
+
+- name: Keep the request
+  set_fact:
+    k3s_person: <%= k3s_person_options.request %>
+    k3s_person_file: <%= vars.kubeconfig ?? `${vars.inventory_dir ?? '.'}/kubeconfigs/${k3s_person_options.request.user}@${cluster_context}.yaml` %>
+  when: k3s_person_options.request !== null

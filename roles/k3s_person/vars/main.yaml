@@ -1,0 +1,9 @@
+# k3s_person is the request, from tasks/options.yaml.
+k3s_person_kubectl: <%= [...kube_kubectl_argv, '--request-timeout=30s'] %>
+k3s_person_objects: <%= k3s_person_answers.results.flatMap(result => fromJson(result.stdout || '{"items":[]}').items) %>
+k3s_person_context: <%= k3s_person.user %>@<%= cluster_context %>
+# PEM in base64. Check mode has no new one.
+k3s_person_certificate: <%= k3s_person_key.credentials?.['client-certificate-data'] ?? k3s_person_signed.stdout ?? null %>
+k3s_person_scope: "<%= k3s_person.namespace === null ? '' : ' in ' + k3s_person.namespace %>"
+k3s_person_validity: >-
+  <%= k3s_person_plan.valid_until === null ? 'No certificate is recorded' : 'The certificate stays valid until ' + k3s_person_plan.valid_until %>

@@ -1,0 +1,103 @@
+import { spawnSync } from 'node:child_process'
+import { expect, it } from 'vitest'
+import { type ClusterObject, planAccess, recordOf } from '../../../../roles/k3s_person/lib/access.js'
+import { credentialsOf, isCurrent } from '../../../../roles/k3s_person/lib/credentials.js'
+import type { UserRequest } from '../../../../roles/k3s_person/lib/request.js'
+import { newSigningRequest } from '../../../../roles/k3s_person/lib/signing-request.js'
+import { k3sPersonRequestModule as module } from '../../../../roles/k3s_person/library/k3s_person_request.js'
+import { issue } from '../../../lab/k3s/src/pki/issue.js'
+
+const requestOf = (options: object) =>
+  (module.run(module.args.parse(options), {} as never) as { fields: { request: UserRequest } }).fields.request
+const alice = (more: object = {}) => requestOf({ user: 'alice', ...more })
+
+it('reads the options', () => {
+  expect(requestOf({})).toBeNull()
+  expect(alice({ user_groups: 'ops, dev,ops', lifetime: '8h' })).toMatchObject({
+    groups: ['dev', 'ops'],
+    seconds: 28_800,
+  })
+})
+
+it.each([
+  [{ user: null, role: 'edit' }, /role needs -e user=NAME/],
+  [{ user: '' }, /not valid for a user/],
+  [{ user: '../alice' }, /not valid for a user/],
+  [{ user: 'system:admin' }, /belongs to the cluster/],
+  [{ user_groups: 'dev,system:masters' }, /the group system:masters belongs to the cluster/],
+  [{ user_groups: 'kubeadm:cluster-admins' }, /belongs to the cluster/],
+  [{ lifetime: '9m' }, /lifetime 9m is not valid/],
+  [{ lifetime: 30 }, /lifetime 30 is not valid/],
+  [{ role: '' }, /not the name of a ClusterRole/],
+  [{ role: 'edit', namespace: '' }, /not the name of a namespace/],
+  [{ revoke: true, role: 'edit' }, /cannot be used with role/],
+])('refuses %j', (options, message) => {
+  expect(() => alice(options)).toThrow(message)
+})
+
+it('writes a request that OpenSSL verifies, also a long one', () => {
+  const groups = ['a', 'b', 'c', 'd'].map((letter) => letter.repeat(64))
+  const { request: input } = newSigningRequest('zoë', groups)
+  const { stdout, stderr } = spawnSync(
+    'openssl',
+    ['req', '-verify', '-noout', '-subject', '-nameopt', 'utf8'],
+    { input, encoding: 'utf8' },
+  )
+  expect(stdout + stderr).toContain('verify OK')
+  expect(stdout).toContain(`${groups.map((group) => `O=${group}, `).join('')}CN=zoë`)
+})
+
+it('keeps a certificate until the request, the key or the CA changes, or two thirds of its time have passed', () => {
+  const [ca, other] = [issue({ commonName: 'ca', days: 99 }), issue({ commonName: 'ca', days: 99 })]
+  const { cert, key } = issue({ commonName: 'alice', days: 30, ca })
+  const entry = credentialsOf(alice(), btoa(cert), key)
+  const inDays = (days: number) => Date.now() + days * 86_400_000
+  expect(isCurrent(entry, alice({ role: 'view' }), ca.cert, inDays(19))).toBe(true)
+  expect(isCurrent(entry, alice(), ca.cert, inDays(21))).toBe(false)
+  expect(isCurrent(entry, alice(), other.cert, inDays(0))).toBe(false)
+  expect(isCurrent(entry, alice({ user_groups: 'dev' }), ca.cert, inDays(0))).toBe(false)
+  expect(isCurrent({ ...entry, 'client-key-data': btoa(other.key) }, alice(), ca.cert, inDays(0))).toBe(false)
+  expect(isCurrent({ ...entry, 'client-certificate-data': 'damaged' }, alice(), ca.cert, inDays(0))).toBe(
+    false,
+  )
+  expect(() => credentialsOf(alice(), btoa(cert), other.key)).toThrow(/for another key/)
+})
+
+const bound = (options: object) => planAccess(alice(options), [], 0).applied[0]!
+const ofGroup = (name: string, namespace: string): ClusterObject => ({
+  kind: 'RoleBinding',
+  metadata: { name, namespace },
+  roleRef: { name: 'admin' },
+  subjects: [{ kind: 'Group', name }],
+})
+const objects = [
+  bound({ role: 'view' }),
+  bound({ role: 'edit', namespace: 'a' }),
+  bound({ role: 'edit', namespace: 'b' }),
+  bound({ user: 'bob', role: 'edit', namespace: 'a' }),
+  ofGroup('old', 'a'),
+  ofGroup('ops', 'b'),
+  recordOf(alice(), [
+    { groups: ['old'], expires: '2020-01-01T00:00:00Z' },
+    { groups: ['ops'], expires: '2040-01-01T00:00:00Z' },
+  ]),
+]
+
+it.each([
+  [
+    { role: 'edit', namespace: 'a' },
+    [],
+    ['edit in a', 'view in all namespaces', 'edit in b', 'admin in b through the group ops'],
+  ],
+  [
+    { role: 'view', namespace: 'a' },
+    ['a'],
+    ['view in a', 'view in all namespaces', 'edit in b', 'admin in b through the group ops'],
+  ],
+  [{ revoke: true, namespace: 'a' }, ['a'], ['view in all namespaces']],
+  [{ revoke: true }, [undefined, 'a', 'b'], ['admin in b through the group ops']],
+])('%j deletes the bindings in %j, and leaves %j', (options, namespaces, access) => {
+  const plan = planAccess(alice(options), objects, Date.parse('2030-01-01'))
+  expect(plan.deleted.map(({ metadata }) => metadata.namespace)).toEqual(namespaces)
+  expect(plan.access.map((line) => line.replace(/ \(.*/, ''))).toEqual(access)
+})
