@@ -1,8 +1,20 @@
 # Tests that the cluster works: pods on all nodes reach each other and services, names resolve, and node ports answer.
+# On each node, logs, exec, volumes and memory limits work, and kubelet and runtime use one cgroup driver.
 #   tsplay -i inventory.yaml verify.yaml
 # Fails with exit code 2 and names the nodes with a problem. The test pods are always deleted.
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - import_playbook: kubeadm/kubespray.yaml
+
+- name: Read the container runtimes
+  hosts: <%= kube_hosts %>
+  become: true
+  gather_facts: false
+  # The API tells whether such a node works.
+  ignore_unreachable: true
+  roles: [kube_distribution]
+  tasks:
+    - include_role: { name: kube_verify, tasks_from: runtime }
+      when: vars.k3s_verify_checks?.includes('cgroups') ?? true
 
 - name: Test the cluster
   hosts: <%= k3s_server_hosts %>
@@ -17,7 +29,7 @@
         fail_msg: "no server answers, so the network cannot be tested: run status.yaml"
       run_once: true
 
-    - name: Test the network
+    - name: Test the nodes and the network
       include_role: { name: kube_verify }
       when: inventory_hostname === k3s_answering[0]
 

@@ -1,10 +1,13 @@
 /** The checks that run on every node. */
-export const verifyChecks = ['pods', 'services', 'names', 'node-ports'] as const
+const networkChecks = ['pods', 'services', 'names', 'node-ports'] as const
+export const verifyChecks = [...networkChecks, 'logs', 'exec', 'volume', 'memory', 'cgroups'] as const
 export type VerifyCheck = (typeof verifyChecks)[number]
+export type NetworkCheck = (typeof networkChecks)[number]
+export type NodeCheck = Exclude<VerifyCheck, NetworkCheck>
 
 /** A request of a test pod: its check, target node and URL. */
 export interface Probe {
-  readonly check: VerifyCheck
+  readonly check: NetworkCheck
   /** null: any node may answer. */
   readonly node: string | null
   readonly url: string
@@ -12,7 +15,7 @@ export interface Probe {
 
 export interface VerifySetup {
   readonly namespace: string
-  /** With a shell, `wget` and `httpd`: busybox. */
+  /** With a shell, `wget`, `httpd` and `dd`: busybox. */
   readonly image: string
 }
 
@@ -20,9 +23,9 @@ const port = 8080
 /** The Service in front of all server pods. */
 export const serviceName = 'server'
 
-/** Answers with the name of its node. */
+/** Logs the name of its node, and answers with it. */
 const serve =
-  'mkdir -p /tmp/www && printf %s "$NODE" >/tmp/www/index.html && exec httpd -f -p 8080 -h /tmp/www'
+  'echo "$NODE" && mkdir -p /tmp/www && printf %s "$NODE" >/tmp/www/index.html && exec httpd -f -p 8080 -h /tmp/www'
 
 /**
  * Makes all requests at once, a failed one again, and writes the failed ones into the termination message, which the API shows
@@ -47,6 +50,13 @@ wait
 if [ -s /tmp/failed ]; then sort -n /tmp/failed | head -c 4000 >/dev/termination-log; exit 1; fi
 echo passed >/dev/termination-log`
 
+/** Copies the file of a Secret to an emptyDir. */
+const useVolumes = 'cp /secret/word /scratch/word && [ "$(cat /scratch/word)" = verify ]'
+
+/** In MiB. runc itself needs half of it to start a container. */
+export const memoryLimit = 32
+const exceedLimit = `exec dd if=/dev/zero of=/dev/null bs=${4 * memoryLimit}M count=1`
+
 /** The namespace with a server pod on each node, and the Service in front of them. */
 export function serverObjects(setup: VerifySetup, nodes: readonly string[]): readonly object[] {
   const metadata = { name: serviceName, namespace: setup.namespace, labels: { app: serviceName } }
@@ -65,7 +75,7 @@ export function serverObjects(setup: VerifySetup, nodes: readonly string[]): rea
       metadata,
       spec: { type: 'NodePort', selector: { app: serviceName }, ports: [{ port, targetPort: port }] },
     },
-    ...nodes.map((node, at) => pod(setup, `${serviceName}-${at}`, node, serve, [])),
+    ...nodes.map((node, at) => pod(setup, `${serviceName}-${at}`, node, serve)),
   ]
 }
 
@@ -76,8 +86,43 @@ export function clientObjects(
 ): readonly object[] {
   return [...probes].map(([node, own], at) => {
     const words = own.map(({ check, node: target, url }) => `${check === 'pods' ? target : '-'},${url}`)
-    return pod(setup, `client-${at}`, node, probe, [{ name: 'PROBES', value: words.join(' ') }])
+    return pod(setup, `client-${at}`, node, probe, { env: [{ name: 'PROBES', value: words.join(' ') }] })
   })
+}
+
+/** The pods of the checks `volume` and `memory` on these nodes. */
+export function nodeObjects(
+  setup: VerifySetup,
+  checks: readonly VerifyCheck[],
+  nodes: readonly string[],
+): readonly object[] {
+  const secret = {
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: { name: 'volume', namespace: setup.namespace },
+    stringData: { word: 'verify' },
+  }
+  const volumes = [
+    { name: 'secret', secret: { secretName: 'volume' } },
+    { name: 'scratch', emptyDir: {} },
+  ]
+  // Without a request of its own, a full node would refuse the pod.
+  const resources = { limits: { memory: `${memoryLimit}Mi` }, requests: { memory: '0' } }
+  const podsOf = (check: NodeCheck, script: string, extras: Extras) =>
+    checks.includes(check) ? nodes.map((node, at) => pod(setup, `${check}-${at}`, node, script, extras)) : []
+  const withVolumes = podsOf('volume', useVolumes, { volumes })
+  return [
+    ...(withVolumes.length > 0 ? [secret] : []),
+    ...withVolumes,
+    ...podsOf('memory', exceedLimit, { resources }),
+  ]
+}
+
+interface Extras {
+  readonly env?: readonly object[]
+  /** Each is mounted at /NAME. */
+  readonly volumes?: readonly { readonly name: string }[]
+  readonly resources?: object
 }
 
 /** Placed without the scheduler, so that cordoned and tainted nodes are tested, too. It meets the strictest pod security. */
@@ -86,7 +131,7 @@ function pod(
   name: string,
   node: string,
   script: string,
-  env: readonly object[],
+  { env = [], volumes = [], resources = {} }: Extras = {},
 ): object {
   return {
     apiVersion: 'v1',
@@ -105,6 +150,7 @@ function pod(
         runAsGroup: 65534,
         seccompProfile: { type: 'RuntimeDefault' },
       },
+      volumes,
       containers: [
         {
           name: 'verify',
@@ -112,6 +158,9 @@ function pod(
           imagePullPolicy: 'IfNotPresent',
           command: ['sh', '-c', script],
           env: [{ name: 'NODE', value: node }, ...env],
+          volumeMounts: volumes.map((volume) => ({ name: volume.name, mountPath: `/${volume.name}` })),
+          resources,
+          terminationMessagePolicy: 'FallbackToLogsOnError',
           securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
         },
       ],

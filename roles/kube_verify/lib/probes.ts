@@ -1,4 +1,4 @@
-import type { Probe, VerifyCheck } from './objects.js'
+import type { NetworkCheck, Probe } from './objects.js'
 import { serviceName } from './objects.js'
 
 /** The parts of Kubernetes' objects that a check reads. */
@@ -14,6 +14,7 @@ export interface PodObject {
   readonly spec: { readonly nodeName?: string }
   readonly status: {
     readonly phase?: string
+    readonly message?: string
     readonly podIP?: string
     readonly containerStatuses?: readonly {
       readonly state?: {
@@ -45,15 +46,18 @@ export function sortNodes(nodes: readonly NodeObject[]): {
   return { ready: names(true), notReady: names(false) }
 }
 
+export const isRunning = ({ status }: PodObject): boolean =>
+  status.phase === 'Running' && status.podIP !== undefined
+
 const urlOf = (host: string, port: number): string =>
   `http://${host.includes(':') ? `[${host}]` : host}:${port}/`
 
 /** The requests of each node: to every pod, to the Service by address and by name, and to its port on every node. */
 export function planProbes(
-  checks: readonly VerifyCheck[],
+  checks: readonly NetworkCheck[],
   { nodes, pods, service, domain }: VerifyTargets,
 ): ReadonlyMap<string, readonly Probe[]> {
-  const running = pods.filter(({ status }) => status.phase === 'Running' && status.podIP !== undefined)
+  const running = pods.filter(isRunning)
   if (running.length === 0) return new Map()
   const [{ port, nodePort }] = service.spec.ports as [{ port: number; nodePort?: number }]
   const name = `${serviceName}.${service.metadata.namespace}.svc.${domain}`
@@ -61,7 +65,7 @@ export function planProbes(
     nodes
       .find(({ metadata }) => metadata.name === node)
       ?.status.addresses?.find(({ type }) => type === 'InternalIP')?.address
-  const all: Readonly<Record<VerifyCheck, readonly Probe[]>> = {
+  const all: Readonly<Record<NetworkCheck, readonly Probe[]>> = {
     pods: running.map(({ spec, status }) => ({
       check: 'pods',
       node: spec.nodeName ?? null,

@@ -7,9 +7,14 @@ const meanings: Readonly<Record<VerifyCheck, string>> = {
   services: 'connections to services',
   names: 'names of services',
   'node-ports': 'node ports',
+  logs: 'logs',
+  exec: 'exec',
+  volume: 'volumes',
+  memory: 'memory limits',
+  cgroups: 'cgroup drivers',
 }
 
-const containerState = ({ status }: PodObject) => status.containerStatuses?.[0]?.state
+export const containerState = ({ status }: PodObject) => status.containerStatuses?.[0]?.state
 
 /** Why no requests can be made to the pods of a check, by node. */
 export function startProblems(pods: readonly PodObject[]): readonly string[] {

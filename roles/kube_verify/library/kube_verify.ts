@@ -1,8 +1,16 @@
 import { defineControl, z } from 'tsplay'
 import { text } from 'tsplay/kit'
 import { portsArgument, portsText } from 'tsplay/roles/kube_cluster/lib/ports.js'
-import { clientObjects, serverObjects, verifyChecks } from '../lib/objects.js'
-import { type NodeObject, type PodObject, planProbes, type ServiceObject, sortNodes } from '../lib/probes.js'
+import { isNodeCheck, kubeletQuestions, nodeProblems, successLines } from '../lib/node-checks.js'
+import { clientObjects, type NetworkCheck, nodeObjects, serverObjects, verifyChecks } from '../lib/objects.js'
+import {
+  isRunning,
+  type NodeObject,
+  type PodObject,
+  planProbes,
+  type ServiceObject,
+  sortNodes,
+} from '../lib/probes.js'
 import { hasEnded, probeProblems, startProblems, unproven } from '../lib/report.js'
 
 const object = z.looseObject({ kind: text })
@@ -13,46 +21,61 @@ const args = z.strictObject({
       'The step: `servers` (pods that answer requests), `clients` (pods that send requests) or `result`.',
     ),
   namespace: text.describe('Namespace of the test.'),
-  image: text.describe('Container image with a shell, `wget` and `httpd`.'),
+  image: text.describe('Container image with a shell, `wget`, `httpd` and `dd`.'),
   checks: z.array(z.enum(verifyChecks)).describe('What to test.'),
   domain: text.default('cluster.local').describe('`cluster-domain`'),
   ports: portsArgument.describe(portsText),
   nodes: z.array(object).describe('All nodes, from `kubectl get nodes -o json`.'),
   objects: z.array(object).default([]).describe('The existing pods and services of the namespace.'),
+  answers: z.array(z.string()).default([]).describe('The answers to `questions`.'),
+  runtimes: z
+    .record(z.string(), z.string())
+    .default({})
+    .describe('The cgroup driver of the container runtime, by node.'),
 })
 
 export const kubeVerifyModule = defineControl({
   name: 'kube_verify',
   doc: {
-    summary: 'Plan a network test between the nodes of a cluster, and evaluate it',
+    summary: 'Plan a test of the nodes of a cluster and of their network, and evaluate it',
     description:
-      'Returns `objects`, which must be created next, and `problems`, a list of texts. The role `kube_verify` runs the test. Changes nothing.',
+      'Returns `objects`, which must be created next, `questions` for the kubelets, and `problems` and `lines`, lists of texts. The role `kube_verify` runs the test. Changes nothing.',
     examples: [
       '- kube_verify:\n    stage: servers\n    namespace: verify\n    image: busybox\n    checks: [pods]\n    ports: <%= kube_ports %>\n    nodes: <%= fromJson(nodes.stdout).items %>\n  register: plan',
     ],
   },
   args,
   readOnly: true,
-  run({ stage, checks, domain, ports, ...given }) {
+  run({ stage, checks, domain, ports, answers, runtimes, ...given }) {
     const setup = { namespace: given.namespace, image: given.image }
     const nodes = given.nodes as unknown as NodeObject[]
     const pods = given.objects.filter(({ kind }) => kind === 'Pod') as unknown as PodObject[]
     const labelled = (app: string) => pods.filter(({ metadata }) => metadata.labels?.app === app)
     const { ready, notReady } = sortNodes(nodes)
-    if (stage === 'servers') return { fields: { objects: serverObjects(setup, ready), problems: [] } }
+    if (stage === 'servers')
+      return { fields: { objects: serverObjects(setup, ready), questions: [], problems: [] } }
 
     const service = given.objects.find(({ kind }) => kind === 'Service') as unknown as ServiceObject
     const servers = labelled('server')
-    const probes = planProbes(checks, { nodes, pods: servers, service, domain })
-    if (stage === 'clients') return { fields: { objects: clientObjects(setup, probes), problems: [] } }
+    const network = checks.filter((check): check is NetworkCheck => !isNodeCheck(check))
+    const probes = planProbes(network, { nodes, pods: servers, service, domain })
+    const working = [...probes.keys()]
+    if (stage === 'clients') {
+      const objects = [...clientObjects(setup, probes), ...nodeObjects(setup, checks, working)]
+      return {
+        fields: { objects, questions: kubeletQuestions(checks, servers.filter(isRunning)), problems: [] },
+      }
+    }
 
     const clients = labelled('client')
+    const found = { answers, pods, runtimes }
     const problems = [
       ...notReady.map((node) => `${node} is not Ready`),
       ...startProblems(servers),
       ...probeProblems(clients, probes, ports.pod_ports),
+      ...nodeProblems(checks.filter(isNodeCheck), working, found),
       ...(clients.some(hasEnded) ? [] : [unproven(checks)]),
     ]
-    return { fields: { objects: [], problems } }
+    return { fields: { objects: [], questions: [], problems, lines: successLines(checks, working, found) } }
   },
 })

@@ -7,7 +7,7 @@
 - include_role: { name: kube_distribution, tasks_from: test-image }
   when: k3s_verify_image === null
 
-- name: Test the network between the nodes
+- name: Test the nodes and the network between them
   when: "!ansible_check_mode"
   block:
     - import_tasks: delete.yaml
@@ -17,6 +17,13 @@
       loop: [servers, clients, result]
       loop_control: { loop_var: kube_verify_stage }
   always:
+    # Until their namespace is gone, status.yaml would report them as failed.
+    - name: Delete the pods that exceeded their memory limit
+      command: { argv: "<%= [...kube_verify_kubectl, '-n', k3s_verify_namespace, 'delete', 'pods', '-l', 'app=memory', '--wait=false'] %>" }
+      changed_when: false
+      failed_when: false
+      when: k3s_verify_checks.includes('memory')
+
     # Kubernetes finishes the deletion by itself; the next test waits for it.
     - import_tasks: delete.yaml
       vars: { kube_verify_done: true }
@@ -28,5 +35,5 @@
   when: "!ansible_check_mode"
 
 - name: Show the result
-  debug: { msg: the network between all nodes works }
+  debug: { msg: <%= kube_verify_plan.lines %> }
   when: "!ansible_check_mode"

@@ -8,6 +8,8 @@
     ports: <%= kube_ports %>
     nodes: <%= fromJson(kube_verify_nodes.stdout).items %>
     objects: <%= kube_verify_objects %>
+    answers: <%= vars.kube_verify_asked?.stdout_lines ?? [] %>
+    runtimes: <%= kube_verify_runtimes %>
   register: kube_verify_plan
 
 - name: Create the pods
@@ -26,8 +28,17 @@
     argv: "<%= [...kube_verify_kubectl, '-n', k3s_verify_namespace, 'get', 'pods,services', '-o', 'json'] %>"
   changed_when: false
   failed_when: false
-  until: kube_pods_are_ready
+  # The last attempt does not fail: the next stage tells which pods are late, and why.
+  until: kube_pods_are_ready || kube_verify_state.attempts > kube_verify_retries
   when: kube_verify_stage !== 'result'
-  retries: <%= Math.ceil(k3s_verify_timeout / 2) %>
+  retries: <%= kube_verify_retries %>
   delay: 2
   register: kube_verify_state
+
+- name: Ask the kubelets for logs, commands and cgroup drivers
+  script:
+    cmd: ask-kubelets.sh <%= [k3s_verify_namespace, ...kube_kubectl_argv].map(word => quote(word)).join(' ') %>
+    stdin: <%= kube_verify_plan.questions.join('\n') %>
+  changed_when: false
+  when: kube_verify_plan.questions.length > 0
+  register: kube_verify_asked

@@ -135,3 +135,68 @@ it('the pods do what they say: one answers with its node, the other reports the 
     answering.close()
   }
 })
+
+describe('the checks of each node', () => {
+  const checks = ['logs', 'exec', 'volume', 'memory', 'cgroups']
+  const working = (name: string) => ({
+    answers: [`logs ${name} 0 ${name}`, `exec ${name} 0 ${name}`, `cgroups ${name} 0 systemd`],
+    pods: [
+      pod('client', name, ended('passed', 0)),
+      pod('volume', name, ended('', 0)),
+      pod('memory', name, ended('', 137)),
+    ],
+  })
+  /** Later answers and pods replace those of a working node. */
+  const result = ({
+    answers = [] as string[],
+    pods = [] as object[],
+    runtimes = { s1: 'systemd', a1: 'systemd' } as object,
+  }) => {
+    const [s1, a1] = [working('s1'), working('a1')]
+    const objects = [service, ...servers, ...s1.pods, ...a1.pods, ...pods]
+    return verify('result', objects, {
+      checks,
+      runtimes,
+      answers: [...s1.answers, ...a1.answers, ...answers],
+    })
+  }
+
+  it('pass, and name a node whose runtime was not asked', () => {
+    expect(result({})).toMatchObject({
+      problems: [],
+      lines: [`each node passes these checks: ${checks.join(', ')}`],
+    })
+    expect(result({ runtimes: { s1: 'systemd' } })).toMatchObject({
+      problems: [],
+      lines: [
+        'each node passes these checks: logs, exec, volume, memory',
+        expect.stringMatching(/drivers of a1 were not compared/),
+      ],
+    })
+  })
+
+  it.each([
+    [{ answers: ['logs a1 0 '] }, /^kubectl logs fails for pods on a1 \(the log is empty\)/],
+    [{ answers: ['exec a1 1 error: no route'] }, /^kubectl exec fails for pods on a1 \(error: no route\)/],
+    [
+      { pods: [pod('volume', 'a1', ended('cp: read-only', 1))] },
+      /^pods on a1 cannot use volumes \(cp: read-only\)/,
+    ],
+    [{ pods: [pod('memory', 'a1', ended('', 0))] }, /^a1 does not enforce memory limits/],
+    [
+      { pods: [pod('memory', 'a1', ended('dd: not found', 127))] },
+      /^the test of memory limits did not run on a1 \(dd: not found\)/,
+    ],
+    [
+      { answers: ['cgroups a1 0 cgroupfs'] },
+      /^the kubelet on a1 uses the cgroup driver cgroupfs, but the runtime uses systemd/,
+    ],
+    [
+      { answers: ['cgroups a1 1 timeout'] },
+      /^the kubelet on a1 does not report its cgroup driver \(timeout\)/,
+    ],
+    [{ runtimes: { s1: 'systemd', a1: '' } }, /^the container runtime on a1 does not report/],
+  ])('report %j', (broken, message) => {
+    expect(result(broken).problems).toEqual([expect.stringMatching(message)])
+  })
+})

@@ -1,0 +1,29 @@
+#!/bin/sh
+# Asks the kubelet of each node through the API. Prints a line for each answer: CHECK NODE EXIT_CODE TEXT
+# ask-kubelets.sh NAMESPACE KUBECTL...   Standard input has a line for each question: CHECK NODE POD
+namespace=$1
+shift
+
+ask() { # KUBECTL...
+  case $check in
+    logs) set -- "$@" logs --namespace "$namespace" "$pod" ;;
+    exec) set -- "$@" exec --namespace "$namespace" "$pod" -- cat /tmp/www/index.html ;;
+    cgroups) set -- "$@" get --raw "/api/v1/nodes/$node/proxy/configz" ;;
+  esac
+  for pause in 2 0; do
+    answer=$(timeout 30 "$@" 2>&1 </dev/null)
+    code=$?
+    if [ "$code" -eq 0 ] && [ -n "$answer" ]; then break; fi
+    sleep "$pause"
+  done
+  if [ "$check $code" = 'cgroups 0' ]; then answer=$(printf '%s\n' "$answer" | sed -n 's/.*"cgroupDriver":"\([a-z]*\)".*/\1/p'); fi
+  printf '%s %s %s %.300s\n' "$check" "$node" "$code" "$(printf '%s\n' "$answer" | tail -n 1)"
+}
+
+running=0
+while read -r check node pod || [ -n "$check" ]; do
+  ask "$@" &
+  running=$((running + 1))
+  [ $((running % 10)) -ne 0 ] || wait
+done
+wait

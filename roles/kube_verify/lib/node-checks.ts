@@ -1,0 +1,107 @@
+import { memoryLimit, type NodeCheck, type VerifyCheck } from './objects.js'
+import type { PodObject } from './probes.js'
+import { containerState } from './report.js'
+
+/** A line for each question of ask-kubelets.sh to the nodes of these server pods. */
+export const kubeletQuestions = (checks: readonly VerifyCheck[], servers: readonly PodObject[]): string[] =>
+  servers.flatMap(({ metadata, spec }) =>
+    checks
+      .filter((check) => ['logs', 'exec', 'cgroups'].includes(check))
+      .map((check) => `${check} ${spec.nodeName} ${metadata.name}`),
+  )
+
+/** What the run has found out about the nodes. */
+export interface NodeFindings {
+  /** The output of ask-kubelets.sh. */
+  readonly answers: readonly string[]
+  readonly pods: readonly PodObject[]
+  /** The cgroup driver of the runtime of each node that the run has reached; empty if it did not answer. */
+  readonly runtimes: Readonly<Record<string, string>>
+}
+
+interface Evidence {
+  readonly node: string
+  readonly answer: { readonly ok: boolean; readonly text: string }
+  readonly pod: PodObject | undefined
+  readonly runtime: string | undefined
+}
+
+/** How the pod of a check has ended, or why it has not. */
+function outcome(pod: PodObject | undefined): string {
+  const { terminated, waiting } = (pod && containerState(pod)) ?? {}
+  if (terminated) return terminated.message?.trim() || `exit code ${terminated.exitCode}`
+  return waiting?.message ?? waiting?.reason ?? pod?.status.message ?? 'it has not finished in time'
+}
+
+const exitCode = (pod: PodObject | undefined) => pod && containerState(pod)?.terminated?.exitCode
+const killed = 128 + 9
+
+/** The problem of a node in each check, or false. The server pod logs and serves the name of its node. */
+const judges: Readonly<Record<NodeCheck, (evidence: Evidence) => string | false>> = {
+  logs: ({ node, answer }) =>
+    answer.text !== node &&
+    `kubectl logs fails for pods on ${node} (${answer.text || 'the log is empty'}): check /var/log/pods there, and the connection from the API to its kubelet`,
+  exec: ({ node, answer }) =>
+    answer.text !== node &&
+    `kubectl exec fails for pods on ${node} (${answer.text || 'no answer'}): check its container runtime, and the connection from the API to its kubelet`,
+  volume: ({ node, pod }) =>
+    exitCode(pod) !== 0 && `pods on ${node} cannot use volumes (${outcome(pod)}): see the log of its kubelet`,
+  memory({ node, pod }) {
+    if (exitCode(pod) === killed) return false
+    return exitCode(pod) === 0
+      ? `${node} does not enforce memory limits: a container used four times its limit of ${memoryLimit} MiB. Check the memory cgroup, and swap`
+      : `the test of memory limits did not run on ${node} (${outcome(pod)})`
+  },
+  cgroups({ node, answer, runtime }) {
+    if (runtime === undefined) return false
+    if (runtime === '')
+      return `the container runtime on ${node} does not report its cgroup driver: check that it runs`
+    if (!answer.ok)
+      return `the kubelet on ${node} does not report its cgroup driver (${answer.text || 'no answer'})`
+    return (
+      answer.text !== runtime &&
+      `the kubelet on ${node} uses the cgroup driver ${answer.text}, but the runtime uses ${runtime}: run cluster.yaml`
+    )
+  },
+}
+
+export const isNodeCheck = (check: VerifyCheck): check is NodeCheck => Object.hasOwn(judges, check)
+
+/** The problems of these nodes, whose server pods run. */
+export function nodeProblems(
+  checks: readonly NodeCheck[],
+  nodes: readonly string[],
+  found: NodeFindings,
+): string[] {
+  const answers = new Map(
+    found.answers.map((line) => {
+      const [check, node, code, ...words] = line.split(' ')
+      const text = words.join(' ').trim()
+      return [`${check} ${node}`, { ok: code === '0' && text !== '', text }]
+    }),
+  )
+  const pods = new Map(found.pods.map((pod) => [`${pod.metadata.labels?.app} ${pod.spec.nodeName}`, pod]))
+  return nodes.flatMap((node) =>
+    checks.flatMap((check) => {
+      const key = `${check} ${node}`
+      const answer = answers.get(key) ?? { ok: false, text: '' }
+      return judges[check]({ node, answer, pod: pods.get(key), runtime: found.runtimes[node] }) || []
+    }),
+  )
+}
+
+/** The lines for a test without problems. */
+export function successLines(
+  checks: readonly VerifyCheck[],
+  nodes: readonly string[],
+  { runtimes }: NodeFindings,
+): string[] {
+  const unread = checks.includes('cgroups') ? nodes.filter((node) => runtimes[node] === undefined) : []
+  const passed = checks.filter((check) => isNodeCheck(check) && (check !== 'cgroups' || unread.length === 0))
+  return [
+    !checks.every(isNodeCheck) && 'the network between all nodes works',
+    passed.length > 0 && `each node passes these checks: ${passed.join(', ')}`,
+    unread.length > 0 &&
+      `warning: the cgroup drivers of ${unread.join(', ')} were not compared, because this run has not reached them over SSH`,
+  ].filter((line) => line !== false)
+}

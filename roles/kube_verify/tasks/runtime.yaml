@@ -1,0 +1,15 @@
+# On each node. The API does not tell the cgroup driver of a runtime.
+- name: Read the name of the host
+  setup: { gather_subset: [min] }
+  register: kube_verify_host
+
+- name: Read the cgroup driver of the runtime
+  when: "!kube_verify_host.unreachable && !kube_verify_host.failed"
+  block:
+    - include_role: { name: cgroup_driver, tasks_from: ask }
+
+    - name: Keep the cgroup driver for the test
+      set_fact:
+        kube_verify_runtime: { node: <%= kube_node_name %>, driver: "<%= kubeRuntimeDriver({ container_runtime, cgroup_said: kube_verify_said }) %>" }
+      vars:
+        kube_verify_said: "<%= cgroup_answer.rc === 0 ? cgroup_answer.stdout : '' %>"
