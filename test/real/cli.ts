@@ -64,7 +64,7 @@ async function prepare(name: TopologyName): Promise<void> {
 /** Prints a row for each step. Steps build on each other, so the first failure ends the topology. */
 async function test(name: TopologyName): Promise<void> {
   const steps = chosen ?? topologies[name].steps
-  if (steps[0] === 'create') await prepare(name)
+  if (steps.includes('create')) await prepare(name)
   const cluster = open(name)
   const stop = await cluster.serve()
   for (const step of steps) {

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { checkRelease } from './canaries.js'
 import type { Cluster } from './cluster.js'
+import { chain, makeAuthorities } from './shared/authorities.js'
 import { databaseHost } from './topologies.js'
 
 const server = '/var/lib/rancher/k3s/server'
@@ -109,4 +110,18 @@ export async function move(cluster: Cluster): Promise<void> {
 export async function survivor(cluster: Cluster): Promise<void> {
   await cluster.onAll('systemctl stop k3s', ['server-1', 'server-3'])
   await cluster.play('restore', 'from=server-2', `confirm=${contextOf(cluster)}`)
+}
+
+/** After `authorities` and `backup`: another CA of the same root replaces that of the API, and a restore brings the former one back. */
+export async function newAuthority(cluster: Cluster): Promise<void> {
+  const next = await makeAuthorities(cluster, 'next')
+  for (const name of ['client-ca', 'request-header-ca', 'etcd/server-ca', 'etcd/peer-ca'])
+    for (const file of [`${name}.crt`, `${name}.key`])
+      copyFileSync(join(cluster.dir, 'pki', file), join(next, file))
+  await cluster.play('certificates', `ca_dir=${next}`)
+  cluster.set({ cluster_ca_dir: 'next/pki' })
+  await chain(cluster)
+  cluster.set({ cluster_ca_dir: 'pki' })
+  await restore(cluster)
+  await chain(cluster)
 }

@@ -3,11 +3,13 @@ import type { Cluster } from './cluster.js'
 import * as daily from './daily.js'
 import * as operations from './operations.js'
 import * as recovery from './recovery.js'
+import { sharedSteps } from './shared/steps.js'
 
 const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   ...daily,
   ...operations,
   ...recovery,
+  ...sharedSteps,
 }
 
 export const stepNames = Object.keys(steps)
@@ -15,5 +17,5 @@ export const stepNames = Object.keys(steps)
 /** Runs a step, and checks that the canaries have survived it. */
 export async function runStep(cluster: Cluster, name: string): Promise<void> {
   await steps[name]!(cluster)
-  if (!['reset', 'plugin'].includes(name)) await checkCanaries(cluster)
+  if (!['authorities', 'reset', 'plugin'].includes(name)) await checkCanaries(cluster)
 }

@@ -34,6 +34,9 @@ export const topologies = {
     steps: [
       'create',
       'verify',
+      'person',
+      'groups',
+      'faults',
       'stopped',
       'scale',
       'drain',
@@ -50,7 +53,10 @@ export const topologies = {
     ...plain(three, 'general'),
     datastore: 'etcd',
     steps: [
+      'authorities',
       'create',
+      'chain',
+      'zones',
       'verify',
       'quorum',
       'backup',
@@ -59,6 +65,7 @@ export const topologies = {
       'upgrade',
       'restore',
       'move',
+      'newAuthority',
       'survivor',
       'reset',
     ],

@@ -1,6 +1,7 @@
 import { parseArgs } from 'node:util'
 import { labDown, labUp, openLab } from '../../lab/lab.js'
 import { labDir } from '../../lab/paths.js'
+import { sharedSteps } from '../shared/steps.js'
 import { checkCanaries } from './canaries.js'
 import * as changes from './changes.js'
 import { Cluster } from './cluster.js'
@@ -13,12 +14,18 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   ...changes,
   ...failures,
   ...sources,
+  ...sharedSteps,
 }
 
 /** Each starts on fresh hosts, with one agent. */
 const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = {
-  daily: { servers: 1, steps: 'check create again verify scale reset' },
+  daily: { servers: 1, steps: 'check create again verify person scale reset' },
   single: { servers: 1, steps: 'create addons certificates driver reboot backup restore move' },
+  access: {
+    servers: 1,
+    steps: 'authorities create again chain person groups faults certificates backup move chain',
+  },
+  'access-ha': { servers: 3, steps: 'authorities create chain zones' },
   sources: { servers: 1, steps: 'external mirror packages chart release' },
   ha: {
     servers: 3,
@@ -63,7 +70,7 @@ async function runSteps(cluster: Cluster): Promise<number> {
     try {
       await steps[name]!(cluster)
       if (
-        !['check', 'again', 'verify', 'backup', 'reset', 'release'].includes(name) &&
+        !['authorities', 'person', 'check', 'again', 'verify', 'backup', 'reset', 'release'].includes(name) &&
         cluster.vars.distribution === 'kubeadm'
       )
         await checkCanaries(cluster)

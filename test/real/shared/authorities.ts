@@ -1,0 +1,85 @@
+import assert from 'node:assert/strict'
+import { copyFileSync, mkdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { parse } from 'yaml'
+import { combine } from '../../../runner/expression/helpers/data.js'
+import { must } from '../../lab/run.js'
+import { type AnyCluster, isKubeadm } from './cluster.js'
+
+const recipes = readFileSync(new URL('../../../docs/access.md', import.meta.url), 'utf8')
+const block = (language: string, start: string): string =>
+  new RegExp(`^\`\`\`${language}\n(${start}.*?)^\`\`\`$`, 'ms').exec(recipes)![1]!
+
+/** Follows the recipe in the docs, which writes FOLDER/pki. The root is that of the cluster's directory. */
+export async function makeAuthorities(cluster: AnyCluster, folder: string): Promise<string> {
+  const cwd = join(cluster.dir, folder)
+  mkdirSync(cwd, { recursive: true })
+  const recipe = block('sh', 'mkdir')
+  const script = isKubeadm(cluster)
+    ? recipe.replace(/ in .*; do/, ' in ca front-proxy-ca etcd/ca; do')
+    : `${recipe}cat root-ca.crt >>pki/server-ca.crt`
+  if (folder !== '.')
+    for (const file of ['root-ca.crt', 'root-ca.key']) copyFileSync(join(cluster.dir, file), join(cwd, file))
+  await must('sh', ['-ec', script], { cwd })
+  return join(cwd, 'pki')
+}
+
+const apiCa = (cluster: AnyCluster): string => (isKubeadm(cluster) ? 'ca' : 'server-ca')
+
+/** Before `create`: gives the inventory own CAs. A wrong key is refused although no host can be reached. */
+export async function authorities(cluster: AnyCluster): Promise<void> {
+  const root =
+    'req -x509 -newkey rsa:2048 -nodes -subj /CN=root -days 4000 -keyout root-ca.key -out root-ca.crt'
+  await must('openssl', root.split(' '), { cwd: cluster.dir })
+  const pki = await makeAuthorities(cluster, '.')
+  copyFileSync(join(cluster.dir, 'root-ca.key'), join(pki, 'root-ca.key'))
+  cluster.set({ cluster_ca_dir: 'pki' })
+  if (isKubeadm(cluster))
+    cluster.set(combine(cluster.vars, parse(block('yaml', 'kubeadm_files'))) as Record<string, unknown>)
+
+  const wrong = await makeAuthorities(cluster, 'wrong')
+  copyFileSync(join(pki, `${apiCa(cluster)}.key`), join(wrong, `${apiCa(cluster)}.key`))
+  await cluster.refuses(
+    /ca\.key is not the key of/,
+    'cluster',
+    `cluster_ca_dir=${wrong}`,
+    'ansible_user=nobody',
+  )
+  await cluster.play('cluster', '--check')
+  assert.equal(await cluster.sh('server-1', 'find /etc /var/lib -name "*ca.key"'), '')
+}
+
+/** The certificate of each API server leads to the root, whose key is on no host. Other CAs are refused. */
+export async function chain(cluster: AnyCluster): Promise<void> {
+  const pki = join(cluster.dir, String(cluster.vars.cluster_ca_dir))
+  const served = await cluster.onAll(
+    'openssl s_client -connect 127.0.0.1:6443 </dev/null 2>/dev/null | openssl x509 2>/dev/null || true',
+  )
+  assert.notEqual(served[0], '')
+  for (const input of served.filter(Boolean))
+    await must(
+      'openssl',
+      [
+        'verify',
+        '-no-CApath',
+        '-no-CAstore',
+        '-CAfile',
+        'root-ca.crt',
+        '-untrusted',
+        `${apiCa(cluster)}.crt`,
+      ],
+      { cwd: pki, input },
+    )
+  const root = readFileSync(join(pki, 'root-ca.crt'), 'utf8').trim()
+  assert.ok(
+    (await cluster.kubectl("get configmap kube-root-ca.crt -o 'jsonpath={.data.ca\\.crt}'")).includes(root),
+  )
+
+  const line = readFileSync(join(pki, '../root-ca.key'), 'utf8').split('\n')[10]
+  const found = await cluster.onAll(
+    `grep -rlsF -D skip '${line}' /etc /root /home /tmp /var/tmp /var/lib/rancher/k3s/server || true`,
+  )
+  assert.equal(found.join(''), '')
+  const other = await makeAuthorities(cluster, 'other')
+  await cluster.refuses(/server-1 already has other CAs/, 'cluster', `cluster_ca_dir=${other}`)
+}

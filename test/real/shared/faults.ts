@@ -1,0 +1,74 @@
+import assert from 'node:assert/strict'
+import { eventually } from '../canaries.js'
+import { type AnyCluster, isKubeadm } from './cluster.js'
+
+interface Fault {
+  /** The scripts that break the subject of a check on a node, and repair it. */
+  readonly make: string
+  readonly repair: string
+  readonly reported: string
+}
+
+/** Lets a program of containerd and kubelet run this code first, if its arguments match the pattern. */
+function wrapped(program: string, pattern: string, code: string) {
+  const find = `set -e; file=$(PATH=$(tr '\\0' '\\n' </proc/"$(pgrep -ox containerd)"/environ | sed -n 's/^PATH=//p') command -v ${program})`
+  const make = `${find}; mkdir -p /opt/unwrapped; cp -pL "$file" /opt/unwrapped/${program}; cat >"$file.new" <<'END'
+#!/bin/sh
+case " $* " in ${pattern}) ${code} ;; esac
+exec /opt/unwrapped/${program} "$@"
+END
+chmod +x "$file.new"; mv "$file.new" "$file"`
+  return { make, repair: `${find}; mv /opt/unwrapped/${program} "$file"` }
+}
+
+const liftLimits = `for name in memory.memsw.limit_in_bytes memory.limit_in_bytes memory.max; do
+  find /sys/fs/cgroup/ -name $name -exec grep -lx 33554432 {} + | while read -r file; do echo 1G >"$file"; done
+done`
+
+/** The running kubelet keeps its driver. */
+function otherDriver(cluster: AnyCluster) {
+  const flip =
+    "sed -i 's/SystemdCgroup = true/SystemdCgroup = was/; s/SystemdCgroup = false/SystemdCgroup = true/; s/SystemdCgroup = was/SystemdCgroup = false/'"
+  const config = '/var/lib/rancher/k3s/agent/etc/containerd/config'
+  const script = `${flip} /etc/containerd/config.toml && systemctl restart containerd`
+  if (isKubeadm(cluster)) return { make: script, repair: script }
+  return {
+    make: `cp ${config}.toml ${config}-v3.toml.tmpl && ${flip} ${config}-v3.toml.tmpl && systemctl restart k3s-agent`,
+    repair: `rm ${config}-v3.toml.tmpl && systemctl restart k3s-agent`,
+  }
+}
+
+const faultsOf = (cluster: AnyCluster): Record<string, Fault> => ({
+  logs: {
+    ...wrapped('runc', '*" start "*', 'rm -f /var/log/pods/tsplay-verify_*/*/*.log'),
+    reported: 'kubectl logs fails for pods on NODE',
+  },
+  exec: { ...wrapped('runc', '*" exec "*', 'exit 1'), reported: 'kubectl exec fails for pods on NODE' },
+  volume: { ...wrapped('mount', '*~secret/secret*', 'exit 32'), reported: 'pods on NODE cannot use volumes' },
+  memory: { ...wrapped('runc', '*" start "*', liftLimits), reported: 'NODE does not enforce memory limits' },
+  cgroups: {
+    ...otherDriver(cluster),
+    reported: 'the kubelet on NODE uses the cgroup driver \\w+, but the runtime uses',
+  },
+})
+
+/** Each check of a node fails when its subject is broken on the agent, and no other node is blamed. */
+export async function faults(cluster: AnyCluster): Promise<void> {
+  const agent = cluster.hosts.at(-1)!
+  for (const [check, { make, repair, reported }] of Object.entries(faultsOf(cluster))) {
+    await cluster.sh(agent, make)
+    try {
+      const reason = new RegExp(`^(?!.*on server-1).*${reported.replace('NODE', agent)}`)
+      await cluster.refuses(reason, 'verify', `{"k3s_verify_checks":["${check}"],"k3s_verify_timeout":30}`)
+    } finally {
+      await cluster.sh(agent, repair)
+    }
+  }
+  await eventually(async () =>
+    assert.match(
+      await cluster.play('verify'),
+      /each node passes these checks: logs, exec, volume, memory, cgroups/,
+    ),
+  )
+  assert.doesNotMatch(await cluster.play('status'), /memory-/)
+}

@@ -1,0 +1,110 @@
+import assert from 'node:assert/strict'
+import { X509Certificate } from 'node:crypto'
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { parse } from 'yaml'
+import type { AnyCluster } from './cluster.js'
+
+const alice = ['user=alice', 'namespace=shop']
+
+function kubeconfigOf(cluster: AnyCluster) {
+  const folder = join(cluster.dir, 'kubeconfigs')
+  const path = join(folder, readdirSync(folder).find((name) => /^alice@.*\.yaml$/.test(name))!)
+  const { clusters, users } = parse(readFileSync(path, 'utf8'))
+  assert.equal(users.length, 1)
+  assert.equal(statSync(path).mode & 0o777, 0o600)
+  const decoded = (text: string) => Buffer.from(text, 'base64').toString()
+  return {
+    server: clusters[0].cluster.server as string,
+    cacert: decoded(clusters[0].cluster['certificate-authority-data']),
+    cert: decoded(users[0].user['client-certificate-data']),
+    key: decoded(users[0].user['client-key-data']),
+  }
+}
+
+/** The HTTP status when the user of this kubeconfig lists the ConfigMaps of a namespace, or creates one. */
+function statusOf(
+  cluster: AnyCluster,
+  { server, ...files }: ReturnType<typeof kubeconfigOf>,
+  verb: 'list' | 'create',
+  namespace: string,
+) {
+  const written = Object.entries(files).map(([name, text]) => `echo '${text}' >${name}`)
+  const body =
+    verb === 'create' ? `-H 'Content-Type: application/json' -d '{"metadata":{"generateName":"a-"}}'` : ''
+  // The firewall lets only nodes reach the API, so the agent is the machine of the user.
+  return cluster.sh(
+    cluster.hosts.at(-1)!,
+    `cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT; ${written.join('; ')}
+curl -sS --noproxy '*' -m 30 -o /dev/null -w '%{http_code}' --cacert cacert --cert cert --key key ${body} ${server}/api/v1/namespaces/${namespace}/configmaps`,
+  )
+}
+
+/** A user can act in one namespace, is refused in another, and is refused in both after the withdrawal. */
+export async function person(cluster: AnyCluster): Promise<void> {
+  await cluster.kubectl(`apply -f - <<END\napiVersion: v1\nkind: Namespace\nmetadata: { name: shop }\nEND`)
+  await cluster.play('kubeconfig', ...alice, 'role=edit')
+  const own = kubeconfigOf(cluster)
+  assert.equal(await statusOf(cluster, own, 'create', 'shop'), '201')
+  assert.equal(await statusOf(cluster, own, 'list', 'default'), '403')
+  assert.match(await cluster.play('kubeconfig', ...alice, 'role=edit'), /no changes on/)
+  await cluster.play('kubeconfig', 'user=alice', 'revoke=true')
+  assert.equal(await statusOf(cluster, own, 'list', 'shop'), '403')
+}
+
+/** After `person`: refusals, check mode, another role, lifetimes, and what the groups of an old certificate keep. */
+export async function groups(cluster: AnyCluster): Promise<void> {
+  const first = kubeconfigOf(cluster)
+  await cluster.refuses(
+    /no ClusterRole editor.*no namespace shoq/,
+    'kubeconfig',
+    'user=bob',
+    'role=editor',
+    'namespace=shoq',
+  )
+  const file = join(cluster.dir, 'bob.yaml')
+  await cluster.play('kubeconfig', 'user=bob', 'role=view', `kubeconfig=${relative('.', file)}`, '--check')
+  assert.ok(!existsSync(file))
+  assert.doesNotMatch(await cluster.kubectl('get csr,clusterrolebindings -o name'), /tsplay-user/)
+
+  const output = await cluster.play(
+    'kubeconfig',
+    ...alice,
+    'role=edit',
+    'user_groups=dev,ops',
+    'lifetime=2h',
+    '--diff',
+    '-vvv',
+  )
+  const grouped = kubeconfigOf(cluster)
+  for (const secret of [
+    grouped.key.split('\n')[1]!,
+    Buffer.from(grouped.key).toString('base64').slice(60, 120),
+  ])
+    assert.ok(!output.includes(secret), 'the key is in the output')
+  const { validFrom, validTo } = new X509Certificate(grouped.cert)
+  assert.equal((Date.parse(validTo) - Date.parse(validFrom)) / 60_000, 125)
+  assert.notEqual(grouped.key, first.key)
+
+  const reader = [...alice, 'role=view', 'lifetime=900d']
+  await cluster.play('kubeconfig', ...reader, '--check')
+  assert.equal(await statusOf(cluster, grouped, 'create', 'shop'), '201')
+  assert.match(await cluster.play('kubeconfig', ...reader), /earlier than requested/)
+  assert.match(await cluster.play('kubeconfig', ...reader), /no changes on/)
+  assert.equal(await statusOf(cluster, grouped, 'create', 'shop'), '403')
+  assert.equal(await statusOf(cluster, grouped, 'list', 'shop'), '200')
+
+  await cluster.kubectl('create rolebinding ops --clusterrole=view --group=ops')
+  await cluster.play('kubeconfig', ...alice, 'revoke=true', '--check')
+  assert.equal(await statusOf(cluster, grouped, 'list', 'shop'), '200')
+  await cluster.refuses(
+    /alice keeps access: view in default through the group ops/,
+    'kubeconfig',
+    'user=alice',
+    'revoke=true',
+  )
+  assert.equal(await statusOf(cluster, grouped, 'list', 'shop'), '403')
+  assert.equal(await statusOf(cluster, grouped, 'list', 'default'), '200')
+  await cluster.kubectl('delete rolebinding ops')
+  assert.match(await cluster.play('kubeconfig', 'user=alice', 'revoke=true'), /no changes on/)
+}

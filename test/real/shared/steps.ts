@@ -1,0 +1,7 @@
+import { authorities, chain } from './authorities.js'
+import { faults } from './faults.js'
+import { groups, person } from './person.js'
+import { zones } from './zones.js'
+
+/** The steps for both distributions. */
+export const sharedSteps = { authorities, chain, person, groups, faults, zones }

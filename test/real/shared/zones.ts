@@ -1,0 +1,14 @@
+import assert from 'node:assert/strict'
+import type { AnyCluster } from './cluster.js'
+
+/** With three servers: preflight warns by the inventory, and status by the labels of the nodes. */
+export async function zones(cluster: AnyCluster): Promise<void> {
+  const warning = /zone a has 2 of 3 etcd members/
+  cluster.set({ k3s_zone: "<%= inventory_hostname === 'server-3' ? 'b' : 'a' %>" })
+  assert.match(await cluster.play('preflight'), warning)
+  cluster.set({ k3s_zone: undefined })
+  assert.doesNotMatch(await cluster.play('status'), /zone/)
+  await cluster.kubectl('label node server-1 server-2 topology.kubernetes.io/zone=a')
+  assert.match(await cluster.play('status'), warning)
+  await cluster.kubectl('label node server-1 server-2 topology.kubernetes.io/zone-')
+}
