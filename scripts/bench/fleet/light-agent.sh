@@ -12,6 +12,8 @@ number=$((third * 250 + last))
 hostname "host-$number"
 printf '%032x\n' "$number" >"/run/machine-id-$number"
 mount --bind "/run/machine-id-$number" /etc/machine-id
+# No name server is reachable, and queries must fail at once.
+mount --bind /dev/null /etc/resolv.conf
 mount -t sysfs sysfs /sys
 ip -batch - <<END
 link add eth0 address $(printf '02:00:00:00:%02x:%02x' "$third" "$last") type veth peer name veth0
