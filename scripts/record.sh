@@ -21,6 +21,7 @@ if [ $# = 0 ]; then
     python "$record"
   done
   sh scripts/setup-ansible.sh
-  set -- test/unit/inventory/ansible.test.ts test/unit/python/same.test.ts test/e2e/language test/lab/modules/ansible.test.ts
+  sh scripts/setup-kubernetes.sh
+  set -- test/unit/inventory/ansible.test.ts test/unit/python/same.test.ts test/unit/roles/kubernetes/same.test.ts test/e2e/language test/lab/modules/ansible.test.ts
 fi
 exec npx vitest run "$@"

@@ -23,7 +23,7 @@ export const processTests = [
   'modules/hostile.test.ts',
   'modules/kit/batched-query.test.ts',
   'roles/kubeadm/inventories.test.ts',
-  'roles/kubernetes/{api-server,collection,helm,workloads}.test.ts',
+  'roles/kubernetes/{api-server,collection,helm,same,workloads}.test.ts',
   'modules/network/{drained,uri}.test.ts',
   'modules/packages/{pip,tools}.test.ts',
   'modules/system/{swap,tools}.test.ts',
