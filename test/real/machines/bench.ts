@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { appendFileSync, mkdirSync } from 'node:fs'
+import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { k3sHosts } from '../../lab/k3s/hosts.js'
 import type { Lab } from '../../lab/lab.js'
@@ -35,7 +35,8 @@ export class Bench {
       ansible_ssh_private_key_file: key,
       ansible_ssh_common_args: `-o UserKnownHostsFile=${knownHosts}`,
     }
-    return ['-i', `${host},`, '-e', JSON.stringify(login)]
+    writeFileSync(join(this.dir, `${host}.json`), JSON.stringify({ all: { hosts: { [host]: login } } }))
+    return ['-i', `${host}.json`]
   }
 
   /** Runs a script as root, which must succeed. */
