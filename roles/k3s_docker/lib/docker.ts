@@ -66,7 +66,12 @@ export function awaitObject(
 export const timeOf = async (host: ProbeHost): Promise<number> =>
   Number(outputText((await host.query(clock({}))).stdout))
 
-export const kubectl = (cluster: string): string[] => ['exec', firstServer(cluster), 'kubectl']
+export const kubectl = (cluster: string): string[] => [
+  'exec',
+  '--interactive',
+  firstServer(cluster),
+  'kubectl',
+]
 
 export async function readNodes(host: ProbeHost, cluster: string): Promise<Found['nodes']> {
   const words = joinWords([...kubectl(cluster), '--request-timeout=20s', 'get', 'nodes', '--no-headers'])

@@ -1,5 +1,5 @@
 import { defineModule, z } from 'tsplay'
-import { bool, int, joinWords } from 'tsplay/kit'
+import { bool, int } from 'tsplay/kit'
 import { serverUrl } from 'tsplay/roles/kube_cluster/lib/address.js'
 import { kubectl, readHost, readNodes, timeOf } from '../lib/docker.js'
 import { type Found, type Plan, planCluster } from '../lib/plan.js'
@@ -24,7 +24,7 @@ const works = (name: string, { nodes, containers }: Found): boolean =>
 /** @param since when stopped containers were started */
 const fieldsOf = ({ cluster }: Args, found: Found, plan: Plan, since?: number) => ({
   url: serverUrl(plan.settings.address, plan.settings.port),
-  kubectl: joinWords(['docker', ...kubectl(cluster.name)]),
+  kubectl: ['docker', ...kubectl(cluster.name)].join(' '),
   nodes: plan.wanted.map(({ name }) => ({
     name,
     since: plan.start.some((container) => container.name === name) ? since : undefined,

@@ -1,4 +1,8 @@
-# First, so that a damaged file stops the run before a change.
+# Before the kubeconfig is read: later output hides all that it contains.
+- name: Show the context
+  debug: { msg: "kubectl --kubeconfig <%= kubeconfig %> --context <%= k3s_docker_context %>" }
+
+# Early, so that a damaged file stops the run before a change.
 - import_role: { name: k3s_kubeconfig, tasks_from: read }
 
 - name: Check the kubeconfig of the controller
@@ -50,5 +54,4 @@
     - import_role: { name: k3s_kubeconfig, tasks_from: write }
 
     - name: Show the cluster
-      debug:
-        msg: "<%= k3s_docker.nodes.length %> nodes at <%= k3s_docker.url %>: kubectl --kubeconfig <%= kubeconfig %> --context <%= k3s_docker_context %> get nodes"
+      debug: { msg: "the cluster at <%= k3s_docker.url %> has the nodes <%= k3s_docker.nodes.map(node => node.name).join(', ') %>" }
