@@ -1,6 +1,6 @@
 #!/bin/sh
 # Usage: clean.sh WORK MANIFESTS RUNTIME
-# Removes the container of the test, and the static pods, pods and images that the host has got since run.sh listed them.
+# Removes the container of the test, and the static pods, pods and images that the host has got since start.sh listed them.
 set -eu
 work=$1 manifests=$2 runtime=$3
 cri() { crictl --runtime-endpoint "$runtime" --image-endpoint "$runtime" --timeout 60s "$@"; }

@@ -1,6 +1,6 @@
 /**
  * Judges a test. Ginkgo also exits with 0 if its focus matches no test.
- * @param output of run.sh: the exit code or `timeout`, then Ginkgo's summary
+ * @param output of wait.sh: the exit code or `timeout`, then Ginkgo's summary
  */
 export function judge(output: string): { passed: boolean; text: string } {
   const [code] = output.split(/\r?\n/)

@@ -1,5 +1,6 @@
+import { resolve } from 'node:path'
 import { defineControl, z } from 'tsplay'
-import { int, text, word } from 'tsplay/kit'
+import { int, name, text, word } from 'tsplay/kit'
 
 /** Go has flags and named groups of its own, and no lookaround. */
 function isGoPattern(pattern: string): boolean {
@@ -17,7 +18,8 @@ export const nodeConformanceCheckModule = defineControl({
   name: 'node_conformance_check',
   doc: {
     summary: 'Check the settings of a node conformance test',
-    description: 'Returns `options` for `docker run`. Contacts no host, and changes nothing.',
+    description:
+      'Returns `options` for `docker run`, and `results` as an absolute path. Contacts no host, and changes nothing.',
     examples: [
       '- node_conformance_check: { image: "node-test:v1.34", focus: MirrorPod, timeout: 600 }\n  register: settings',
     ],
@@ -26,13 +28,15 @@ export const nodeConformanceCheckModule = defineControl({
     image: word.describe('The image of the test.'),
     focus: pattern.describe('The tests to run.'),
     skip: pattern.describe('The tests to skip.'),
+    results: name.default('conformance').describe('The directory for results on the controller.'),
     timeout: int
       .refine((seconds) => seconds > 0, 'must be positive')
       .describe('Time limit of the test, in seconds.'),
   }),
   readOnly: true,
-  run: ({ image, focus, skip }) => ({
+  run: ({ image, focus, skip, results }) => ({
     fields: {
+      results: results.startsWith('~') ? results : resolve(results),
       options: Object.entries({ FOCUS: focus, SKIP: skip }).flatMap(([name, value]) =>
         typeof value === 'string' ? `--env=${name}=${value}` : [],
       ),

@@ -3,6 +3,7 @@
     image: <%= conformance_image %>
     focus: <%= conformance_focus %>
     skip: <%= conformance_skip %>
+    results: <%= conformance_results %>
     timeout: <%= conformance_timeout %>
   register: conformance_settings
 
@@ -20,9 +21,16 @@
       become: false
       changed_when: false
 
-    - name: Run the container
-      script: run.sh <%= conformance_places %> <%= [conformance_timeout, conformance_image, ...conformance_settings.options].map(quote).join(' ') %>
+    - name: Start the container
+      script: start.sh <%= conformance_places %> <%= [conformance_timeout, conformance_image, ...conformance_settings.options].map(quote).join(' ') %>
       environment: { TEST_ARGS: <%= conformance_args %> }
+      changed_when: false
+
+    - name: Wait for the end of the test
+      script: wait.sh <%= conformance_work %>
+      until: conformance_run.stdout?.trim() !== 'running'
+      retries: <%= conformance_timeout %>
+      delay: 1
       changed_when: false
       register: conformance_run
 

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Usage: run.sh WORK MANIFESTS RUNTIME SECONDS IMAGE [OPTION OF DOCKER RUN]...
-# Prints the exit code of the test, or "timeout", and then its lines of summary.
+# Usage: start.sh WORK MANIFESTS RUNTIME SECONDS IMAGE [OPTION OF DOCKER RUN]...
+# Lists what the host has, and starts the container of the test.
 set -eu
 work=$1 manifests=$2 runtime=$3 limit=$4 image=$5
 shift 5
@@ -26,10 +26,4 @@ if ! docker image inspect "$image" >/dev/null 2>&1; then
 fi
 docker run --detach --name "$name" --privileged --net=host --volume /:/rootfs --volume "$manifests:$manifests" \
   --volume "$work/results:/var/result" --env TEST_ARGS "$@" "$image" >/dev/null
-
-if ! timeout "$limit" docker wait "$name"; then
-  docker stop "$name" >/dev/null
-  echo timeout
-fi
-docker logs "$name" >"$work/results/output.log" 2>&1
-grep -aE 'Ran [0-9]+ of [0-9]+ Specs|[0-9]+ Passed' "$work/results/output.log" | tail -n 20
+echo $(($(date +%s) + limit)) >"$work/deadline"
