@@ -63,8 +63,8 @@ export type Steps = Readonly<Record<string, (bench: Bench) => Promise<void>>>
 
 /** Installs Debian's Docker for the user debian. It needs the mirror, so it comes before the lab is isolated. */
 export async function installDocker(bench: Bench, host: string): Promise<void> {
-  const install = `apt-get update -q && apt-get install -qy --no-install-recommends \\
-    docker.io docker-cli busybox-static && usermod -aG docker debian`
-  // Through tsplay, because the lab's own commands end after a minute.
-  await bench.tsplay(0, 'adhoc', host, ...bench.only(host), '--become', '-m', 'shell', '-a', install)
+  const become = ['adhoc', host, ...bench.only(host), '--become']
+  const packages = 'name=docker.io,docker-cli,busybox-static update_cache=true install_recommends=false'
+  await bench.tsplay(0, ...become, '-m', 'apt', '-a', packages)
+  await bench.sh(host, 'usermod -aG docker debian')
 }

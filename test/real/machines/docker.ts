@@ -25,12 +25,14 @@ mkdir root && tar -C root -xf base.tar
 ./k3s --data-dir "$PWD/unpacked" crictl --version
 mkdir -p root/opt root/usr/local/bin root/etc root/var/lib/rancher/k3s/agent/images
 cp -a unpacked/data/current/bin root/opt/k3s
+for file in $(ldd root/opt/k3s/runc | grep -o '/[^ ]*libseccomp[^ ]*'); do cp -L --parents "$file" root; done
 cp k3s-airgap-images-* root/var/lib/rancher/k3s/agent/images
 echo root:x:0:0:root:/:/bin/sh >root/etc/passwd
 sed 's|/var/lib/rancher/k3s/data/current/bin|/opt/k3s|' /usr/local/lib/lab-runc >root/usr/local/bin/runc
 cat >root/start <<END
 #!/bin/sh
 sh /lab-kubelet
+grep -q /proc/sys/kernel/keys/root_maxbytes /proc/mounts || exit 1
 echo "nameserver \\$(hostname -i)" >/run/resolv.conf
 exec /opt/k3s/k3s "\\$@" --resolv-conf=/run/resolv.conf --kubelet-arg=fail-cgroupv1=false
 END
@@ -140,7 +142,7 @@ export const docker: Steps = {
     await play(bench, 0, vars)
     await checkNodes(bench, 'server-1', 'agent-1')
     assert.match(await play(bench, 0, vars), /no changes on/)
-    assert.match(await play(bench, 0, {}), /no changes on/)
+    assert.match(await play(bench, 0, {}), /--context docker-k3s-server-1 .*no changes on/)
     assert.match(
       await play(bench, 2, { k3s_docker_servers: 3 }),
       /k3s has servers 1, and only the number of agents/,

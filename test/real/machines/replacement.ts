@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { readFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { get } from 'node:http'
+import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { stateOf } from '../../lab/lab.js'
 import { isolateNetwork } from '../../lab/network.js'
@@ -146,7 +147,10 @@ export const replacement: Steps = {
     )
     assert.deepEqual(await pool(bench), ready(blue))
     await bench.lab.cut('agent-4')
-    await bench.tsplay(4, ...command)
+    assert.match(
+      await bench.tsplay(2, ...command),
+      /have not joined, or have failed: .*agent-4.*No node was removed/,
+    )
     await bench.lab.boot('agent-4')
     assert.deepEqual((await pool(bench)).slice(0, 2), ready(blue))
   },
@@ -183,5 +187,20 @@ export const replacement: Steps = {
     assert.match(await bench.tsplay(0, ...command), /no changes on /)
     await applyMachines(bench, { server, green })
     assert.match(await bench.tsplay(0, ...sources, 'cluster.yaml'), /no changes on /)
+  },
+
+  /** On the way back, a new node fails after the first check of its state. The old nodes stay, without a cordon. */
+  async loss(bench) {
+    await applyMachines(bench, { server, blue, green })
+    const unit = isKubeadm(bench) ? 'kubelet' : 'k3s-agent'
+    const hook = [
+      { command: `systemctl stop ${unit}`, delegate_to: 'agent-2' },
+      { k8s_wait: { node: 'agent-2', ready: false, kubectl: kubectlOf(bench) }, delegate_to: 'server-1' },
+    ]
+    writeFileSync(join(bench.dir, 'hook.yaml'), JSON.stringify(hook))
+    const vars = { old: 'green', k3s_before_node: 'hook.yaml', k3s_successor_timeout: 30 }
+    const output = await bench.tsplay(2, ...command, '-e', JSON.stringify(vars))
+    assert.match(output, /Drain the nodes.*Wait until the nodes that take over are Ready .*failed/)
+    assert.deepEqual(await pool(bench), ['agent-1 Ready', 'agent-2 NotReady', ...ready(green)])
   },
 }
