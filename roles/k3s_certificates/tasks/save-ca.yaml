@@ -11,7 +11,7 @@
 
     - name: Copy the new files
       copy: { src: '<%= k3s_ca_folder %>/<%= item %>', dest: '<%= k3s_ca_temporary.path %>/tls/<%= item %>', mode: '0600' }
-      loop: <%= k3s_ca_names %>
+      loop: <%= k3s_ca_names.filter(name => !k3s_ca_unchanged.includes(name.replace(/\.key$/, '.crt'))) %>
       no_log: true
 
     - name: Copy the new key of the service accounts

@@ -27,6 +27,8 @@ k3s_service_key_differs: >-
 
 k3s_ca_outdated: >-
   <%= [...k3s_ca_changes.outdated, ...(k3s_service_key_differs ? ['service.key'] : [])] %>
+# They are not sent again: k3s refuses a file without a chain, even if it already has it.
+k3s_ca_unchanged: <%= k3s_ca_certificates.filter(name => !k3s_ca_outdated.includes(name)) %>
 k3s_ca_differs: <%= k3s_ca_outdated.length > 0 %>
 # Those that the nodes would not trust. Servers that have one already do not name it.
 k3s_ca_foreign: <%= unique(k3s_servers.flatMap(host => hostvars[host].k3s_ca_changes?.foreign ?? [])) %>
