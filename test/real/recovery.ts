@@ -119,9 +119,9 @@ export async function newAuthority(cluster: Cluster): Promise<void> {
     for (const file of [`${name}.crt`, `${name}.key`])
       copyFileSync(join(cluster.dir, 'pki', file), join(next, file))
   await cluster.play('certificates', `ca_dir=${next}`)
-  cluster.set({ cluster_ca_dir: 'next/pki' })
-  await chain(cluster)
-  cluster.set({ cluster_ca_dir: 'pki' })
+  // Not `chain`: k3s keeps the certificate that it serves, which still leads to the root.
+  for (const found of await cluster.onAll(`cat ${server}/tls/server-ca.crt`, cluster.topology.servers))
+    assert.equal(found, readFileSync(join(next, 'server-ca.crt'), 'utf8').trim())
   await restore(cluster)
   await chain(cluster)
 }

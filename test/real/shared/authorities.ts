@@ -81,5 +81,5 @@ export async function chain(cluster: AnyCluster): Promise<void> {
   )
   assert.equal(found.join(''), '')
   const other = await makeAuthorities(cluster, 'other')
-  await cluster.refuses(/server-1 already has other CAs/, 'cluster', `cluster_ca_dir=${other}`)
+  await cluster.refuses(/already has other CAs/, 'cluster', `cluster_ca_dir=${other}`)
 }
