@@ -45,7 +45,7 @@ export function createPlainReporter(options: PlainOptions): Reporter {
     play_started: (event) =>
       say(`\n${paint('bold', `▶ ${sanitize(event.play)}`)}  ${hostCount(event.hosts)}`),
     batch_started: (event) => say(`  batch ${event.index} of ${event.of}: ${hostList(event.hosts)}`),
-    host_finished: ({ task, result }) => results.set(task.id, [...(results.get(task.id) ?? []), result]),
+    host_finished: ({ task, result }) => addTo(results, task.id, result),
     task_finished: ({ task }) => finish(task),
     play_finished: sayQuiet,
     retrying: ({ host, left, message }) =>
@@ -82,6 +82,12 @@ function counts(results: readonly HostTaskResult[]): string {
 
 function groupByStatus(results: readonly HostTaskResult[]): Map<string, HostTaskResult[]> {
   const groups = new Map<string, HostTaskResult[]>()
-  for (const result of results) groups.set(result.status, [...(groups.get(result.status) ?? []), result])
+  for (const result of results) addTo(groups, result.status, result)
   return groups
+}
+
+function addTo<K>(lists: Map<K, HostTaskResult[]>, key: K, result: HostTaskResult): void {
+  const list = lists.get(key)
+  if (list) list.push(result)
+  else lists.set(key, [result])
 }
