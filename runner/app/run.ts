@@ -3,7 +3,6 @@ import type { Run } from '../engine/context.js'
 import { createConnections } from '../engine/host/connections.js'
 import { playHosts } from '../engine/play/play.js'
 import { executeRun } from '../engine/run.js'
-import { checkShards } from '../engine/shard/check.js'
 import { hostsIn } from '../engine/shard/split.js'
 import { type Diagnostic, formatDiagnostic, InputError, usage } from '../errors.js'
 import type { Emit } from '../events.js'
@@ -73,19 +72,38 @@ async function loadAndRun(given: AppOptions, context: ProcessContext): Promise<E
   // Every script that runs listens to them; there is no leak to warn of.
   setMaxListeners(0, context.stop, context.abort)
   const keyring = await readKeyring(given.vault ?? {}, context.ask ?? askTerminal)
-  const { files, watch } = watchFiles(vaultedFiles(context.files ?? diskFiles(), keyring))
+  const read = new Map<string, string>()
+  const disk = context.files ?? diskFiles()
+  const { files, watch } = watchFiles(vaultedFiles(given.on ? noting(disk, read) : disk, keyring))
   const python = createPython({ ...given.ansible, cwd: context.cwd, files })
   try {
-    return await planAndRun(withExtraVars(given, files), { files, watch, keyring, python }, context)
+    return await planAndRun(
+      withExtraVars(given, files),
+      { files, watch, keyring, python, read, given },
+      context,
+    )
   } finally {
     python.ansible.close()
   }
+}
+
+/** Notes each text that is read, as it is on the disk. */
+function noting(files: Files, texts: Map<string, string>): Files {
+  const read: Files['read'] = (path) => {
+    const file = files.read(path)
+    if (file) texts.set(path, file.text)
+    return file
+  }
+  return { ...files, read }
 }
 
 /** What a run reads with. */
 interface Sources extends WatchedFiles {
   readonly keyring: Keyring
   readonly python: Python
+  /** For `--on kubernetes`: the texts that were read, and the options before the variables of `-e` were read. */
+  readonly read: ReadonlyMap<string, string>
+  readonly given: AppOptions
 }
 
 async function planAndRun(options: AppOptions, sources: Sources, context: ProcessContext): Promise<ExitCode> {
@@ -105,7 +123,10 @@ async function planAndRun(options: AppOptions, sources: Sources, context: Proces
   tell([...options.warnings, ...warnings])
   const plan = select(whole, options)
   context.pod?.checkPlan(plan)
-  if (options.shard) tell(checkShards(idleRun(plan, options, context), 'process', files))
+  if (options.shard || options.on) {
+    const { checkShards } = await import('../engine/shard/check.js')
+    tell(checkShards(idleRun(plan, options, context), options.on ? 'pod' : 'process', files))
+  }
   if (options.syntaxCheck) {
     for (const text of pythonNotice(plan, python)) context.stderr.write(`${text}\n`)
     return exitCodes.ok
@@ -140,7 +161,7 @@ export const planOptionsOf = (options: AppOptions, files: Files, cwd: string): P
 function looksAtAll(options: AppOptions): boolean {
   const { syntaxCheck, listHosts, listTasks, listTags, tags, skipTags, startAtTask } = options
   const isChoice = tags.length > 0 || skipTags.length > 0 || startAtTask !== undefined
-  return syntaxCheck || listHosts || listTasks || listTags || isChoice || options.shard !== undefined
+  return syntaxCheck || listHosts || listTasks || listTags || isChoice || Boolean(options.shard ?? options.on)
 }
 
 /** What the command line leaves of the plan. @throws InputError for a tag or a task that is not there */
@@ -151,14 +172,14 @@ function select(plan: Plan, options: AppOptions): Plan {
 
 async function execute(
   plan: Plan,
-  { files, watch, keyring, python }: Sources,
+  { files, watch, keyring, python, read, given }: Sources,
   options: AppOptions,
   context: ProcessContext,
 ): Promise<ExitCode> {
-  const folder = journalOf(options, context)
+  const folder = options.printManifests ? undefined : journalOf(options, context)
   const { past, limit, record: recordIn } = prepareResume({ plan, options, cwd: context.cwd, folder, watch })
   const reporter = await createReporter(options, context)
-  const reports = await openReports(options, context)
+  const reports = options.printManifests ? [] : await openReports(options, context)
   const ask = askWithin(context, reporter, context.ask ?? askTerminal)
   const passwords = await readPasswords(options, ask)
   if (
@@ -197,9 +218,14 @@ async function execute(
     connections,
     passwords,
   })
-  for (const text of pythonNotice(plan, python)) emit({ type: 'message', level: 'info', text })
+  if (!options.on)
+    for (const text of pythonNotice(plan, python)) emit({ type: 'message', level: 'info', text })
   if (past) emit({ type: 'message', ...whatResumes(past) })
   try {
+    if (options.on) {
+      const { runOnKubernetes } = await import('./kubernetes/run.js')
+      return await runOnKubernetes(run, { options: given, keyring, read }, context)
+    }
     return await executeRun(record ? { ...run, progress: record.progress } : run, files)
   } finally {
     run.store.close()

@@ -1,3 +1,4 @@
+import { homedir } from 'node:os'
 import { journalFolder } from '../app/options/journal-folder.js'
 import type { AppOptions } from '../app/options/options.js'
 import { InputError } from '../errors.js'
@@ -10,6 +11,7 @@ import { runCommand } from './commands/index.js'
 /** argv in, exit code out. Errors go to stderr; only bugs get a stack trace. */
 export async function main(argv: readonly string[]): Promise<number> {
   try {
+    ensureHome()
     return await command(argv)
   } catch (error) {
     if (error instanceof InputError) {
@@ -21,6 +23,15 @@ export async function main(argv: readonly string[]): Promise<number> {
   }
 }
 
+/** A uid without a passwd entry has no home directory unless HOME names one. Container runtimes give it `/`. */
+function ensureHome(): void {
+  try {
+    homedir()
+  } catch {
+    process.env.HOME = '/'
+  }
+}
+
 function bugText(error: unknown): string {
   const text = error instanceof Error ? (error.stack ?? error.message) : String(error)
   return `this is a bug in tsplay, please report it:\n${text}\n`
@@ -28,6 +39,7 @@ function bugText(error: unknown): string {
 
 /** What a command does not need is not loaded. */
 async function command(argv: readonly string[]): Promise<number> {
+  if (argv[0] === '--pod') return startPod(argv.slice(1))
   const code = await runCommand(argv)
   if (code !== undefined) return code
   const { options, files, help } = await readRun(argv)
@@ -55,6 +67,13 @@ async function startRun({ options, files }: RunRequest, argv: readonly string[])
     journal: journalFolder(),
     ...listenForInterrupts((text) => process.stderr.write(text)),
   })
+}
+
+async function startPod(argv: readonly string[]): Promise<number> {
+  const { listenForInterrupts } = await import('./interrupts.js')
+  // Without `kill`, running tasks have the whole grace period of the pod.
+  const { kill: _kill, ...interrupts } = listenForInterrupts(() => undefined)
+  return (await import('../app/kubernetes/pod.js')).runPod(argv, interrupts)
 }
 
 /** What a command line runs, and files that only it has. */

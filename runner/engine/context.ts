@@ -83,6 +83,8 @@ export interface ShardGuard {
   refuseLiveHosts(name: string): never
   /** For an include that is read during the run. @throws InputError */
   checkIncluded(nodes: readonly PlanNode[]): void
+  /** For a task that connects to the controller. @throws EvaluationError */
+  checkLocal(): void
   /** The run in which one host reads the variables of another. */
   lookingAt(run: Run, reader: HostRun, other: HostRun): Run
   /** In that run: for each name that is asked for. @throws EvaluationError */

@@ -20,7 +20,6 @@ import {
   runPlay,
 } from './play/play.js'
 import { askAll, inputErrors } from './prompts.js'
-import { createShardGuard } from './shard/guard.js'
 import { hostsIn, shardName } from './shard/split.js'
 import { connectionPasswords, hideVariables } from './task/redact.js'
 import { taskScope } from './variables/scope.js'
@@ -34,7 +33,8 @@ export async function executeRun(whole: Run, files: Files): Promise<ExitCode> {
   const started = performance.now()
   const { hosts, limits, answers } = await beforeRun(whole)
   const { shard } = whole.options
-  const run = shard ? { ...whole, shard: createShardGuard(whole, hosts) } : whole
+  const guard = shard && (await import('./shard/guard.js')).createShardGuard(whole, hosts)
+  const run = guard ? { ...whole, shard: guard } : whole
   run.emit({
     type: 'run_started',
     check: run.options.check,
@@ -63,7 +63,7 @@ export async function executeRun(whole: Run, files: Files): Promise<ExitCode> {
 }
 
 /** The hosts and limits of each play, and the answers to all prompts. @throws InputError */
-async function beforeRun(run: Run) {
+export async function beforeRun(run: Run) {
   const { plays } = run.plan
   const hosts = inputErrors(() => plays.map((_, index) => knownHosts(run, index)))
   const limits = inputErrors(() => plays.map((play) => limitsOf(run, play)))
@@ -79,9 +79,10 @@ async function beforeRun(run: Run) {
  */
 function knownHosts(run: Run, index: number): readonly string[] | undefined {
   const { plays } = run.plan
-  const mayGrow = plays
-    .slice(0, index)
-    .some((play) => [...play.nodes, ...play.handlers].some(changesInventory))
+  // Shards refuse what changes the inventory.
+  const mayGrow =
+    !run.options.shard &&
+    plays.slice(0, index).some((play) => [...play.nodes, ...play.handlers].some(changesInventory))
   try {
     let hasAbsent = false
     const names = playHosts(run, plays[index]!, () => (hasAbsent = true))

@@ -17,9 +17,9 @@ const mostFiles = 4
  * @param digest of the program's text: V8 compares only its length
  */
 export function ownCodePath(digest: string, env: NodeJS.ProcessEnv = process.env): string | undefined {
-  const folder = join(env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'tsplay')
   const user = process.getuid?.()
   try {
+    const folder = join(env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'tsplay')
     mkdirSync(dirname(folder), { recursive: true })
     return user !== undefined && isOwnFolder(folder, user) ? join(folder, `${digest}.${codeName}`) : undefined
   } catch {

@@ -10,7 +10,7 @@ let built: Promise<string> | undefined
  * The command as it was just built, where test/run.ts says so. Else in one file, made once for each worker: to start the
  * sources takes ten times as long, on a busy machine half a minute.
  */
-function program(): Promise<string> {
+export function program(): Promise<string> {
   if (process.env.TSPLAY_BUILT === '1') return Promise.resolve(join(root, 'dist/runner/cli.cjs'))
   built ??= bundle(join(root, '.lab-unit', `cli-${process.env.VITEST_POOL_ID ?? 0}.mjs`))
   return built

@@ -122,6 +122,7 @@ describe('architecture', () => {
     )
     const paths = starters.map((module) => module.path).sort()
     expect(paths).toEqual([
+      'app/kubernetes/kubectl.ts',
       'app/options/vault-keys.ts',
       'cli/commands/vault-files.ts',
       'expression/jinja/programs.ts',

@@ -24,7 +24,10 @@ export function failedHosts(journal: string | undefined, shard?: string): string
 /** Shards on one machine share the journal: each passes over the runs of the others. */
 function lastRun(folder: string, shard: string | undefined): string | undefined {
   return journalRuns(folder).find((run) => {
-    const other = readJournal(folder, run).find((event) => event.type === 'run_started')?.shard
+    const start = readJournal(folder, run).find((event) => event.type === 'run_started')
+    // It was refused before its first task.
+    if (!start) return false
+    const other = start.shard
     if (other === undefined || other === shard) return true
     if (other.split('/')[1] === shard?.split('/')[1]) return false
     throw problem(`the last run (${run}) was only shard ${other}`, 'retry each shard with its own --shard')

@@ -5,10 +5,12 @@ import { InputError } from '../../errors.js'
 import { becomeMethods } from '../../transport/transport.js'
 import { type AnsibleSettings, noSettings } from './ansible-settings.js'
 import { readLimit } from './limit-file.js'
+import { kubernetesProblems } from './shards.js'
 import {
   commaList,
   keptSeconds,
   oneOf,
+  positive,
   type Read,
   reportFiles,
   seconds,
@@ -121,6 +123,25 @@ const sharding = {
     help: 'run on the Ith of N parts of the selected hosts',
     read: shardNumbers,
   },
+  on: {
+    type: 'string',
+    value: 'kubernetes',
+    help: 'run all shards as a Job, through kubectl',
+    read: oneOf('kubernetes'),
+  },
+  shards: { type: 'string', value: 'N', help: 'number of pods of that Job', read: positive },
+  image: { type: 'string', value: 'IMAGE', help: 'their image, with the same tsplay' },
+  'kube-context': { type: 'string', value: 'NAME', help: 'context of kubectl (the current one)' },
+  namespace: { type: 'string', value: 'NAME', help: 'namespace of the Job (that of the context)' },
+  send: {
+    type: 'string',
+    multiple: true,
+    value: 'PATH',
+    help: 'send this key, file or directory to the pods, too',
+    read: (given: readonly string[] = []) => given,
+  },
+  'job-patch': { type: 'string', value: 'FILE', help: 'change the Job with this strategic merge patch' },
+  'print-manifests': { type: 'boolean', help: 'print the Secret and the Job, and exit' },
 } as const satisfies Record<string, OptionRow>
 
 const connecting = {
@@ -261,7 +282,7 @@ type LaterField =
   | 'resume'
   | 'keepConnectionsSeconds'
   | 'noPrefetch'
-  | 'shard'
+  | keyof Fields<typeof sharding>
 
 /** The checked options of a run: a field for each option, and what follows from several. */
 export interface AppOptions extends Omit<RunFields, LaterField>, Partial<Pick<RunFields, LaterField>> {
@@ -314,6 +335,7 @@ export function readOptions(
   for (const [asks, file] of passwordOptions)
     if (values[asks] && values[file] !== undefined)
       problems.push({ code: 'option', message: `--${asks} and --${file} cannot be used together` })
+  problems.push(...kubernetesProblems(given, ansible))
   if (problems.some(({ severity }) => severity !== 'warning')) throw new InputError(problems)
   return options
 }

@@ -29,7 +29,7 @@ export const keptSeconds: ReadText<number | undefined> = (given, name, problems)
   return undefined
 }
 
-const positive: ReadText<number | undefined> = (given, name, problems) => {
+export const positive: ReadText<number | undefined> = (given, name, problems) => {
   if (given === undefined) return undefined
   if (/^[1-9]\d*$/.test(given)) return Number(given)
   problems.push({ code: 'option', message: `${name} must be a whole number above zero, not '${given}'` })

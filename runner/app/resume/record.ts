@@ -38,8 +38,8 @@ export function prepareResume(request: Request): {
   record(run: string | undefined): ResumeRecord | undefined
 } {
   const { options, folder, watch } = request
-  // A check, and a single task, leave nothing to continue.
-  const isRecorded = folder !== undefined && !options.check && !options.showsResults
+  // A check, a single task and pods leave nothing to continue.
+  const isRecorded = folder !== undefined && !options.check && !options.showsResults && !options.on
   if (!isRecorded && options.resume === undefined)
     return { past: undefined, limit: options.limit, record: () => undefined }
   const asked = startOf(request)

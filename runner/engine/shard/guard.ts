@@ -4,7 +4,7 @@ import { tasksOf } from '../../plan/check/index.js'
 import { allNames } from '../../vars/scope.js'
 import type { Run, ShardGuard } from '../context.js'
 import { shortened } from './check.js'
-import { nodeProblems } from './keywords.js'
+import { controllerProblem, nodeProblems } from './keywords.js'
 import { foreignResult, liveHostsProblem, resultsOf, resultsOfTasks } from './results.js'
 
 function refuse({ message, hint }: Diagnostic): never {
@@ -27,6 +27,9 @@ export function createShardGuard(
       const problems = nodeProblems(nodes, options.isInPod ? 'pod' : 'process')
       if (problems.length > 0) throw new InputError(shortened(problems))
       for (const name of resultsOfTasks(nodes.flatMap(tasksOf))) results.add(name)
+    },
+    checkLocal() {
+      if (options.isInPod) refuse(controllerProblem())
     },
     lookingAt(run, reader, { name: other }) {
       if (other === reader.name || !selected.has(other)) return run

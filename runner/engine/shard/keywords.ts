@@ -15,6 +15,9 @@ export function refusal(what: string, why: string, span: Span | undefined): Diag
   return { code: 'shard', message: `${what} cannot run in shards: ${why}`, span, hint: withoutShards }
 }
 
+export const controllerProblem = (span?: Span): Diagnostic =>
+  refusal('a task on the controller', 'it would run in a pod', span)
+
 const reasons = {
   serial: 'each shard would run a batch at the same time',
   max_fail_percentage: 'a shard does not see the failures of other shards',
@@ -47,6 +50,7 @@ export function playProblems({ serial, maxFailPercentage, keywords, span }: Play
 const metaReasons: Partial<Record<MetaAction, string>> = {
   end_play: 'the other shards would continue',
   end_batch: 'the other shards would continue',
+  refresh_inventory: 'each shard could get other hosts',
   clear_host_errors: 'it would not reach the hosts of other shards',
 }
 
@@ -79,8 +83,7 @@ function taskProblems(task: Task, place: ShardPlace): Diagnostic[] {
   if (why) return [refusal(`'${name}'`, why, task.span)]
   if (task.action.kind === 'control') return []
   const local = onController(task.keywords)
-  if (local && place === 'pod')
-    return [refusal('a task on the controller', 'it would run in a pod', local.span)]
+  if (local && place === 'pod') return [controllerProblem(local.span)]
   const { delegate_to: delegate } = task.keywords
   return delegate && !local && !readsOnly(task)
     ? [refusal("'delegate_to'", 'the shards would lock each other out of that host', delegate.span)]

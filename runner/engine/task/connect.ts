@@ -25,6 +25,7 @@ export async function openHost(
   const name = effective.delegate ?? host.name
   const connectionScope = scopeOfTarget(context, scope, name)
   const { target, become } = connectionOf(name, connectionScope, task.keywords, run.options.connection)
+  if (target.connection === 'local') run.shard?.checkLocal()
   if (target.password) run.redactor.add(target.password)
   if (become?.password) run.redactor.add(become.password)
   const { action } = task

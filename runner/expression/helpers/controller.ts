@@ -5,6 +5,7 @@ import { needsSops } from '../../secrets/sops.js'
 import { isVaulted } from '../../secrets/vault/envelope.js'
 import { decodeUtf8, readBytes, withoutByteOrderMark } from '../../syntax/files.js'
 import { EvaluationError } from '../compiled.js'
+import { readEnvironment } from '../environment.js'
 import { markVolatile } from '../variable-cache.js'
 import { text } from './argument.js'
 
@@ -17,8 +18,7 @@ export function dirname(path: unknown): string {
 }
 
 export function env(name: unknown, fallback?: unknown): unknown {
-  markVolatile()
-  const value = process.env[text('env', name)] ?? fallback
+  const value = readEnvironment(text('env', name)) ?? fallback
   if (value !== undefined) return value
   throw new EvaluationError(
     `the environment variable ${name} is not set`,

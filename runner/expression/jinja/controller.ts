@@ -2,15 +2,13 @@ import { existsSync, lstatSync, realpathSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { resolve } from 'node:path'
 import { expandGlob } from '../../glob.js'
+import { readEnvironment } from '../environment.js'
 import { markVolatile } from '../variable-cache.js'
 import type { Controller } from './library/define.js'
 
 /** The controller's files and environment, as filters, tests and lookups ask for them. */
 export const controller: Controller = {
-  environment(name) {
-    markVolatile()
-    return process.env[name]
-  },
+  environment: readEnvironment,
   get home() {
     return homedir()
   },

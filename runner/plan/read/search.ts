@@ -27,22 +27,25 @@ const sources: Readonly<Record<string, { argument: string; kind: 'files' | 'temp
     inspect: { argument: 'src', kind: 'files' },
   }
 
-/**
- * The file that a task names by a relative path must be there. An absolute one may be made by an earlier task, or be the
- * host's.
- */
-export function checkSource(task: Task, playbookDir: string, files: Files, report: Report): void {
+/** The file of the controller that a task names by a relative path. An absolute one may be made by an earlier task, or be the host's. */
+export function sourceOf(task: Task, playbookDir: string) {
   const { module, argumentNames, parts } = task.action
   const source = sources[module.name]
   const src = source && parts[argumentNames.indexOf(source.argument)]
   const text = src?.constant?.value
-  if (!source || typeof text !== 'string') return
+  if (!source || typeof text !== 'string') return undefined
   const remote = parts[argumentNames.indexOf('remote_src')]
   const isOnHost = remote ? remote.constant?.value !== false : module.name === 'assemble'
   const path = source.isProgram ? firstWord(text) : text
-  if (isOnHost || path === undefined || /^[/~]/.test(path)) return
-  const { kind } = source
-  const folders = searchFolders(kind, task, playbookDir)
+  if (isOnHost || path === undefined || /^[/~]/.test(path)) return undefined
+  return { path, folders: searchFolders(source.kind, task, playbookDir), span: src!.span }
+}
+
+/** That file must be there. */
+export function checkSource(task: Task, playbookDir: string, files: Files, report: Report): void {
+  const source = sourceOf(task, playbookDir)
+  if (!source) return
+  const { path, folders, span } = source
   const paths = folders.map((dir) => resolve(dir, path))
   if (paths.some((each) => files.isFile(each) || files.isDirectory(each))) return
   const guess = didYouMean(
@@ -52,7 +55,7 @@ export function checkSource(task: Task, playbookDir: string, files: Files, repor
   report({
     code: 'missing-file',
     message: `no file '${path}' in ${folders.join(', ')}`,
-    span: src!.span,
+    span,
     hint: guess && `did you mean '${guess}'?`,
     // Ansible's roles download files into their own folders.
     ...(isJinja(task.span.file) && { severity: 'warning' as const }),

@@ -156,4 +156,4 @@ async function openWay(
   return { stream: await openTcp(settings, timeoutMs, signal) }
 }
 
-const parseKey: ParseKey = (data, passphrase) => ssh2.utils.parseKey(data, passphrase)
+export const parseKey: ParseKey = (data, passphrase) => ssh2.utils.parseKey(data, passphrase)

@@ -1,9 +1,10 @@
+import { spawnSync } from 'node:child_process'
 import { truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, it, onTestFinished } from 'vitest'
 import { temporaryFolder } from '../../support/playbook.js'
-import { type Started, startProgram } from '../../support/program.js'
+import { program, type Started, startProgram } from '../../support/program.js'
 import { inventoryOf, type TestServer, testServer } from '../transport/ssh-server.js'
 
 /** A bound against hanging: what is tested is that a run ends at all, and a busy machine may take long for each start. */
@@ -117,3 +118,13 @@ function folderWithLarge(): string {
   truncateSync(join(dir, 'large'), 300 * 1024 * 1024)
   return dir
 }
+
+it('runs under a uid without a passwd entry, and without HOME', { timeout }, async ({ skip }) => {
+  const stranger = ['--user', '--map-user=54321']
+  skip(spawnSync('unshare', [...stranger, 'true']).status !== 0, 'no user namespaces')
+  const words = [process.execPath, await program(), 'all', '-i', 'h:1,', '-m', 'ping']
+  words.push('--journal=none', '-e', 'ansible_host=127.0.0.1')
+  const env = { PATH: process.env.PATH }
+  const { status, stdout, stderr } = spawnSync('unshare', [...stranger, ...words], { env, encoding: 'utf8' })
+  expect([status, stderr, stdout]).toEqual([4, '', expect.stringContaining('no key, agent or password')])
+})

@@ -161,6 +161,14 @@ describe('during the run, a task fails', () => {
     expect(ran.stdout).toContain(`reading ${message} cannot run in shards`)
   })
 
+  it('that reads a host of a play with an absent group', async () => {
+    const first = book(`include_tasks: "{{ 'read' }}.yaml"`).replace('all', 'h2')
+    const second = book('set_fact: { seen: "{{ 1 }}" }').replace('all', 'h1,absent')
+    const files = { 'read.yaml': '- debug: { msg: "{{ hostvars.h1.seen | default(0) }}" }\n' }
+    const ran = await inShard(first + second, '1/1', { hosts: 2, files })
+    expect(ran.stdout).toContain("reading 'seen' of h1 cannot run in shards")
+  })
+
   it('that includes a file with run_once, before any task of that file', async () => {
     const dir = temporaryFolder()
     const files = { '1.yaml': `- file: { path: ${dir}/made, state: touch }\n- { debug:, run_once: true }\n` }

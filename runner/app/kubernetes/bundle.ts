@@ -1,0 +1,68 @@
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
+import { usage } from '../../errors.js'
+
+/** A file of the project; without content, a directory. */
+export interface ProjectFile {
+  /** Absolute. The pods have the file at the same path. */
+  readonly path: string
+  readonly mode: number
+  readonly content?: Buffer | undefined
+}
+
+/** What Kubernetes accepts in a Secret. */
+const mostBytes = 1024 * 1024
+
+/** One line of JSON with the request and a list of the files, then their contents. @throws InputError if no Secret can hold it */
+export function packBundle(request: unknown, files: readonly ProjectFile[]): Buffer {
+  const list = files.map(({ path, mode, content }) => ({ path, mode, size: content?.length }))
+  const parts = [
+    Buffer.from(`${JSON.stringify({ request, list })}\n`),
+    ...files.flatMap(({ content }) => content ?? []),
+  ]
+  const bundle = brotliCompressSync(Buffer.concat(parts), { params: { [constants.BROTLI_PARAM_QUALITY]: 6 } })
+  if (bundle.length <= mostBytes) return bundle
+  throw tooLarge(
+    `${Math.ceil(bundle.length / 1024)} KiB after compression`,
+    list.map(({ path, size = 0 }) => ({ path, size })),
+  )
+}
+
+export function tooLarge(
+  size: string,
+  files: readonly { readonly path: string; readonly size: number }[],
+): Error {
+  const largest = files
+    .toSorted((a, b) => b.size - a.size)
+    .slice(0, 3)
+    .map((file) => `${file.path} (${Math.ceil(file.size / 1024)} KiB)`)
+  return usage(
+    `the project is too large to send: it has ${size}, and the limit of a Secret is ${mostBytes / 1024} KiB`,
+    `the largest files are ${largest.join(', ')}. Let hosts download such files, or mount them with --job-patch`,
+  )
+}
+
+export function openBundle(bundle: Buffer): { readonly request: unknown; readonly files: ProjectFile[] } {
+  const data = brotliDecompressSync(bundle)
+  let end = data.indexOf('\n') + 1
+  const { request, list } = JSON.parse(data.toString('utf8', 0, end)) as {
+    request: unknown
+    list: { path: string; mode: number; size?: number }[]
+  }
+  const files = list.map(({ path, mode, size }) => {
+    end += size ?? 0
+    return { path, mode, content: size === undefined ? undefined : data.subarray(end - size, end) }
+  })
+  return { request, files }
+}
+
+/** The modes are those of the controller if the umask is 0. */
+export function writeFiles(files: readonly ProjectFile[], root = '/'): void {
+  for (const { path, mode, content } of files.toSorted((a, b) => a.path.length - b.path.length)) {
+    const target = join(root, path)
+    mkdirSync(dirname(target), { recursive: true, mode: 0o755 })
+    if (content) writeFileSync(target, content, { mode: mode | 0o400 })
+    else mkdirSync(target, { recursive: true, mode: mode | 0o700 })
+  }
+}

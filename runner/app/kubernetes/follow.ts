@@ -1,0 +1,183 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { RunEvent } from '../../events.js'
+import { stopJob } from './job.js'
+import { type Kubectl, KubectlError } from './kubectl.js'
+import { mainContainer, runLabel } from './manifests.js'
+import { type Pod, type PodState, shardOfPod, startMs, stateOf, waitingState } from './pod-state.js'
+import { isPacket, openPacket } from './wire.js'
+
+/** Receives what becomes of the shards. Each ends with its `run_finished`, or with `lose`. */
+export interface ShardListener {
+  handle(shard: number, events: readonly RunEvent[]): void
+  lose(shard: number, why: string): void
+  warn(text: string): void
+}
+
+export interface Following {
+  readonly kubectl: Kubectl
+  readonly job: string
+  readonly key: string
+  readonly listener: ShardListener
+  /** The first and the second Ctrl-C. */
+  readonly stop: AbortSignal
+  readonly abort: AbortSignal
+}
+
+const pollMs = 1000
+/** The process ends 12 s after the second Ctrl-C. */
+const abortMs = 8000
+
+function onAbort(signal: AbortSignal, react: () => void): void {
+  if (signal.aborted) react()
+  else signal.addEventListener('abort', react, { once: true })
+}
+
+/** Reads the logs of the pods until each shard has ended or is lost. */
+export async function followJob(following: Following, shards: readonly number[]): Promise<void> {
+  const { kubectl, job, listener } = following
+  let open = shards.map((shard) => new ShardFollower(shard, following))
+  onAbort(following.stop, () =>
+    stopJob(kubectl, job).catch(({ message }: Error) =>
+      listener.warn(`the Job cannot be stopped: ${message}`),
+    ),
+  )
+  onAbort(following.abort, () => {
+    for (const follower of open) follower.abort()
+  })
+  let answered = performance.now()
+  const started = answered
+  while (open.length > 0) {
+    try {
+      const pods = await list<Pod>(kubectl, 'pods', `--selector=${runLabel}=${job}`)
+      answered = performance.now()
+      const byShard = new Map(pods.map((pod) => [shardOfPod(pod), pod]))
+      const isBusy = open.some((follower) => follower.isRunning)
+      const isShort = !isBusy && answered - started > 5000 && open.some(({ shard }) => !byShard.has(shard))
+      const obstacle = isShort ? await creationProblem(kubectl, job) : undefined
+      for (const follower of open) follower.update(byShard.get(follower.shard), isBusy, obstacle)
+    } catch (error) {
+      if (!(error instanceof KubectlError)) throw error
+      listener.warn(`the pods cannot be listed: ${error.message}`)
+      if (performance.now() - answered > startMs)
+        for (const follower of open) follower.lose('may still run, but the cluster does not answer')
+    }
+    await Promise.race([sleep(pollMs), Promise.all(open.map(({ ended }) => ended))])
+    open = open.filter(({ isOver }) => !isOver)
+  }
+}
+
+async function list<T>(kubectl: Kubectl, kind: string, selector: string): Promise<T[]> {
+  return (JSON.parse(await kubectl.run(['get', kind, selector, '--output=json'])) as { items: T[] }).items
+}
+
+/** A quota or a policy that refuses pods shows only in the events of the Job. */
+async function creationProblem(kubectl: Kubectl, job: string): Promise<string | undefined> {
+  const selector = `--field-selector=involvedObject.name=${job},reason=FailedCreate`
+  const [event] = await list<{ message: string }>(kubectl, 'events', selector).catch(() => [])
+  return event?.message
+}
+
+const deleted: PodState = { kind: 'gone', text: 'was deleted', patienceMs: 3000 }
+
+class ShardFollower {
+  private readonly over = new AbortController()
+  readonly ended = new Promise((resolve) => this.over.signal.addEventListener('abort', resolve))
+  private pod: string | undefined
+  private state = waitingState(undefined)
+  /** When the state began, or the last event came. */
+  private since = performance.now()
+  private isReading = false
+  private nextPacket = 0
+  /** The last lines of the log that are no events, or the error of kubectl. */
+  private remarks: string[] = []
+
+  constructor(
+    readonly shard: number,
+    private readonly following: Following,
+  ) {}
+
+  get isOver(): boolean {
+    return this.over.signal.aborted
+  }
+
+  get isRunning(): boolean {
+    return this.state.kind === 'running'
+  }
+
+  /** @param isBusy other pods run: one that waits may get their place */
+  update(pod: Pod | undefined, isBusy: boolean, obstacle: string | undefined): void {
+    if (this.isOver) return
+    const isGone = this.pod !== undefined || this.following.stop.aborted
+    const state = pod ? stateOf(pod) : isGone ? deleted : waitingState(obstacle)
+    if (state.kind !== this.state.kind || (state.kind === 'waiting' && isBusy)) this.since = performance.now()
+    this.state = state
+    this.pod ??= pod?.metadata.name
+    if (state.obstacle) this.following.listener.warn(`a pod cannot start yet: ${state.obstacle}`)
+    if (performance.now() - this.since >= state.patienceMs) this.lose(state.text)
+    else if (state.kind !== 'waiting' && state.kind !== 'gone' && !this.isReading) void this.read(state)
+  }
+
+  /** The kubelet does not shorten a grace period that has begun, so the signal comes from inside. */
+  abort(): void {
+    setTimeout(
+      () => this.lose('was not waited for, and may run until its grace period ends'),
+      abortMs,
+    ).unref()
+    if (this.pod === undefined) return
+    const args = [
+      'exec',
+      `pod/${this.pod}`,
+      `--container=${mainContainer}`,
+      '--',
+      'tsplay',
+      '--pod',
+      'interrupt',
+    ]
+    this.following.kubectl.run(args).catch(({ message }: Error) => {
+      this.remarks = [`it cannot be interrupted: ${message}`]
+    })
+  }
+
+  lose(text: string): void {
+    if (this.isOver) return
+    const { kubectl, listener } = this.following
+    this.over.abort()
+    listener.lose(
+      this.shard,
+      [`its pod ${this.pod ? `${this.pod} ` : ''}${text}`, ...this.remarks].join('\n'),
+    )
+    // It must not start later, when nobody reads its log. The end of the run deletes it in any case.
+    if (this.pod !== undefined)
+      kubectl.run(['delete', `pod/${this.pod}`, '--wait=false', '--ignore-not-found']).catch(() => undefined)
+  }
+
+  /** Reads the log from its start. After a broken connection, the next `update` does so again. */
+  private async read(state: PodState): Promise<void> {
+    const args = ['logs', '--follow', `pod/${this.pod}`, `--container=${mainContainer}`]
+    this.isReading = true
+    this.remarks = []
+    try {
+      await this.following.kubectl.follow(args, (line) => this.take(line), this.over.signal)
+      if (state.kind === 'ended') this.lose(state.text)
+    } catch (error) {
+      if (!(error instanceof KubectlError)) throw error
+      this.remarks = [`its log cannot be read: ${error.message}`]
+    }
+    this.isReading = false
+  }
+
+  private take(line: string): void {
+    const { key, listener } = this.following
+    if (!isPacket(line)) this.remarks = [...this.remarks.slice(-4), line.slice(0, 300)]
+    const packet = isPacket(line) ? openPacket(line, key) : undefined
+    if (!packet || packet.number < this.nextPacket || this.isOver) return
+    if (packet.number > this.nextPacket)
+      listener.warn(
+        `the log of ${this.pod} was rotated: some results are not shown, but the recap counts them`,
+      )
+    this.nextPacket = packet.number + 1
+    this.since = performance.now()
+    listener.handle(this.shard, packet.events)
+    if (packet.events.some(({ type }) => type === 'run_finished')) this.over.abort()
+  }
+}

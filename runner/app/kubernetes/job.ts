@@ -1,0 +1,101 @@
+import { usage } from '../../errors.js'
+import { type Kubectl, KubectlError } from './kubectl.js'
+import { type JobSettings, jobManifest, secretManifest } from './manifests.js'
+
+/** The Job with the user's changes. kubectl merges them, without a cluster. @throws InputError */
+export async function patchedJob(
+  kubectl: Kubectl,
+  settings: JobSettings,
+  patch: string | undefined,
+): Promise<Job> {
+  const job = jobManifest(settings)
+  if (patch === undefined) return job
+  const args = ['patch', '--local', '--filename=-', `--patch-file=${patch}`, '--output=json']
+  const patched = JSON.parse(await orRefuse('--job-patch', kubectl.run(args, JSON.stringify(job)))) as Job
+  const fixed = ({ metadata, spec }: Job) => ({
+    name: metadata.name,
+    namespace: metadata.namespace,
+    completionMode: spec.completionMode,
+    completions: spec.completions,
+    backoffLimitPerIndex: spec.backoffLimitPerIndex,
+    restartPolicy: spec.template.spec.restartPolicy,
+  })
+  const was: Record<string, unknown> = fixed(job)
+  const changed = Object.entries(fixed(patched)).find(([name, value]) => value !== was[name])
+  if (changed) throw usage(`--job-patch cannot change ${changed[0]}`)
+  return patched
+}
+
+type Job = ReturnType<typeof jobManifest>
+
+/** A run could start without these, but it could not follow or end its pods. */
+const rights = [
+  ['list', 'pods'],
+  ['get', 'pods', '--subresource=log'],
+  ['delete', 'pods'],
+  ['delete', 'jobs.batch'],
+  ['delete', 'secrets'],
+]
+
+/** @throws InputError */
+export async function checkRights(kubectl: Kubectl): Promise<void> {
+  const asked = rights.map(async (words) => {
+    let answer = ''
+    const onLine = (line: string) => (answer += line)
+    await kubectl.follow(['auth', 'can-i', ...words], onLine, AbortSignal.timeout(30_000)).catch((error) => {
+      if (!answer.startsWith('no')) throw error
+    })
+    return answer.startsWith('no') ? [words.join(' ')] : []
+  })
+  const lacking = (await orRefuse('the cluster cannot be used', Promise.all(asked))).flat()
+  if (lacking.length > 0)
+    throw usage(
+      `the user of kubectl may not ${lacking.join(', ')}`,
+      'choose another --namespace or --kube-context',
+    )
+}
+
+/** The Job starts suspended, so that the Secret has its owner from the start, and no pod waits for it. @throws InputError */
+export async function startJob(
+  kubectl: Kubectl,
+  settings: JobSettings,
+  job: Job,
+  bundle: Buffer,
+): Promise<void> {
+  const create = (what: string, manifest: object, output: string) =>
+    orRefuse(
+      `the ${what} cannot be created`,
+      kubectl.run(['create', '--filename=-', `--output=${output}`], JSON.stringify(manifest)),
+    )
+  const created = JSON.parse(
+    await create('Job', { ...job, spec: { ...job.spec, suspend: true } }, 'json'),
+  ) as Job & {
+    metadata: { uid: string }
+  }
+  if (created.spec.backoffLimitPerIndex === undefined)
+    throw usage('this cluster would repeat lost pods', 'use Kubernetes 1.29 or newer')
+  await create('Secret', secretManifest(settings, bundle, created.metadata.uid), 'name')
+  const resume = ['patch', `job/${settings.name}`, '--type=merge', '--patch={"spec":{"suspend":false}}']
+  await orRefuse('the Job cannot be started', kubectl.run(resume))
+}
+
+/** The pods get SIGTERM, and the Job starts no others. */
+export const stopJob = (kubectl: Kubectl, name: string): Promise<string> =>
+  kubectl.run(['delete', `job/${name}`, '--cascade=foreground', '--wait=false', '--ignore-not-found'])
+
+/** Returns when the Job, its pods and the Secret are gone. @throws KubectlError */
+export const removeJob = (kubectl: Kubectl, name: string): Promise<string> =>
+  kubectl.run([
+    'delete',
+    `secret/${name}`,
+    `job/${name}`,
+    '--cascade=foreground',
+    '--timeout=60s',
+    '--ignore-not-found',
+  ])
+
+async function orRefuse<T>(what: string, work: Promise<T>): Promise<T> {
+  return work.catch((error: unknown) => {
+    throw error instanceof KubectlError ? usage(`${what}: ${error.message}`) : error
+  })
+}

@@ -1,0 +1,63 @@
+import { spawn } from 'node:child_process'
+import { createInterface } from 'node:readline'
+
+/** kubectl has failed; the message is what it printed. */
+export class KubectlError extends Error {}
+
+/** The user's kubectl, with the context and the namespace of a run. */
+export interface Kubectl {
+  /** @returns the output @throws KubectlError */
+  run(args: readonly string[], input?: string): Promise<string>
+  /** Passes on each line of the output, until kubectl ends or the signal comes. @throws KubectlError */
+  follow(args: readonly string[], onLine: (line: string) => void, signal: AbortSignal): Promise<void>
+}
+
+const timeoutMs = 90_000
+
+export function createKubectl(context: string | undefined, namespace: string | undefined): Kubectl {
+  const flags = [
+    ...(context === undefined ? [] : [`--context=${context}`]),
+    ...(namespace === undefined ? [] : [`--namespace=${namespace}`]),
+  ]
+  return {
+    async run(args, input) {
+      const lines: string[] = []
+      await start([...flags, ...args], (line) => lines.push(line), AbortSignal.timeout(timeoutMs), input)
+      return lines.join('\n')
+    },
+    follow: (args, onLine, signal) => start([...flags, ...args], onLine, signal),
+  }
+}
+
+function start(
+  args: string[],
+  onLine: (line: string) => void,
+  signal: AbortSignal,
+  input?: string,
+): Promise<void> {
+  // In its own session, it does not get the Ctrl-C of the terminal.
+  const child = spawn('kubectl', args, { detached: true, signal, killSignal: 'SIGKILL' })
+  let errors = ''
+  child.stderr.setEncoding('utf8').on('data', (text: string) => {
+    errors = (errors + text).slice(-2000)
+  })
+  child.stdin.on('error', () => undefined).end(input)
+  createInterface({ input: child.stdout }).on('line', onLine)
+  return new Promise((resolve, reject) => {
+    child.on('error', ({ code, message }: NodeJS.ErrnoException) => {
+      const known = {
+        ENOENT: 'kubectl is not in PATH',
+        ABORT_ERR: 'kubectl got no answer from the API in time',
+      }
+      reject(new KubectlError(known[code as keyof typeof known] ?? message))
+    })
+    child.on('close', (code) => {
+      if (code === 0) resolve()
+      else reject(new KubectlError(withoutLogLines(errors) || `kubectl ended with exit code ${code}`))
+    })
+  })
+}
+
+/** kubectl logs each failed attempt before it reports the error. */
+const withoutLogLines = (text: string): string =>
+  text.replace(/^(?:[EWI]\d{4} |.*Unhandled Error).*\n/gm, '').trim()

@@ -1,0 +1,71 @@
+import { resolve } from 'node:path'
+import type { Run } from '../../engine/context.js'
+import { batchOf } from '../../engine/play/play.js'
+import { connectionOf } from '../../engine/task/keywords.js'
+import { taskScope } from '../../engine/variables/scope.js'
+import { Interrupted, usage } from '../../errors.js'
+import { EvaluationError } from '../../expression/compiled.js'
+import { ForbiddenEffects } from '../../expression/effects.js'
+import type { Play } from '../../plan/plays.js'
+import { createLoginFiles, type LoginFiles, unlockKey } from '../../transport/ssh/login-files.js'
+import type { Settings } from '../../transport/ssh/settings.js'
+import { ConnectError } from '../../transport/transport.js'
+import { isBelow } from './project.js'
+
+/**
+ * Checks that the pods can log in to each host with what the user has named, and asks for the passphrases of these keys.
+ * @param hosts those of each play
+ * @param named the paths that the user has named for the pods
+ * @returns the files without secrets that the logins need
+ * @throws InputError
+ */
+export async function checkLogins(
+  run: Run,
+  hosts: readonly (readonly string[])[],
+  named: readonly string[],
+): Promise<string[]> {
+  const logins = createLoginFiles()
+  const early = { ...run, effects: new ForbiddenEffects('volatile') }
+  const keys = new Set<string>()
+  const seen = new Set<string>()
+  for (const [index, play] of run.plan.plays.entries())
+    for (const host of hosts[index]!.filter((name) => !seen.has(name))) {
+      seen.add(host)
+      for (const settings of settingsOf(early, play, host, logins))
+        for (const key of keysOf(settings, named)) keys.add(key)
+    }
+  for (const key of keys)
+    await unlockKey(key, run.ask).catch((error: Error) => {
+      throw run.stop.aborted ? new Interrupted() : usage(error.message)
+    })
+  return logins.publicFiles()
+}
+
+/** None if they cannot be told now: then the pod reports the cause for that host. */
+function settingsOf(run: Run, play: Play, host: string, logins: LoginFiles): Settings[] {
+  try {
+    const scope = taskScope(run, batchOf(play), run.hosts.get(host)!)
+    const { target } = connectionOf(host, scope, play.keywords, run.options.connection)
+    if (target.connection === 'local')
+      throw usage(`${host} is the controller, so its tasks would run in a pod`, `add --limit '!${host}'`)
+    return logins.settingsOf(target)
+  } catch (error) {
+    if (error instanceof EvaluationError || error instanceof ConnectError) return []
+    throw error
+  }
+}
+
+function keysOf({ name, identities, password, hostKeyPolicy }: Settings, named: readonly string[]): string[] {
+  if (hostKeyPolicy === 'accept-new')
+    throw usage(
+      `${name} would be accepted with any new host key, and pods cannot save the keys that they see`,
+      'add the host keys to known_hosts first, and leave out accept-new',
+    )
+  const files = identities.map(({ file }) => file)
+  const keys = files.filter((file) => named.some((path) => isBelow(resolve(file), path)))
+  if (keys.length > 0 || password) return keys
+  throw usage(
+    `the pods would have no key for ${name}: keys are sent to a cluster only if you name them`,
+    files.length > 0 ? `add --send ${files[0]}` : 'add --private-key FILE, or --ask-pass',
+  )
+}

@@ -1,0 +1,195 @@
+import { countResult, emptyStats } from '../../engine/host/stats.js'
+import { shardOf } from '../../engine/shard/split.js'
+import type { Emit, HostStats, HostTaskResult, RunEvent } from '../../events.js'
+import { exitCodes, hasFailed } from '../../exit-codes.js'
+import type { ShardListener } from './follow.js'
+import { TaskMerger } from './merge-tasks.js'
+
+type Finished = Extract<RunEvent, { type: 'run_finished' }>
+
+interface ShardRun {
+  readonly hosts: string[]
+  /** By index: whether it has hosts in that play. */
+  readonly plays: boolean[]
+  /** The events of plays that are not shown yet. */
+  readonly queue: RunEvent[]
+  hasBegun: boolean
+  isOver: boolean
+  end?: Finished
+  /** Why it has not run to its end. */
+  loss?: string
+}
+
+interface ShownPlay {
+  readonly index: number
+  readonly name: string
+  readonly started: number
+  readonly tasks: TaskMerger
+  /** The shards that have not left it. */
+  readonly shards: Set<number>
+}
+
+/** Makes the events of one run out of those of its shards. Reporters show one play at a time, so a fast shard waits in a queue. */
+export class RunMerger implements ShardListener {
+  private readonly runs = new Map<number, ShardRun>()
+  /** Counted from events, for shards that do not reach their recap. */
+  private readonly counted = new Map<string, HostStats>()
+  private readonly told = new Set<string>()
+  private play: ShownPlay | undefined
+  /** The plays before this one have been shown. */
+  private nextIndex = 0
+  private lastId = 0
+
+  /** @param plays the hosts of each play */
+  constructor(
+    private readonly plays: readonly (readonly string[])[],
+    private readonly count: number,
+    private readonly stop: AbortSignal,
+    private readonly emit: Emit,
+  ) {
+    for (const [index, hosts] of plays.entries())
+      for (const host of hosts) {
+        const shard = shardOf(host, count)
+        const run = this.runs.get(shard) ?? {
+          hosts: [],
+          plays: [],
+          queue: [],
+          hasBegun: false,
+          isOver: false,
+        }
+        this.runs.set(shard, run)
+        run.plays[index] = true
+        if (!this.counted.has(host)) run.hosts.push(host)
+        this.counted.set(host, emptyStats())
+      }
+  }
+
+  /** Those that have hosts. */
+  get shards(): number[] {
+    return [...this.runs.keys()].sort((a, b) => a - b)
+  }
+
+  handle(shard: number, events: readonly RunEvent[]): void {
+    const run = this.runs.get(shard)!
+    run.hasBegun = true
+    for (const event of events) {
+      if (event.type === 'message') this.tell(event)
+      else if (event.type === 'run_finished') run.end = event
+      else if (event.type !== 'run_started') run.queue.push(event)
+    }
+    run.isOver = run.end !== undefined
+    if (run.end?.exitCode === exitCodes.interrupted && !this.stop.aborted)
+      this.lose(shard, 'its pod was stopped')
+    else this.advance()
+  }
+
+  lose(shard: number, why: string): void {
+    const run = this.runs.get(shard)!
+    run.isOver = true
+    if (run.hasBegun || !this.stop.aborted) {
+      run.loss = why
+      this.tell({
+        type: 'message',
+        level: 'error',
+        text: `shard ${shard}/${this.count} is lost, and is not repeated`,
+      })
+    }
+    this.advance()
+  }
+
+  warn(text: string): void {
+    this.tell({ type: 'message', level: 'warning', text })
+  }
+
+  /** Reports the hosts of lost shards as failed. Call it when all shards are over. */
+  finish(): Pick<Finished, 'stats' | 'complete'> {
+    const runs = this.shards.map((shard) => ({ shard, ...this.runs.get(shard)! }))
+    const stats = Object.fromEntries(
+      runs.flatMap(({ hosts, end }) =>
+        hosts.map((host) => [host, end?.stats[host] ?? this.counted.get(host)!]),
+      ),
+    )
+    const lost = runs.filter(({ loss }) => loss !== undefined)
+    const play = 'Lost shards'
+    if (lost.length > 0) this.emit({ type: 'play_started', play, hosts: lost.flatMap(({ hosts }) => hosts) })
+    for (const { shard, hosts, loss } of lost) {
+      this.reportLoss(shard, hosts, loss!)
+      for (const host of hosts) if (!hasFailed(stats[host]!)) stats[host]!.failed++
+    }
+    if (lost.length > 0) this.emit({ type: 'play_finished', play, durationMs: 0 })
+    return { stats, complete: runs.every(({ loss, end }) => loss !== undefined || end?.complete) }
+  }
+
+  private reportLoss(shard: number, hosts: readonly string[], message: string): void {
+    const name = `Run shard ${shard}/${this.count}`
+    const task = { id: ++this.lastId, name, module: 'shard', at: '--on kubernetes', handler: false }
+    const hint = 'tasks may have run in part; --limit @failed runs the playbook again on these hosts'
+    const items = [{ status: 'failed', message, hint, summary: [], differences: [], result: {} } as const]
+    this.emit({ type: 'task_started', task, hosts })
+    for (const host of hosts) {
+      const result: HostTaskResult = { host, status: 'failed', ignored: false, items, durationMs: 0 }
+      this.emit({ type: 'host_finished', task, result })
+    }
+    this.emit({ type: 'task_finished', task })
+  }
+
+  /** Shards often have the same to say. */
+  private tell(event: Extract<RunEvent, { type: 'message' }>): void {
+    if (!this.told.has(event.text)) this.emit(event)
+    this.told.add(event.text)
+  }
+
+  private advance(): void {
+    for (this.play ??= this.nextPlay(); this.play; this.play = this.nextPlay()) {
+      const { shards, name, started } = this.play
+      for (const shard of shards) this.drain(shard, this.play)
+      if (shards.size > 0) return
+      this.emit({ type: 'play_finished', play: name, durationMs: performance.now() - started })
+    }
+  }
+
+  /** The first play that a shard has begun, unless a silent shard may still begin an earlier one. */
+  private nextPlay(): ShownPlay | undefined {
+    const runs = [...this.runs].map(([shard, run]) => ({ shard, run, start: firstPlayIn(run.queue) }))
+    const [first] = runs.flatMap(({ start }) => start ?? []).sort((a, b) => a.index! - b.index!)
+    if (!first) return undefined
+    const index = first.index!
+    const silent = runs.filter(({ run, start }) => !start && !run.isOver)
+    if (silent.some(({ run }) => run.plays.slice(this.nextIndex, index).some(Boolean))) return undefined
+    this.nextIndex = index + 1
+    const begun = runs.filter(({ start }) => start?.index === index)
+    const coming = silent.filter(({ run }) => run.plays[index])
+    const active = new Set([
+      ...begun.flatMap(({ start }) => start!.hosts),
+      ...coming.flatMap(({ run }) => run.hosts.filter((host) => !hasFailed(this.counted.get(host)!))),
+    ])
+    const hosts = this.plays[index]!.filter((host) => active.has(host))
+    this.emit({ type: 'play_started', play: first.play, hosts })
+    const shards = [...begun, ...coming].map(({ shard }) => shard)
+    const tasks = new TaskMerger(shards, () => ++this.lastId, this.emit)
+    return { index, name: first.play, started: performance.now(), tasks, shards: new Set(shards) }
+  }
+
+  /** Passes on the events that a shard has of the play. */
+  private drain(shard: number, play: ShownPlay): void {
+    const run = this.runs.get(shard)!
+    const later = run.queue.findIndex((event) => event.type === 'play_started' && event.index! > play.index)
+    const events = run.queue.splice(0, later === -1 ? run.queue.length : later)
+    for (const event of events) {
+      if (event.type === 'host_finished') {
+        const stats = this.counted.get(event.result.host)
+        if (stats) countResult(stats, event.result, false)
+      }
+      if ('task' in event) play.tasks.handle(shard, event)
+    }
+    if (later === -1 && !run.isOver && events.at(-1)?.type !== 'play_finished') return
+    play.shards.delete(shard)
+    play.tasks.leave(shard)
+  }
+}
+
+/** Drops the events before it: a gap in the log has taken the start of their play. */
+function firstPlayIn(queue: RunEvent[]): Extract<RunEvent, { type: 'play_started' }> | undefined {
+  while (queue[0] && queue[0].type !== 'play_started') queue.shift()
+  return queue[0]
+}

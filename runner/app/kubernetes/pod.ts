@@ -1,0 +1,127 @@
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { inventoryDigest } from '../../engine/resume/fingerprint.js'
+import { InputError, usage } from '../../errors.js'
+import type { Reporter, RunEvent } from '../../events.js'
+import { exitCodes } from '../../exit-codes.js'
+import { withheldName } from '../../expression/environment.js'
+import type { Plan } from '../../plan/plays.js'
+import type { AppOptions } from '../options/options.js'
+import { type ProcessContext, runApp } from '../run.js'
+import { openBundle, writeFiles } from './bundle.js'
+import { buildName, type PodRequest, receivedOptions } from './request.js'
+import { sealPacket } from './wire.js'
+
+type Interrupts = Pick<ProcessContext, 'interrupt' | 'stop' | 'abort'>
+
+const pidFile = '/tmp/tsplay.pid'
+
+/**
+ * `tsplay --pod unpack|run BUNDLE`: the two containers of a pod. `tsplay --pod interrupt`: the second Ctrl-C.
+ * @throws InputError
+ */
+export async function runPod([step, path]: readonly string[], interrupts: Interrupts): Promise<number> {
+  if (step === 'interrupt') {
+    process.kill(Number(readFileSync(pidFile, 'utf8')), 'SIGINT')
+    return exitCodes.ok
+  }
+  if (path === undefined) throw usage('--pod is for the pods of --on kubernetes')
+  const bundle = openBundle(readFileSync(path))
+  const request = bundle.request as PodRequest
+  if (step === 'run') return runShard(request, interrupts)
+  if (request.build !== buildName())
+    throw usage(
+      `the image has tsplay ${buildName()}, but the controller has ${request.build}`,
+      'build the image from the tsplay that you run',
+    )
+  process.umask(0)
+  writeFiles(bundle.files)
+  return exitCodes.ok
+}
+
+async function runShard(request: PodRequest, interrupts: Interrupts): Promise<number> {
+  const { cwd, key, answers } = request
+  writeFileSync(pidFile, String(process.pid))
+  process.chdir(cwd)
+  Object.assign(process.env, {
+    HOME: request.home,
+    USER: request.login,
+    [withheldName]: request.withheld.join('='),
+  })
+  const options = {
+    ...receivedOptions(request.options),
+    ...passwordFiles(request),
+    shard: { index: Number(process.env.JOB_COMPLETION_INDEX) + 1, count: request.shards },
+  }
+  const reporter = key === undefined ? undefined : createLogReporter(key)
+  try {
+    return await runApp(options, {
+      stdout: process.stdout,
+      stderr: process.stderr,
+      // The controller has shown them.
+      warn: () => undefined,
+      colour: false,
+      cwd,
+      reporter,
+      ask: async (question) => {
+        if (Object.hasOwn(answers, question)) return answers[question]!
+        throw new Error('a pod cannot ask')
+      },
+      pod: { checkPlan: (plan) => checkInventory(plan, request) },
+      ...interrupts,
+    })
+  } catch (error) {
+    if (!reporter) throw error
+    const isInput = error instanceof InputError
+    const text = isInput
+      ? error.message
+      : `this is a bug in tsplay, please report it:\n${(error as Error).stack}`
+    reporter.handle({ type: 'message', level: 'error', text: `in a pod: ${text}` })
+    await reporter.close?.()
+    return isInput ? error.exitCode : exitCodes.bug
+  }
+}
+
+function checkInventory({ inventory }: Plan, request: PodRequest): void {
+  if (inventoryDigest(inventory) === request.inventory) return
+  throw usage(
+    'the inventory is not that of the controller: a program or a plugin gives a part of it',
+    'save it as one file: tsplay inventory -i INVENTORY --list --yaml >hosts.yaml',
+  )
+}
+
+/** The passwords as files in the memory of the pod, and the options that name them. */
+function passwordFiles({ passwords }: PodRequest): Partial<AppOptions> {
+  const dir = mkdtempSync(join(tmpdir(), 'passwords-'))
+  const write = (name: string, password: string): string => {
+    writeFileSync(join(dir, name), password, { mode: 0o600 })
+    return join(dir, name)
+  }
+  const { connection, become, vault } = passwords
+  return {
+    connectionPasswordFile: connection ? write('connection', connection) : undefined,
+    becomePasswordFile: become ? write('become', become) : undefined,
+    vault: {
+      'vault-id': vault.map(({ id = '', password }, at) => `${id}@${write(`vault-${at}`, password)}`),
+    },
+  }
+}
+
+/** Events wait this long for others: together they compress well, and the kubelet rotates large logs. */
+const gatherMs = 100
+
+function createLogReporter(key: string): Reporter {
+  const events: RunEvent[] = []
+  let number = 0
+  const flush = (): void => {
+    if (events.length > 0)
+      process.stdout.write(`${sealPacket({ number: number++, events: events.splice(0) }, key)}\n`)
+  }
+  return {
+    handle(event) {
+      if (events.push(event) === 1) setTimeout(flush, gatherMs)
+    },
+    close: flush,
+  }
+}

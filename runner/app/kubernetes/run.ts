@@ -1,0 +1,148 @@
+import { randomBytes } from 'node:crypto'
+import { homedir } from 'node:os'
+import { relative, resolve } from 'node:path'
+import type { Run } from '../../engine/context.js'
+import { inventoryDigest } from '../../engine/resume/fingerprint.js'
+import { beforeRun } from '../../engine/run.js'
+import { Interrupted } from '../../errors.js'
+import { type ExitCode, exitCodeOf, exitCodes } from '../../exit-codes.js'
+import { shippedFolder } from '../../library/shipped-folder.js'
+import type { Keyring } from '../../secrets/vault/keyring.js'
+import { diskFiles } from '../../syntax/files.js'
+import { stringifyYaml } from '../../syntax/yaml.js'
+import { loginName } from '../../transport/login.js'
+import type { AppOptions } from '../options/options.js'
+import type { ProcessContext } from '../process-context.js'
+import { packBundle } from './bundle.js'
+import { followJob } from './follow.js'
+import { checkRights, patchedJob, removeJob, startJob } from './job.js'
+import { createKubectl } from './kubectl.js'
+import { checkLogins } from './logins.js'
+import { type JobSettings, mountPoints, secretManifest } from './manifests.js'
+import { RunMerger } from './merge.js'
+import { collectProject, isBelow, namedPaths } from './project.js'
+import { buildName, type PodRequest, sentOptions } from './request.js'
+import { createKey } from './wire.js'
+
+/** What the pods get besides the run. */
+export interface JobSources {
+  /** As they were given: the pods read the variables of `-e` themselves. */
+  readonly options: AppOptions
+  readonly keyring: Keyring
+  /** The texts that were read for the plan, by path. */
+  readonly read: ReadonlyMap<string, string>
+}
+
+/** Runs the shards as one Indexed Job, and reports them as one run. @throws InputError before any pod starts */
+export async function runOnKubernetes(
+  run: Run,
+  sources: JobSources,
+  context: ProcessContext,
+): Promise<ExitCode> {
+  const started = performance.now()
+  const { options } = sources
+  const kubectl = createKubectl(options.kubeContext, options.namespace)
+  const key = createKey()
+  const { hosts, settings, bundle } = await pack(
+    run,
+    sources,
+    context.cwd,
+    options.printManifests ? undefined : key,
+  )
+  const job = await patchedJob(kubectl, settings, options.jobPatch && resolve(context.cwd, options.jobPatch))
+  if (options.printManifests) return print(secretManifest(settings, bundle), job, context)
+  await checkRights(kubectl)
+  if (run.stop.aborted) throw new Interrupted()
+  const { check, diff } = run.options
+  const { name, shards } = settings
+  const merger = new RunMerger(hosts, shards, run.stop, run.emit)
+  try {
+    await startJob(kubectl, settings, job, bundle)
+    run.emit({ type: 'run_started', check, diff, playbooks: run.plan.playbooks })
+    run.emit({
+      type: 'message',
+      level: 'info',
+      text: `the Job ${name} runs ${shards} ${shards === 1 ? 'shard' : 'shards'}`,
+    })
+    await followJob(
+      { kubectl, job: name, key, listener: merger, stop: run.stop, abort: run.abort },
+      merger.shards,
+    )
+    const { stats, complete } = merger.finish()
+    const exitCode = run.stop.aborted ? exitCodes.interrupted : exitCodeOf(Object.values(stats), run.options)
+    const durationMs = performance.now() - started
+    run.emit({
+      type: 'run_finished',
+      stats,
+      exitCode,
+      complete: complete && !run.stop.aborted,
+      durationMs,
+      check,
+    })
+    return exitCode
+  } finally {
+    await removeJob(kubectl, name).catch(({ message }: Error) =>
+      context.stderr.write(
+        `warning: the Job and the Secret ${name} may be left in the cluster: ${message}\n`,
+      ),
+    )
+  }
+}
+
+/** Asks all questions, and packs the run for the pods. */
+async function pack(run: Run, { options, keyring, read }: JobSources, cwd: string, key: string | undefined) {
+  const answers: Record<string, string> = {}
+  const ask: Run['ask'] = async (question, how) => (answers[question] = await run.ask(question, how))
+  const asShard = { ...run.options, shard: { index: 1, count: options.shards! } }
+  const hosts = (await beforeRun({ ...run, ask, options: asShard })).hosts.map((names) => names!)
+  const login = await checkLogins({ ...run, ask }, hosts, namedPaths(options, cwd))
+  const files = collectProject({ plan: run.plan, options, cwd, read, login })
+  if (cwd !== '/') files.push({ path: cwd, mode: 0o755 })
+  const { password, becomePassword } = run.options.connection
+  const request: PodRequest = {
+    build: buildName(),
+    inventory: inventoryDigest(run.plan.inventory),
+    shards: options.shards!,
+    cwd,
+    home: homedir(),
+    login: loginName(),
+    withheld: Object.keys(process.env),
+    options: sentOptions({ ...options, playbooks: options.playbooks.map((path) => nameInImage(path, cwd)) }),
+    passwords: {
+      connection: password?.reveal(),
+      become: becomePassword?.reveal(),
+      vault: keyring.keys.map(({ id, password: each }) => ({ id, password: each.reveal() })),
+    },
+    answers,
+    key,
+  }
+  const settings: JobSettings = {
+    name: `tsplay-${randomBytes(5).toString('hex')}`,
+    namespace: options.namespace,
+    image: options.image!,
+    shards: request.shards,
+    mounts: mountPoints(files),
+  }
+  return { hosts, settings, bundle: packBundle(request, files) }
+}
+
+/** The image has the shipped playbooks in another directory. */
+function nameInImage(playbook: string, cwd: string): string {
+  const [shipped, path] = [shippedFolder('playbooks', diskFiles()), resolve(cwd, playbook)]
+  return isBelow(path, shipped) ? relative(shipped, path) : playbook
+}
+
+function print(
+  secret: ReturnType<typeof secretManifest>,
+  job: object,
+  { stdout, stderr }: ProcessContext,
+): ExitCode {
+  const shown = stdout.isTTY ? { ...secret, data: { bundle: '***' } } : secret
+  stdout.write([shown, job].map(stringifyYaml).join('---\n'))
+  stderr.write(
+    stdout.isTTY
+      ? 'warning: a terminal does not show the data of the Secret: redirect the output to get it\n'
+      : 'warning: the Secret holds the keys and passwords of this run\n',
+  )
+  return exitCodes.ok
+}

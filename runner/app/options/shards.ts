@@ -1,0 +1,49 @@
+import type { Diagnostic } from '../../errors.js'
+import type { AnsibleSettings } from './ansible-settings.js'
+
+type Values = Readonly<Record<string, unknown>>
+
+const forKubernetes = ['shards', 'image', 'kube-context', 'namespace', 'job-patch', 'send', 'print-manifests']
+
+const refused: Readonly<Record<string, string>> = {
+  shard: 'the Job runs all shards',
+  resume: 'pods keep no record of their tasks; use --limit @failed',
+  step: 'pods cannot ask questions',
+}
+
+/** The options that name the file of a key or password. */
+const secretFiles = [
+  'private-key',
+  'connection-password-file',
+  'become-password-file',
+  'vault-password-file',
+  'vault-id',
+]
+
+const mostShards = 1000
+
+/** What is wrong with the options of `--on kubernetes`. @param given those of the command line */
+export function kubernetesProblems(given: Values, ansible: AnsibleSettings): Diagnostic[] {
+  const problem = (message: string, hint?: string): Diagnostic => ({ code: 'option', message, hint })
+  const has = (name: string): boolean => given[name] !== undefined
+  if (!has('on'))
+    return forKubernetes.filter(has).map((name) => problem(`--${name} requires --on kubernetes`))
+  return [
+    ...(has('shards') ? [] : [problem('--on kubernetes requires --shards N')]),
+    ...(Number(given.shards) > mostShards ? [problem(`--shards must be at most ${mostShards}`)] : []),
+    ...(given.image
+      ? []
+      : [problem('--on kubernetes requires --image IMAGE', 'build it with the Containerfile of tsplay')]),
+    ...Object.entries(refused)
+      .filter(([name]) => has(name))
+      .map(([name, why]) => problem(`--${name} cannot be used with --on kubernetes: ${why}`)),
+    ...secretFiles
+      .filter((name) => !has(name) && ansible.options[name] !== undefined)
+      .map((name) =>
+        problem(
+          `${ansible.origins?.[name]} names a key or password, but only those of the command line are sent to a cluster`,
+          `name it with --${name}`,
+        ),
+      ),
+  ]
+}

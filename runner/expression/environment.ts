@@ -1,0 +1,17 @@
+import { RefusedValueError } from './compiled.js'
+import { markVolatile } from './variable-cache.js'
+
+/** In a pod, this variable lists those that are set on the controller. Their values are not sent. */
+export const withheldName = 'TSPLAY_WITHHELD'
+
+/** A variable of the controller's environment. @throws EvaluationError in a pod that lacks it */
+export function readEnvironment(name: string): string | undefined {
+  markVolatile()
+  const value = process.env[name]
+  if (value !== undefined || !process.env[withheldName]?.split('=').includes(name)) return value
+  throw new RefusedValueError(
+    `the environment variable ${name} is set on the controller, but is not sent to pods`,
+    undefined,
+    'pass its value with -e',
+  )
+}

@@ -1,0 +1,75 @@
+import { existsSync } from 'node:fs'
+import { homedir } from 'node:os'
+import { loginName } from '../login.js'
+import type { Ask, Target } from '../transport.js'
+import { type ConfigFiles, configFiles } from './config/files.js'
+import { matchCommands } from './config/match-exec.js'
+import { parseKey } from './dialer.js'
+import { keyFileReader } from './keys/key-files.js'
+import { passphrases } from './keys/passphrases.js'
+import { type Route, resolveRoute } from './route.js'
+import type { Settings } from './settings.js'
+
+/** Finds what another machine needs to log in as this one would. */
+export interface LoginFiles {
+  /** The settings of a host, then those of its jump hosts. @throws ConnectError */
+  settingsOf(target: Target): Settings[]
+  /** The files without secrets that these settings came from or name: ssh_config, known_hosts and certificates. */
+  publicFiles(): string[]
+}
+
+export function createLoginFiles(): LoginFiles {
+  const found = new Set<string | undefined>()
+  const config = configFiles()
+  const files: ConfigFiles = {
+    ...config,
+    lines(file) {
+      const lines = config.lines(file)
+      if (lines.length > 0) found.add(file)
+      return lines
+    },
+  }
+  const context = {
+    files,
+    home: homedir(),
+    login: loginName(),
+    matchExec: matchCommands(),
+    warn: () => undefined,
+  }
+  const flatten = ({ settings, via }: Route): Settings[] => [settings, ...(via ? flatten(via) : [])]
+  return {
+    settingsOf(target) {
+      const all = flatten(resolveRoute(target, context))
+      for (const {
+        knownHostsFiles,
+        globalKnownHostsFiles,
+        revokedHostKeys,
+        certificates,
+        identities,
+      } of all) {
+        const beside = identities.map(({ file }) => `${file}-cert.pub`)
+        for (const file of [
+          knownHostsFiles,
+          globalKnownHostsFiles,
+          revokedHostKeys,
+          certificates,
+          beside,
+        ].flat())
+          found.add(file)
+      }
+      return all
+    },
+    publicFiles: () =>
+      [...found].filter(
+        (file): file is string => file !== undefined && file !== '/dev/null' && existsSync(file),
+      ),
+  }
+}
+
+/** Asks for the passphrase of a key that has one. @throws Error if the file is no private key, or cannot be unlocked */
+export async function unlockKey(file: string, ask: Ask): Promise<void> {
+  const key = await keyFileReader(parseKey)(file)
+  if (key.kind === 'bad') throw new Error(key.problem)
+  if (key.kind === 'public') throw new Error(`${file} is a public key, and pods have no agent`)
+  if (key.kind === 'encrypted') await passphrases(ask, parseKey).unlock(file, key.data)
+}

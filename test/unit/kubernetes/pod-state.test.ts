@@ -1,0 +1,51 @@
+import { expect, it } from 'vitest'
+import { mountPoints } from '../../../runner/app/kubernetes/manifests.js'
+import { type Pod, stateOf } from '../../../runner/app/kubernetes/pod-state.js'
+
+const main = (state: object) => ({ containerStatuses: [{ name: 'tsplay', state }] })
+const init = (state: object) => ({ initContainerStatuses: [{ name: 'unpack', state }] })
+const not = (type: string, more = {}) => ({ type, status: 'False', ...more })
+
+it.each<[Pod['status'], string, string]>([
+  [{}, 'waiting', 'did not start within 300 s'],
+  [{ conditions: [not('PodScheduled', { message: 'Insufficient cpu' })] }, 'waiting', ': Insufficient cpu'],
+  [init({ waiting: { reason: 'ImagePullBackOff' } }), 'waiting', ': ImagePullBackOff'],
+  [init({ waiting: { reason: 'InvalidImageName' } }), 'gone', 'could not start: InvalidImageName'],
+  [
+    init({ terminated: { exitCode: 1, reason: 'Error', message: 'other version\n' } }),
+    'gone',
+    'start: other version',
+  ],
+  [{ ...init({ terminated: { exitCode: 0 } }), ...main({ running: {} }) }, 'running', 'runs'],
+  [{ ...main({ running: {} }), conditions: [not('Ready'), not('ContainersReady')] }, 'running', 'runs'],
+  [{ ...main({ running: {} }), conditions: [not('Ready')] }, 'silent', 'a node that does not answer'],
+  [main({ terminated: { exitCode: 137, reason: 'OOMKilled' } }), 'ended', 'exit code 137 (OOMKilled)'],
+  [
+    { phase: 'Failed', reason: 'Evicted', message: 'low on memory' },
+    'gone',
+    'failed: Evicted: low on memory',
+  ],
+])('a pod with %j is %s', (status, kind, text) => {
+  expect(stateOf({ metadata: { name: 'p' }, ...(status && { status }) })).toMatchObject({
+    kind,
+    text: expect.stringContaining(text),
+  })
+})
+
+const mounts = (...paths: string[]) =>
+  mountPoints(paths.map((path) => ({ path, mode: 0o644, content: Buffer.of() })))
+
+it('volumes cover all files, and hide nothing that the pod needs', () => {
+  expect(mounts('/home/a/x/site.yaml', '/home/a/.ssh/config', '/root/p/q', '/tmp/f', '/tmp/d/f')).toEqual([
+    '/home/a',
+    '/root',
+    '/tmp/d',
+  ])
+  expect(mounts('/work/site.yaml', '/work/roles/r/f', '/etc/ssh/ssh_config', '/usr/local/etc/x/f')).toEqual([
+    '/etc/ssh',
+    '/usr/local/etc',
+    '/work',
+  ])
+  for (const path of ['/site.yaml', '/etc/hosts.ini', '/usr/lib/x/f', '/dev/fd/63'])
+    expect(() => mounts(path)).toThrow(`${path} cannot be sent`)
+})

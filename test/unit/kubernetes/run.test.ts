@@ -1,0 +1,200 @@
+import { execFileSync } from 'node:child_process'
+import { generateKeyPairSync, randomBytes } from 'node:crypto'
+import { chmodSync, readFileSync, writeFileSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { parseAllDocuments } from 'yaml'
+import { openBundle, writeFiles } from '../../../runner/app/kubernetes/bundle.js'
+import type { PodRequest } from '../../../runner/app/kubernetes/request.js'
+import { kubernetesTools } from '../../support/api-server.js'
+import { useApiServer } from '../../support/kubernetes.js'
+import { play, temporaryFolder } from '../../support/playbook.js'
+
+const keyOf = (passphrase?: string) =>
+  generateKeyPairSync('ed25519').privateKey.export({
+    type: 'pkcs8',
+    format: 'pem',
+    ...(passphrase && { cipher: 'aes-256-cbc', passphrase }),
+  }) as string
+
+const site = '- hosts: all\n  gather_facts: false\n  tasks: [{ ping: }]\n'
+const inventory = (vars = '') =>
+  `web: { hosts: { h1:, h2: }, vars: { ansible_host: 127.0.0.1, ansible_port: 1, ${vars} } }\n`
+
+let dir: string
+beforeEach(() => {
+  dir = temporaryFolder({
+    key: keyOf(),
+    'home/.ssh/known_hosts': '# none\n',
+    'home/.ssh/id_ed25519': keyOf(),
+  })
+  vi.stubEnv('HOME', join(dir, 'home'))
+})
+afterEach(() => void vi.unstubAllEnvs())
+
+type Options = NonNullable<Parameters<typeof play>[1]> & { book?: string; key?: boolean }
+
+function onKubernetes({ book = site, key = true, args = [], files, ...options }: Options) {
+  const own = [
+    '--on=kubernetes',
+    '--shards=2',
+    '--image=tsplay:1',
+    ...(key ? [`--private-key=${dir}/key`] : []),
+  ]
+  return play(book, {
+    dir,
+    files: { 'inventory.yaml': inventory(), ...files },
+    args: [...own, ...args],
+    ...options,
+  })
+}
+
+async function printed(options: Options) {
+  const ran = await onKubernetes({ ...options, args: ['--print-manifests', ...(options.args ?? [])] })
+  expect(ran.exitCode, ran.stderr).toBe(0)
+  const [secret, job] = parseAllDocuments(ran.stdout).map((document) => document.toJS())
+  const { request, files } = openBundle(Buffer.from(secret.data.bundle, 'base64'))
+  const names = files
+    .filter(({ path, content }) => content && path.startsWith(dir))
+    .map(({ path }) => relative(dir, path))
+  return { job, request: request as PodRequest, files, names: names.sort(), text: ran.stdout }
+}
+
+describe('the Secret', () => {
+  it('has the files of the run, and no other file of the directory', async () => {
+    const sent = {
+      'roles/r/tasks/main.yaml': '- script: run.sh\n',
+      'roles/r/files/run.sh': 'true\n',
+      'roles/r/vars/later.yaml': 'a: 1\n',
+      'group_vars/web.yaml': 'b: 1\n',
+      'conf/app.ini': 'x\n',
+      'files/.profile': 'y\n',
+      'more/data': 'z\n',
+    }
+    const others = {
+      '.env': 'TOKEN=1',
+      'vault-password': 'p',
+      'roles/unused/tasks/main.yaml': '[]',
+      'roles/r/.env': '',
+    }
+    const book = '- hosts: all\n  roles: [r]\n  tasks: [{ copy: { src: conf/app.ini, dest: /a } }]\n'
+    const { names, files } = await printed({ book, files: { ...sent, ...others }, args: ['--send=more'] })
+    expect(names).toEqual(
+      [...Object.keys(sent), 'home/.ssh/known_hosts', 'inventory.yaml', 'key', 'play.yaml'].sort(),
+    )
+    const pod = temporaryFolder()
+    writeFiles(files, pod)
+    for (const name of names)
+      expect(readFileSync(join(pod, dir, name))).toEqual(readFileSync(join(dir, name)))
+  })
+
+  it('has what the user types, and the Job has none of it', async () => {
+    const { request, job } = await printed({
+      book: site.replace('  tasks', '  vars_prompt: [{ name: pin }]\n  tasks'),
+      files: { key: keyOf('typed-passphrase') },
+      args: ['-J', '-K', '-e', 'token=typed-token'],
+      answers: ['typed-vault', 'typed-sudo', 'typed-pin', 'typed-passphrase'],
+    })
+    expect(request).toMatchObject({
+      passwords: { become: 'typed-sudo', vault: [{ password: 'typed-vault' }] },
+      answers: { pin: 'typed-pin', [`Passphrase of ${dir}/key`]: 'typed-passphrase' },
+    })
+    expect(JSON.stringify(job)).not.toContain('typed')
+  })
+
+  it('has a key of the inventory once the user names it', async () => {
+    const files = {
+      'inventory.yaml': inventory(`ansible_ssh_private_key_file: ${dir}/other`),
+      other: keyOf(),
+    }
+    expect((await onKubernetes({ files })).stderr).toContain(`hint: add --send ${dir}/other`)
+    expect((await printed({ files, args: ['--send=other'] })).names).toContain('other')
+  })
+})
+
+describe('before it asks the cluster, it refuses', () => {
+  const task = (text: string) => ({ book: site.replace('ping:', text) })
+  it.each<[string, Options]>([
+    ['the pods would have no key for h1', { key: false }],
+    ['files/tls.key holds a private key', { files: { 'files/tls.key': keyOf() } }],
+    [
+      'ansible.cfg:2:1 names a key or password',
+      { key: false, files: { 'ansible.cfg': '[defaults]\nprivate_key_file=key\n' } },
+    ],
+    ['wrong passphrase', { files: { key: keyOf('right-one') }, answers: ['wrong-one'] }],
+    ['nothing cannot be sent to the pods', { args: ['--send=nothing'] }],
+    ['pods cannot save the keys', { args: ['--host-key-checking=accept-new'] }],
+    ['h1 is the controller', { args: ['-c', 'local'] }],
+    ['a task on the controller cannot run in shards', task('ping:, delegate_to: localhost')],
+    ["'fetch' cannot run in shards", task('fetch: { src: a, dest: b }')],
+    ["'run_once' cannot run in shards", task('ping:, run_once: true')],
+    ['--resume cannot be used with --on kubernetes', { args: ['--resume'] }],
+    ['--shard cannot be used with --on kubernetes', { args: ['--shard=1/2'] }],
+  ])('%s', async (message, options) => {
+    const ran = await onKubernetes(options)
+    expect(ran.stderr).toContain(message)
+    expect(ran).toMatchObject({ exitCode: 1, events: [] })
+  })
+
+  it('a project that is too large, with the limit', async () => {
+    writeFileSync(join(dir, 'large'), randomBytes(1_100_000))
+    const { stderr } = await onKubernetes({ args: ['--send=large'] })
+    expect(stderr).toMatch(
+      /too large to send: it has 10\d\d KiB .* the limit of a Secret is 1024 KiB\n.*are \S+\/large /,
+    )
+  })
+
+  it('an inventory program', async () => {
+    writeFileSync(join(dir, 'list'), `#!/bin/sh\necho '{"_meta":{"hostvars":{}}}'\n`)
+    chmodSync(join(dir, 'list'), 0o755)
+    expect((await onKubernetes({ args: ['-i', join(dir, 'list')] })).stderr).toContain('is a program')
+  })
+
+  it('its options without --on, and --on without them', async () => {
+    expect((await play(site, { args: ['--shards=2'] })).stderr).toContain('--shards requires --on kubernetes')
+    expect((await play(site, { args: ['--on=kubernetes'] })).stderr).toMatch(
+      /requires --shards[\s\S]*requires --image/,
+    )
+  })
+
+  it('a machine without kubectl', async () => {
+    vi.stubEnv('PATH', dir)
+    expect((await onKubernetes({})).stderr).toContain('the cluster cannot be used: kubectl is not in PATH')
+  })
+})
+
+it('a pod fails a task that reads the environment of the controller', async () => {
+  vi.stubEnv('TSPLAY_WITHHELD', 'OTHER=OF_CONTROLLER')
+  const read = (name: string) =>
+    play(site.replace('ping:', `debug: { msg: "{{ lookup('env', '${name}') | default(1) }}" }`))
+  expect((await read('OF_CONTROLLER')).stdout).toContain('is set on the controller, but is not sent to pods')
+  expect((await read('OF_NOBODY')).exitCode).toBe(0)
+})
+
+describe('with an API server', () => {
+  const server = useApiServer()
+  beforeEach(() => {
+    vi.stubEnv('KUBECONFIG', join(server.home(), 'kubeconfig'))
+    vi.stubEnv('PATH', `${kubernetesTools}/server/bin:${process.env.PATH}`)
+  })
+
+  it('the printed manifests are valid, also with the patch of the manual', async () => {
+    const [, patch = ''] = /```yaml\n([^`]*)/.exec(readFileSync('docs/large-fleets.md', 'utf8'))!
+    const { text, job } = await printed({ files: { 'patch.yaml': patch }, args: ['--job-patch=patch.yaml'] })
+    expect(job.spec).toMatchObject({ completions: 2, parallelism: 10 })
+    expect(job.spec.template.spec.containers).toMatchObject([
+      { image: 'tsplay:1', resources: { requests: { memory: '1Gi' } } },
+    ])
+    const created = execFileSync('kubectl', ['create', '--dry-run=server', '--filename=-'], { input: text })
+    expect(String(created)).toMatch(/^secret\/tsplay-\w+ created.*\njob.batch\/tsplay-\w+ created/)
+  })
+
+  it.each([
+    ['--job-patch cannot change backoffLimitPerIndex', 'spec: { backoffLimitPerIndex: 3 }'],
+    ['the Job cannot be created', 'spec: { parallelism: -1 }'],
+  ])('%s', async (message, patch) => {
+    const ran = await onKubernetes({ files: { 'patch.yaml': patch }, args: ['--job-patch=patch.yaml'] })
+    expect([ran.exitCode, ran.stderr]).toEqual([1, expect.stringContaining(message)])
+    expect(await server.kubectl('get', 'jobs,secrets', '--output=name')).toBe('')
+  })
+})
