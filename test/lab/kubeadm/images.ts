@@ -27,7 +27,7 @@ export const sha256Of = (file: string): string =>
   createHash('sha256').update(readFileSync(file)).digest('hex')
 
 /** A layer of what `fill` writes into a directory. */
-async function makeLayer(work: string, fill: (root: string) => void | Promise<void>): Promise<Layer> {
+export async function makeLayer(work: string, fill: (root: string) => void | Promise<void>): Promise<Layer> {
   const root = mkdtempSync(join(work, 'layer-'))
   await fill(root)
   await must('tar', ['-C', root, '--mode=a+rX', '-cf', `${root}.tar`, '.'])
@@ -50,15 +50,18 @@ export const programLayer = (work: string, programs: Readonly<Record<string, str
     }
   })
 
+export async function addBusybox(root: string): Promise<void> {
+  const busybox = (await must('sh', ['-c', 'command -v busybox'])).trim()
+  copyInto(root, 'bin/busybox', busybox)
+  const applets = (await must(busybox, ['--list'])).trim().split('\n')
+  for (const name of applets.filter((each) => each !== 'busybox'))
+    symlinkSync('busybox', join(root, 'bin', name))
+}
+
 /** The layer of all images: busybox, and glibc and iptables from the image of the hosts. */
 export const baseLayer = (work: string, debian: string): Promise<Layer> =>
   makeLayer(work, async (root) => {
-    const busybox = (await must('sh', ['-c', 'command -v busybox'])).trim()
-    copyInto(root, 'bin/busybox', busybox)
-    const applets = (await must(busybox, ['--list'])).trim().split('\n')
-    for (const name of applets.filter((each) => each !== 'busybox'))
-      symlinkSync('busybox', join(root, 'bin', name))
-
+    await addBusybox(root)
     const iptables = '/usr/sbin/xtables-nft-multi'
     const extensions = (await must('chroot', [debian, 'sh', '-c', 'echo /usr/lib/*/xtables'])).trim()
     const shared = ['libm.so.6', 'libpthread.so.0', 'libdl.so.2', 'libresolv.so.2'].map((name) =>
@@ -79,12 +82,13 @@ export async function writeImage(
   name: string,
   layers: readonly Layer[],
   program: string,
+  user?: string,
 ): Promise<void> {
   const work = dirname(layers[0]!.file)
   const config = {
     architecture: arch,
     os: 'linux',
-    config: { Entrypoint: [program], Env: ['PATH=/usr/local/bin:/usr/sbin:/bin'] },
+    config: { Entrypoint: [program], User: user, Env: ['PATH=/usr/local/bin:/usr/sbin:/bin'] },
     rootfs: { type: 'layers', diff_ids: layers.map(({ sha256 }) => `sha256:${sha256}`) },
   }
   const files = layers.map(({ file }) => file.slice(work.length + 1))

@@ -7,10 +7,11 @@ import * as changes from './changes.js'
 import { Cluster } from './cluster.js'
 import { again, check, create, reset, scale, verify } from './daily.js'
 import * as failures from './failures.js'
+import { prepare, shards } from './shards.js'
 import * as sources from './sources.js'
 
 const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
-  ...{ check, create, again, verify, scale, reset },
+  ...{ check, create, again, verify, scale, reset, prepare, shards },
   ...changes,
   ...failures,
   ...sources,
@@ -19,7 +20,7 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
 
 /** Each starts on fresh hosts, with one agent. */
 const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = {
-  daily: { servers: 1, steps: 'check create again verify person scale reset' },
+  daily: { servers: 1, steps: 'check prepare create again verify person shards scale reset' },
   single: { servers: 1, steps: 'create addons certificates driver reboot backup restore move' },
   access: {
     servers: 1,
@@ -70,7 +71,18 @@ async function runSteps(cluster: Cluster): Promise<number> {
     try {
       await steps[name]!(cluster)
       if (
-        !['authorities', 'person', 'check', 'again', 'verify', 'backup', 'reset', 'release'].includes(name) &&
+        ![
+          'authorities',
+          'person',
+          'prepare',
+          'shards',
+          'check',
+          'again',
+          'verify',
+          'backup',
+          'reset',
+          'release',
+        ].includes(name) &&
         cluster.vars.distribution === 'kubeadm'
       )
         await checkCanaries(cluster)

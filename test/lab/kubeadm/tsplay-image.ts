@@ -1,0 +1,35 @@
+import { cpSync, mkdirSync, readFileSync, realpathSync, symlinkSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { parseLdd } from '../busybox.js'
+import { must } from '../run.js'
+import { addBusybox, makeLayer, repository, writeImage } from './images.js'
+
+const checkout = resolve(import.meta.dirname, '../../..')
+
+/**
+ * Writes the image of the Containerfile without a container tool. Its WORKDIR, COPY, USER and ENTRYPOINT are followed. The Node.js and
+ * busybox of this machine stand for FROM, and the checkout's esbuild for `npm install`: the bundle needs no other package.
+ * @returns the name of the image
+ */
+export async function writeTsplayImage(archive: string, work: string): Promise<string> {
+  const lines = readFileSync(join(checkout, 'Containerfile'), 'utf8').split('\n')
+  const all = (word: string) =>
+    lines.filter((line) => line.startsWith(`${word} `)).map((line) => line.split(' ').slice(1))
+  const [workdir, user, entrypoint] = ['WORKDIR', 'USER', 'ENTRYPOINT'].map((word) => all(word)[0]![0]!)
+  const [program] = JSON.parse(entrypoint!) as [string]
+  const layer = await makeLayer(work, async (root) => {
+    const copy = (source: string, path: string) =>
+      cpSync(realpathSync(source), join(root, path), { recursive: true })
+    await addBusybox(root)
+    mkdirSync(join(root, 'usr/bin'), { recursive: true })
+    symlinkSync('/bin/env', join(root, 'usr/bin/env'))
+    copy(process.execPath, 'usr/local/bin/node')
+    for (const library of parseLdd(await must('ldd', [process.execPath]))) copy(library, library)
+    const packages = ['esbuild', '@esbuild'].map((name) => Array(2).fill(`node_modules/${name}`))
+    for (const [source, path] of [...all('COPY'), ...packages])
+      copy(join(checkout, source), join(workdir!, path))
+    symlinkSync(join(workdir!, 'dist/runner/cli.cjs'), join(root, 'usr/local/bin', program))
+  })
+  await writeImage(archive, 'tsplay:lab', [layer], program, user)
+  return `${repository}/tsplay:lab`
+}

@@ -1,0 +1,150 @@
+import assert from 'node:assert/strict'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { appendFileSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
+import { stringify } from 'yaml'
+import { writeTsplayImage } from '../../lab/kubeadm/tsplay-image.js'
+import { stateOf } from '../../lab/lab.js'
+import { labFiles } from '../../lab/paths.js'
+import { waitFor } from '../../lab/run.js'
+import type { Cluster } from './cluster.js'
+
+const program = resolve(import.meta.dirname, '../../../dist/runner/cli.cjs')
+
+/** Not a node. Each light host is a user there, with its own home and its own lock. */
+const machine = 'agent-2'
+const unit = 'fleet-sshd'
+export const namespace = `fleet-${process.pid}`
+export const lightHosts = Array.from({ length: 30 }, (_, index) => `light-${index + 1}`)
+
+/** Without PAM, a login starts no systemd session. */
+const sshdOptions =
+  '-p 2200 -o UsePAM=no -o MaxStartups=100 -o PidFile=none -o AuthorizedKeysFile=/etc/ssh/fleet-keys'
+
+export interface Started {
+  interrupt(): void
+  output(): string
+  /** Resolves with the output. */
+  expectExit(code: number): Promise<string>
+}
+
+/** Light hosts, a project for them, and a cluster with the image of tsplay. */
+export class Fleet {
+  readonly dir: string
+  readonly key: string
+  private image = ''
+
+  constructor(readonly cluster: Cluster) {
+    this.dir = join(cluster.dir, 'fleet')
+    this.key = labFiles(cluster.lab.dir).key
+  }
+
+  async up(files: Readonly<Record<string, string>>): Promise<void> {
+    const { cluster, dir } = this
+    const vars = {
+      ansible_host: this.host(machine).address,
+      ansible_port: 2200,
+      ansible_user: '{{ inventory_hostname }}',
+      ansible_ssh_common_args: `-o UserKnownHostsFile=${labFiles(cluster.lab.dir).knownHosts}`,
+    }
+    const hosts = Object.fromEntries(lightHosts.map((name, index) => [name, { number: index + 1 }]))
+    rmSync(dir, { recursive: true, force: true })
+    for (const [name, text] of Object.entries({
+      ...files,
+      'hosts.yaml': stringify({ light: { hosts, vars } }),
+    })) {
+      mkdirSync(dirname(join(dir, name)), { recursive: true })
+      writeFileSync(join(dir, name), text)
+    }
+    await Promise.all([
+      this.importImage(),
+      this.sh(`for name in ${lightHosts.join(' ')}; do useradd -p '*' -m -k /dev/null -d "/srv/$name" "$name"; done
+install -m 644 /root/.ssh/authorized_keys /etc/ssh/fleet-keys
+systemd-run --quiet --collect --unit=${unit} /usr/sbin/sshd -D ${sshdOptions}`),
+      cluster.onAll(`ufw ${this.apiRule}`, cluster.servers),
+      cluster.kubectl(`create namespace ${namespace}`),
+    ])
+    await cluster.kubectl(`label namespace ${namespace} pod-security.kubernetes.io/enforce=restricted`)
+  }
+
+  async down(): Promise<void> {
+    await this.sh(`systemctl stop ${unit}; rm -f /etc/ssh/fleet-keys /run/hold
+for name in ${lightHosts.join(' ')}; do userdel -f "$name"; done; rm -rf /srv/light-* /tmp/.tsplay-*`)
+    await this.cluster.onAll(`ufw delete ${this.apiRule}`, this.cluster.servers)
+    await this.cluster.kubectl(`delete namespace ${namespace} --wait=false --ignore-not-found`)
+  }
+
+  /** Runs a script as root on the machine of the light hosts. */
+  sh(script: string): Promise<string> {
+    return this.cluster.sh(machine, script)
+  }
+
+  /** The light hosts that have this file in their home. */
+  having(file: string): string[] {
+    return lightHosts.filter((name) => existsSync(join(this.host(machine).root, 'srv', name, file)))
+  }
+
+  inPods(shards: number): string[] {
+    return ['--on=kubernetes', `--shards=${shards}`, `--image=${this.image}`, `--namespace=${namespace}`]
+  }
+
+  /** Starts tsplay in a process group, as a shell does. It finds the kubectl and the kubeconfig of the first server. */
+  start(words: readonly string[]): Started {
+    const { cluster, dir } = this
+    const { root } = this.host(cluster.servers[0]!)
+    const env = {
+      ...process.env,
+      PATH: `${root}/opt/tsplay-kubeadm/${cluster.vars.kubeadm_version}:${process.env.PATH}`,
+      KUBECONFIG: `${root}/etc/kubernetes/admin.conf`,
+      HOME: dir,
+      TSPLAY_JOURNAL: join(dir, 'journal'),
+    }
+    const args = [program, '--output=plain', `--private-key=${this.key}`, ...words]
+    const child = spawn(process.execPath, args, { cwd: dir, env, detached: true, timeout: 400_000 })
+    let output = ''
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (output += chunk))
+    const ended = once(child, 'close')
+    return {
+      interrupt: () => process.kill(-child.pid!, 'SIGINT'),
+      output: () => output,
+      async expectExit(code) {
+        await ended
+        appendFileSync(join(cluster.dir, 'playbooks.log'), `$ ${words.join(' ')}\n${output}\n`)
+        assert.equal(
+          child.exitCode,
+          code,
+          `${words.join(' ')} ended with ${child.exitCode}:\n${output.slice(-3000)}`,
+        )
+        return output
+      },
+    }
+  }
+
+  /** Waits until each light host has this file. */
+  async reach(file: string, run: Started): Promise<void> {
+    const isThere = () => this.having(file).length === lightHosts.length
+    assert.ok(await waitFor(isThere, 120_000), `not all hosts have ${file}:\n${run.output().slice(-3000)}`)
+  }
+
+  /** Lets this machine use the API. */
+  private get apiRule(): string {
+    return `allow from ${stateOf(this.cluster.lab.dir).subnet}.1 to any port 8443 proto tcp`
+  }
+
+  private host(name: string) {
+    return this.cluster.lab.hosts.find((host) => host.name === name)!
+  }
+
+  private async importImage(): Promise<void> {
+    const work = join(this.dir, 'image')
+    const [agent = ''] = this.cluster.agents
+    mkdirSync(work)
+    this.image = await writeTsplayImage(join(this.host(agent).root, 'root/tsplay.tar'), work)
+    rmSync(work, { recursive: true })
+    await this.cluster.sh(
+      agent,
+      'ctr --namespace k8s.io images import /root/tsplay.tar && rm /root/tsplay.tar',
+    )
+  }
+}

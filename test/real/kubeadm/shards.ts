@@ -1,0 +1,192 @@
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { shardOf } from '../../../runner/engine/shard/split.js'
+import { hostList } from '../../../runner/report/host-list.js'
+import { must } from '../../lab/run.js'
+import { eventually } from '../canaries.js'
+import type { Cluster } from './cluster.js'
+import { Fleet, lightHosts, namespace, type Started } from './fleet.js'
+
+const secrets = {
+  given: 'a-value-of-the-command-line',
+  vaulted: 'a-value-of-the-vault',
+  vault: 'the-vault-password',
+}
+
+const project = {
+  'site.yaml': `- name: Configure
+  hosts: light
+  gather_facts: true
+  vars_files: [secret.yaml]
+  roles: [app]
+  tasks:
+    - name: Do more on one host
+      include_tasks: "tasks/{{ 'more' }}.yaml"
+      when: number == 7
+
+- name: Finish
+  hosts: light
+  gather_facts: false
+  tasks:
+    - block:
+        - name: Wait while the test holds the run
+          shell: touch ~/{{ out }}/begun; while [ -e /run/hold ]; do sleep 1; done
+        - name: Mark the host
+          copy: { src: done.txt, dest: "~/{{ out }}/done" }
+      always:
+        - name: Clean up
+          file: { path: "~/{{ out }}/cleaned", state: touch }
+`,
+  'done.txt': 'done\n',
+  'tasks/more.yaml': '- { name: Write more, copy: { content: more, dest: "~/{{ out }}/more" } }\n',
+  'roles/app/tasks/main.yaml': `- { name: Create the directory, file: { path: "~/{{ out }}", state: directory } }
+- { name: Write the settings, template: { src: app.j2, dest: "~/{{ out }}/app.conf", mode: '0600' }, notify: Reload }
+- { name: Print a secret, command: "echo {{ given }}", changed_when: false }
+`,
+  'roles/app/handlers/main.yaml': '- { name: Reload, shell: "echo reloaded >>~/{{ out }}/reloads" }\n',
+  'roles/app/templates/app.j2': `{{ ansible_user_id }} {{ given }} {{ vaulted }} of {{ ansible_play_hosts_all | length }}
+{% for host in groups.light %}{{ hostvars[host].number }} {% endfor %}
+`,
+  'secret.yaml': `vaulted: ${secrets.vaulted}\n`,
+  password: secrets.vault,
+}
+
+const site = (out: string): string[] => [
+  ...['-i', 'hosts.yaml', 'site.yaml', '--vault-password-file=password'],
+  ...['-e', `out=${out} given=${secrets.given}`],
+]
+
+const kubectl = ({ cluster }: Fleet, words: string) => cluster.kubectl(`--namespace=${namespace} ${words}`)
+
+async function checkNothingStays(fleet: Fleet): Promise<void> {
+  assert.equal(await kubectl(fleet, 'get jobs,pods,secrets --output=name'), '')
+}
+
+const filesOf = (fleet: Fleet, out: string): Promise<string> =>
+  fleet.sh(
+    `cd /srv && { find light-*/${out} -printf '%p %m %u\\n'; grep -r '' light-*/${out}; } | sed s,/${out},, | sort`,
+  )
+
+/** The plays, the tasks and the recap, without times. The lines of hosts come in the order in which these finish. */
+const viewOf = (output: string): string => output.replace(/^(?:info: the Job| {4}).*\n|,? +[\d.]+ s$/gm, '')
+
+async function sameAsOneProcess(fleet: Fleet): Promise<void> {
+  const one = await fleet.start(site('one')).expectExit(0)
+  const three = await fleet.start([...site('three'), ...fleet.inPods(3)]).expectExit(0)
+  assert.equal(viewOf(three), viewOf(one))
+  assert.equal(await filesOf(fleet, 'three'), await filesOf(fleet, 'one'))
+  assert.deepEqual(fleet.having('three/done'), lightHosts)
+  await checkNothingStays(fleet)
+}
+
+/** Starts a run in pods, and holds all hosts in one task. */
+async function held(fleet: Fleet, out: string): Promise<Started> {
+  await fleet.sh('touch /run/hold')
+  const run = fleet.start([...site(out), ...fleet.inPods(3)])
+  await fleet.reach(`${out}/begun`, run)
+  return run
+}
+
+async function checkPods(fleet: Fleet, pod: string): Promise<void> {
+  const specs = await kubectl(fleet, 'get jobs,pods --output=yaml')
+  const logs = await kubectl(fleet, 'logs --selector=tsplay/run --all-containers --tail=-1')
+  assert.match(logs, /^tsplay-events /)
+  for (const secret of [...Object.values(secrets), readFileSync(fleet.key, 'utf8').split('\n')[2]!])
+    assert.ok(!(specs + logs).includes(secret), `a spec or a log has ${secret}`)
+  const script = `id -u; for dir in / ${fleet.dir}; do touch $dir/new; done 2>&1; ls ${fleet.dir}`
+  const seen = await kubectl(fleet, `exec ${pod} --container=tsplay -- sh -c '${script}'`)
+  assert.match(
+    seen,
+    /^65532\n(.*Read-only file system\n){2}done.txt\nhosts.yaml\nroles\nsecret.yaml\nsite.yaml\ntasks$/,
+  )
+}
+
+/** The pod of shard 1 is killed, and that of shard 2 is deleted. */
+async function lostPods(fleet: Fleet): Promise<void> {
+  const run = await held(fleet, 'lost')
+  const podOf = (shard: number, field: string) =>
+    kubectl(
+      fleet,
+      `get pods -l batch.kubernetes.io/job-completion-index=${shard - 1} -o jsonpath='{.items[*].${field}}'`,
+    )
+  await checkPods(fleet, await podOf(3, 'metadata.name'))
+  const container = (await podOf(1, 'status.containerStatuses[0].containerID')).replace('containerd://', '')
+  await fleet.cluster.sh(
+    fleet.cluster.agents[0]!,
+    `ctr --namespace k8s.io tasks kill --signal KILL ${container}`,
+  )
+  await kubectl(fleet, `delete pod ${await podOf(2, 'metadata.name')} --wait=false`)
+  await eventually(async () => {
+    assert.match(run.output(), /shard 1\/3 is lost/)
+    assert.equal(await kubectl(fleet, "get jobs -o jsonpath='{.items[0].status.failedIndexes}'"), '0,1')
+    assert.match(await kubectl(fleet, 'get events --field-selector=reason=Killing'), /Stopping container/)
+  })
+  await fleet.sh('rm /run/hold')
+
+  const output = await run.expectExit(2)
+  const [first, second, third] = [1, 2, 3].map((shard) =>
+    lightHosts.filter((host) => shardOf(host, 3) === shard),
+  )
+  assert.ok(output.includes(`failed ${hostList(first!)}  its pod `), output)
+  assert.ok(output.includes(`failed ${hostList(second!)}  its pod was stopped`), output)
+  assert.match(output, /ended with exit code 137[\s\S]*--limit @failed\n$/)
+  assert.deepEqual(fleet.having('lost/done'), third)
+  await checkNothingStays(fleet)
+
+  const again = await fleet.start([...site('lost'), ...fleet.inPods(3), '--limit=@failed']).expectExit(0)
+  assert.deepEqual(again.match(/^light-\d+(?= +:)/gm), [...first!, ...second!].sort())
+  assert.deepEqual(fleet.having('lost/done'), lightHosts)
+}
+
+/** Running tasks finish and `always` sections run. A second Ctrl-C does not wait for them. */
+async function interrupted(fleet: Fleet): Promise<void> {
+  for (const out of ['once', 'twice']) {
+    const run = await held(fleet, out)
+    const job = (await kubectl(fleet, 'get jobs --output=name')).replace(/.*\//, '')
+    run.interrupt()
+    await eventually(async () => {
+      const stopped = await kubectl(fleet, 'get events --field-selector=reason=Killing')
+      assert.equal(stopped.split(job).length - 1, 3)
+    })
+    if (out === 'twice') run.interrupt()
+    else await fleet.sh('rm /run/hold')
+    assert.doesNotMatch(await run.expectExit(130), /is lost/)
+    assert.deepEqual(fleet.having(`${out}/done`), [])
+    assert.deepEqual(fleet.having(`${out}/cleaned`), out === 'once' ? lightHosts : [])
+    await checkNothingStays(fleet)
+  }
+}
+
+/** The playbook and the roles of the image find nothing to do on the nodes. */
+async function shippedPlaybook(fleet: Fleet): Promise<void> {
+  const words = [
+    '-i',
+    fleet.cluster.inventory,
+    'prepare.yaml',
+    '-e',
+    '{airgap_dir: null}',
+    ...fleet.inPods(2),
+  ]
+  assert.match(await fleet.start(words).expectExit(0), /no changes on 2 hosts/)
+}
+
+/** `--on kubernetes` with 3 shards for 30 hosts. */
+export async function shards(cluster: Cluster): Promise<void> {
+  const fleet = new Fleet(cluster)
+  try {
+    await fleet.up(project)
+    const encrypt = ['dist/runner/cli.cjs', 'vault', 'encrypt', `--vault-password-file=${fleet.dir}/password`]
+    await must(process.execPath, [...encrypt, `${fleet.dir}/secret.yaml`])
+    for (const part of [sameAsOneProcess, lostPods, interrupted, shippedPlaybook]) await part(fleet)
+  } finally {
+    await fleet.down()
+  }
+}
+
+/** cluster.yaml then meets a prepared agent and a fresh server. */
+export async function prepare(cluster: Cluster): Promise<void> {
+  const [agent = ''] = cluster.agents
+  const words = [`--limit=${agent}`, `--shard=${shardOf(agent, 2)}/2`]
+  assert.match(await cluster.play('prepare', ...words), /changes on 1 of 1 host/)
+  assert.match(await cluster.play('prepare', ...words), /no changes on 1 host/)
+}
