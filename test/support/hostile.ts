@@ -45,6 +45,8 @@ const valid: Readonly<Record<string, readonly object[]>> = {
   ini_file: [{ path: '$DIR/f', section: 's', option: 'o', value: 'v' }],
   k3s_cluster_info: [{}],
   k3s_command: [{ argv: ['token', 'list'], installation: { binary: '/bin/true' } }],
+  k3s_docker_cluster: [{ cluster: { name: 'x', image: 'x:1' } }],
+  node_conformance_host: [{}],
   k3s_log: [{ unit: 'x' }],
   k3s_start: [{ unit: 'x', timeout: 1 }],
   k8s_manifest: [{ definition: { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'x' } } }],
