@@ -56,7 +56,7 @@ export const fleet: Bench = {
             0,
           ),
         ])
-        return table(head, rows)
+        return `${table(head, rows)}\n\nEach figure is one run; for \`extract\`, the median of 15.`
       }),
   },
 }
