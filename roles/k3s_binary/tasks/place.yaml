@@ -7,7 +7,7 @@
 - include_tasks: folder.yaml
   when: airgap_dir !== null
 
-# A host that has the release asks nobody for it.
+# Skip the download if the host has the release.
 - include_tasks: download.yaml
   when: airgap_dir === null && (k3s_release === null || facts.k3s.installed !== k3s_release)
 

@@ -28,7 +28,7 @@ export interface NodeSpec {
 
 export interface Plan {
   readonly settings: Settings
-  /** No container has run yet, so the network is made anew. */
+  /** No container has run yet, so the network is recreated. */
   readonly fresh: boolean
   readonly wanted: readonly NodeSpec[]
   /** Containers that an interrupted run has made, and not started. */

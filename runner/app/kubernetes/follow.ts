@@ -146,7 +146,7 @@ class ShardFollower {
       this.shard,
       [`its pod ${this.pod ? `${this.pod} ` : ''}${text}`, ...this.remarks].join('\n'),
     )
-    // It must not start later, when nobody reads its log. The end of the run deletes it in any case.
+    // Delete the pod now, so that it cannot start unobserved. The cleanup at the end covers a failure.
     if (this.pod !== undefined)
       kubectl.run(['delete', `pod/${this.pod}`, '--wait=false', '--ignore-not-found']).catch(() => undefined)
   }

@@ -25,7 +25,7 @@ export function sealPacket(packet: Packet, key: string): string {
 
 export const isPacket = (line: string): boolean => line.startsWith(prefix)
 
-/** Undefined for a line that was cut off. */
+/** Undefined for a truncated line. */
 export function openPacket(line: string, key: string): Packet | undefined {
   const bytes = Buffer.from(line.slice(prefix.length), 'base64')
   try {
