@@ -110,23 +110,28 @@ export const k3sUpgradeSettings = pure(
     k3s_servers: Hosts
     inventory_hostname: string
     ansible_play_hosts: Hosts
-    hostvars: HostVars<{ k3s_server_config: Settings }>
+    hostvars: HostVars<{ k3s_server_config: Settings; kube_own_facts: HostFacts | null }>
     k3s_running_files: { config: Text; unit: string; script: string }
-    k3s_api_host: Text
+    k3s_settings_host: Text
     k3s_upgrade_hosts: Hosts
   }) => {
     const other = input.k3s_servers.find(
       (host) => host !== input.inventory_hostname && input.ansible_play_hosts.includes(host),
     )
-    const { k3s_api_host: name, k3s_running_files: files } = input
+    const { k3s_settings_host: name, k3s_running_files: files } = input
+    const running = name !== null &&
+      files.config !== null && {
+        name,
+        files,
+        changes: input.k3s_upgrade_hosts.includes(name),
+        failing: input.hostvars[name]!.kube_own_facts?.k3s.service === 'activating',
+      }
     return {
       wanted: input.k3s_server_config,
       ...(other === undefined
         ? {}
         : { other: { name: other, wanted: input.hostvars[other]!.k3s_server_config } }),
-      ...(files.config === null
-        ? {}
-        : { running: { name, files, changes: input.k3s_upgrade_hosts.includes(name ?? '') } }),
+      ...(running ? { running } : {}),
     }
   },
 )

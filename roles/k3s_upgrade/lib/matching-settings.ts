@@ -53,9 +53,17 @@ export interface SettingsCheck {
   readonly wanted: ServerConfig
   /** Another server of this run, with its desired configuration. */
   readonly other?: { readonly name: string; readonly wanted: ServerConfig } | undefined
-  /** A running server, with its actual configuration. `changes`: this run reconfigures it. */
+  /**
+   * An existing server, with its actual configuration. `changes`: this run reconfigures it.
+   * `failing`: its k3s keeps starting, so the configuration may be wrong and need not be that of the cluster.
+   */
   readonly running?:
-    | { readonly name: string; readonly config: ServerConfig; readonly changes: boolean }
+    | {
+        readonly name: string
+        readonly config: ServerConfig
+        readonly changes: boolean
+        readonly failing?: boolean
+      }
     | undefined
 }
 
@@ -67,7 +75,7 @@ export function settingsProblems({ name, wanted, other, running }: SettingsCheck
   )
   if (running === undefined) return problems
   for (const key of differences(wanted, running.config)) {
-    if (permanent.includes(key))
+    if (permanent.includes(key) && !running.failing)
       problems.push(
         `${key} of the cluster is ${settingOf(running.config, key)}, and k3s cannot change it to ${settingOf(wanted, key)} in an existing cluster`,
       )

@@ -59,9 +59,12 @@ const args = z.strictObject({
             })
             .describe('The files with its configuration.'),
           changes: bool.describe('Whether this run also changes that server.'),
+          failing: bool
+            .default(false)
+            .describe('Whether its k3s keeps starting. Its networks may then be corrected.'),
         })
         .optional()
-        .describe('A running server of the cluster.'),
+        .describe('An existing server of the cluster.'),
     })
     .optional()
     .describe(

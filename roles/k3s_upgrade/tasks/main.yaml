@@ -5,6 +5,9 @@
 - include_tasks: query-cluster.yaml
   when: k3s_api_host !== null
 
+- include_tasks: query-settings.yaml
+  when: k3s_settings_host !== null
+
 - include_tasks: check-restore.yaml
   when: kube_is_server && k3s_running !== null && k3s_running !== k3s_release
 
@@ -14,7 +17,7 @@
     place: <%= k3s_upgrade_place %>
     servers: "<%= [...k3s_server_releases, ...k3s_other_releases] %>"
     settings: "<%= kube_is_server ? k3s_upgrade_settings : omit %>"
-    encryption: <%= vars.k3s_encryption_state?.stdout?.trim() || 'none' %>
+    encryption: "<%= k3s_has_cluster ? vars.k3s_encryption_state?.stdout?.trim() || 'none' : 'none' %>"
     problems: "<%= [...k3s_token_problems, ...k3s_unknown_releases] %>"
   register: k3s_upgrade_check
 

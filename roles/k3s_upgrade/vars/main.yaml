@@ -1,5 +1,9 @@
 # A server whose API answers, as far as it is known; null where there can be no cluster yet.
 k3s_api_host: <%= k3sUpgradeApiHost({ k3s_api_servers, ansible_play_hosts, ansible_play_hosts_all, hostvars }) %>
+# The server whose files show the settings of the cluster, also if all servers are stopped.
+k3s_settings_host: >-
+  <%= k3s_api_host ?? k3s_api_servers.find(host => ansible_play_hosts.includes(host) && hostvars[host].facts.k3s.role === 'server') ?? null %>
+k3s_has_cluster: <%= vars.k3s_encryption_state?.stdout?.trim() !== 'new' %>
 k3s_kept_dir: <%= k3s_data_dir %>/server/tsplay
 k3s_snapshot_name: before-<%= (k3s_release ?? '').replace(/[^A-Za-z0-9.]/g, '-') %>
 
@@ -25,12 +29,12 @@ k3s_upgrade_node:
 k3s_server_config: >-
   <%= combine(k3s_server_switches, k3s_user_server_config, { disable: k3s_disabled }, k3sFlags(k3s_args)) %>
 k3s_running_files:
-  config: <%= vars.k3s_tokens?.results?.[2]?.text ?? null %>
-  unit: <%= vars.k3s_tokens?.results?.[3]?.text ?? '' %>
-  script: <%= vars.k3s_tokens?.results?.[4]?.text ?? '' %>
+  config: "<%= k3s_has_cluster ? vars.k3s_settings_files?.results?.[0]?.text ?? null : null %>"
+  unit: <%= vars.k3s_settings_files?.results?.[1]?.text ?? '' %>
+  script: <%= vars.k3s_settings_files?.results?.[2]?.text ?? '' %>
 k3s_upgrade_settings: >-
   <%= k3sUpgradeSettings({
-    k3s_server_config, k3s_servers, inventory_hostname, ansible_play_hosts, hostvars, k3s_running_files, k3s_api_host, k3s_upgrade_hosts
+    k3s_server_config, k3s_servers, inventory_hostname, ansible_play_hosts, hostvars, k3s_running_files, k3s_settings_host, k3s_upgrade_hosts
   }) %>
 
 k3s_upgrade_place:

@@ -75,7 +75,7 @@ describe('the words of the command line', () => {
 
 describe('a server that is new, where none that runs is in this run', () => {
   const running = (config: string, unit: string, script = '') => ({
-    k3s_tokens: { results: [{}, {}, { text: config }, { text: unit }, { text: script }] },
+    k3s_settings_files: { results: [{ text: config }, { text: unit }, { text: script }] },
   })
   const refusals = async (given: object) => {
     const [settings] = await values('s2', ['k3s_upgrade_settings'], { k3s_upgrade_hosts: ['s2'], ...given })

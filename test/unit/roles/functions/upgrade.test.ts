@@ -116,7 +116,7 @@ it('settings are compared with another server, and with one that runs', () => {
     ansible_play_hosts: ['s1', 's2'],
     hostvars: { s2: { k3s_server_config: { a: 2 } } },
     k3s_running_files: { config: null, unit: '', script: '' },
-    k3s_api_host: null,
+    k3s_settings_host: null,
     k3s_upgrade_hosts: ['s1'],
   }
   expect(k3sUpgradeSettings(vars(given))).toEqual({
@@ -124,9 +124,9 @@ it('settings are compared with another server, and with one that runs', () => {
     other: { name: 's2', wanted: { a: 2 } },
   })
   const files = { config: 'a: 3', unit: '', script: '' }
-  const alone = { ansible_play_hosts: ['s1'], k3s_running_files: files, k3s_api_host: 's2' }
+  const alone = { ansible_play_hosts: ['s1'], k3s_running_files: files, k3s_settings_host: 's2' }
   expect(k3sUpgradeSettings(vars({ ...given, ...alone }))).toEqual({
     wanted: { a: 1 },
-    running: { name: 's2', files, changes: false },
+    running: { name: 's2', files, changes: false, failing: false },
   })
 })

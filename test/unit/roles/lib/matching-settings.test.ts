@@ -35,6 +35,11 @@ describe('settings that all servers need alike', () => {
       'cluster-cidr of the cluster is 10.42.0.0/16, and k3s cannot change it to 10.99.0.0/16 in an existing cluster',
     ])
   })
+
+  it('can correct the networks of a server that fails to start', () => {
+    const running = { name: 's1', config: { 'cluster-cidr': '10.42.0.0/25' }, changes: true, failing: true }
+    expect(settingsProblems({ name: 's1', wanted: {}, running })).toEqual([])
+  })
 })
 
 describe('secrets-encryption', () => {
