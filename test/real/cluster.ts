@@ -110,11 +110,16 @@ export class Cluster {
     return this.expectExit(0, playbook, words)
   }
 
+  /** Runs a playbook that must fail, and returns its output as one line. */
+  async fails(playbook: string, ...words: string[]): Promise<string> {
+    return (await this.expectExit(2, playbook, words)).replace(/\s+/g, ' ')
+  }
+
   /** Runs a playbook that must fail for this reason, without stopping or starting k3s anywhere. */
   async refuses(reason: RegExp, playbook: string, ...words: string[]): Promise<void> {
     const starts = () => this.onAll('systemctl show -P StateChangeTimestampMonotonic k3s k3s-agent')
     const before = await starts()
-    assert.match((await this.expectExit(2, playbook, words)).replace(/\s+/g, ' '), reason)
+    assert.match(await this.fails(playbook, ...words), reason)
     assert.deepEqual(await starts(), before)
   }
 

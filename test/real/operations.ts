@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { parse } from 'yaml'
 import { checkRelease, createCanaries } from './canaries.js'
 import type { Cluster } from './cluster.js'
 import { leftovers } from './leftovers.js'
@@ -15,9 +16,19 @@ export async function verify(cluster: Cluster): Promise<void> {
   assert.match(await cluster.play('verify'), /the network between all nodes works/)
 }
 
-/** cluster.yaml starts stopped nodes. An upgrade of stopped etcd is refused, because it could take no snapshot. */
+/**
+ * cluster.yaml starts stopped nodes, but not with settings that an existing cluster cannot take.
+ * An upgrade of stopped etcd is refused, because it could take no snapshot.
+ */
 export async function stopped(cluster: Cluster): Promise<void> {
   await cluster.play('stop')
+  const settings = parse(String(cluster.vars.server_config_yaml ?? '')) ?? {}
+  const changed = { 'cluster-domain': 'other', 'secrets-encryption': !settings['secrets-encryption'] }
+  await cluster.refuses(
+    /cannot change it to other.* without secrets-encryption/,
+    'cluster',
+    JSON.stringify({ server_config_yaml: { ...settings, ...changed } }),
+  )
   if (cluster.topology.datastore === 'etcd')
     await cluster.refuses(
       /an upgrade begins with a snapshot/,
@@ -91,4 +102,18 @@ export async function channel(cluster: Cluster): Promise<void> {
 export async function reset(cluster: Cluster): Promise<void> {
   await cluster.play('reset', 'confirm=yes')
   assert.equal((await cluster.onAll(leftovers)).join(''), '')
+}
+
+/** On hosts without k3s: a wrong argument of the kubelet reaches only the first server, and a corrected run creates the cluster. */
+export async function typo(cluster: Cluster): Promise<void> {
+  const output = await cluster.fails(
+    'cluster',
+    'extra_server_args=--kubelet-arg=no-such=1',
+    'k3s_ready_timeout=5',
+  )
+  assert.match(output, /does not support one of its arguments/)
+  const units = await cluster.onAll('find /etc/systemd/system -name "k3s*.service"', cluster.hosts.slice(1))
+  assert.equal(units.join(''), '')
+  await cluster.play('cluster')
+  await createCanaries(cluster)
 }

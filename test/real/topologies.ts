@@ -68,6 +68,7 @@ export const topologies = {
       'newAuthority',
       'survivor',
       'reset',
+      'typo',
     ],
   },
   split: {

@@ -3,6 +3,9 @@
   when: k3s_is_first_server
   block:
     - import_tasks: start.yaml
+
+    # k3s reports its start before the kubelet reads its arguments. Servers that join with a wrong one take the majority from etcd.
+    - import_tasks: wait.yaml
   rescue:
     - import_tasks: failed.yaml
 

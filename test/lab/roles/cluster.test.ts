@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { k3sHosts } from '../k3s/hosts.js'
 import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { watchDisks } from './disks.js'
@@ -247,5 +248,20 @@ describe('a first server that lost its disk', () => {
     expect(refused.code).toBe(2)
     expect(failures(refused)).toMatch(/second cluster next to server-2, server-3/)
     expect((await lab.exec('server-1', 'systemctl is-active k3s')).code).not.toBe(0)
+  })
+})
+
+describe('a new cluster whose first server does not become Ready', () => {
+  it('starts no other node', async () => {
+    await freshHosts()
+    const faults = JSON.stringify({ faults: { 'node-ready': { mode: 'fail' } } })
+    await k3sHosts(lab).sh(
+      'server-1',
+      `mkdir -p /etc/tsplay-lab; echo '${faults}' >/etc/tsplay-lab/k3s-faults.json`,
+    )
+    const failed = await play(lab.inventoryPath, 'cluster', '-e', 'k3s_ready_timeout=2')
+    expect(failures(failed)).toMatch(/Report the failure on server-1: .*waited/)
+    const units = await everywhere('find /etc/systemd/system -maxdepth 1 -name "k3s*.service"')
+    expect(nodes.filter((name) => units[name] !== '')).toEqual(['server-1'])
   })
 })
