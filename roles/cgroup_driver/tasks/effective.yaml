@@ -10,7 +10,8 @@
   check_mode: false
   changed_when: false
   failed_when: false
-  until: cgroup_kubelet.rc === 0
+  # `failed_when` does not cover an `until` that stays false.
+  until: cgroup_kubelet.rc === 0 || (cgroup_kubelet.attempts ?? 1) > (vars.cgroup_kubelet_retries ?? 10)
   retries: <%= vars.cgroup_kubelet_retries ?? 10 %>
   delay: 1
   register: cgroup_kubelet

@@ -22,11 +22,13 @@ async function sh(script: string): Promise<string> {
   return text.trim()
 }
 
-function tryRole(role: string, vars: object): Promise<Played> {
+function tryPlay(content: object, vars: object): Promise<Played> {
   const path = join(lab.dir, 'layout.yaml')
-  writeFileSync(path, JSON.stringify([{ hosts: host, become: true, gather_facts: true, roles: [role] }]))
+  writeFileSync(path, JSON.stringify([{ hosts: host, become: true, gather_facts: true, ...content }]))
   return play(lab.inventoryPath, path, '-e', JSON.stringify({ k3s_version: version, ...vars }))
 }
+
+const tryRole = (role: string, vars: object): Promise<Played> => tryPlay({ roles: [role] }, vars)
 
 /** Returns the number of changes. */
 async function runRole(role: string, vars: object = {}): Promise<number | undefined> {
@@ -131,3 +133,22 @@ it('firewall_enable opens the tables that nftables loads at its start, in one ru
   expect(await sh('nft list chain inet filter forward')).toContain('jump tsplay-k3s-forward')
   expect(await runRole('firewall', vars)).toBe(0)
 })
+
+it('airgap_dir gives an external containerd the pause image of the archive', async () => {
+  for (const role of ['container_runtime', 'cgroup_driver'])
+    await runRole(role, { container_runtime: 'containerd' })
+  expect(await sh('containerd config dump')).toMatch(
+    /sandbox(_image)? = .docker\.io\/rancher\/mirrored-pause:/,
+  )
+})
+
+it.each([0, 1])(
+  'a kubelet that does not answer has an empty cgroup driver, with %i retries',
+  async (retries) => {
+    const tasks = [
+      { include_role: { name: 'cgroup_driver', tasks_from: 'effective' } },
+      { assert: { that: "cgroup_effective.kubelet === ''" } },
+    ]
+    expect(failures(await tryPlay({ tasks }, { cgroup_kubelet_retries: retries }))).toBe('')
+  },
+)
