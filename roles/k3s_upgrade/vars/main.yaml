@@ -3,7 +3,8 @@ k3s_api_host: <%= k3sUpgradeApiHost({ k3s_api_servers, ansible_play_hosts, ansib
 # The server whose files show the settings of the cluster, also if all servers are stopped.
 k3s_settings_host: >-
   <%= k3s_api_host ?? k3s_api_servers.find(host => ansible_play_hosts.includes(host) && hostvars[host].facts.k3s.role === 'server') ?? null %>
-k3s_has_cluster: <%= vars.k3s_encryption_state?.stdout?.trim() !== 'new' %>
+k3s_key_state: <%= vars.k3s_encryption_state?.stdout?.trim() ?? null %>
+k3s_has_cluster: <%= k3s_api_host !== null || k3s_key_state !== 'new' %>
 k3s_kept_dir: <%= k3s_data_dir %>/server/tsplay
 k3s_snapshot_name: before-<%= (k3s_release ?? '').replace(/[^A-Za-z0-9.]/g, '-') %>
 
