@@ -4,7 +4,7 @@ import { hasFailed } from '../exit-codes.js'
 import { joinWords } from '../modules/kit/shell-words.js'
 import { runName } from '../report/journal-files.js'
 import { readKeyValues } from './options/key-values.js'
-import { optionTable } from './options/options.js'
+import { optionTable } from './options/option-table.js'
 
 type Ended = Extract<RunEvent, { type: 'run_finished' }>
 

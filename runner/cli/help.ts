@@ -1,4 +1,4 @@
-import { type OptionRow, optionGroups } from '../app/options/options.js'
+import { type OptionRow, optionGroups } from '../app/options/option-table.js'
 import { exitMeanings } from '../exit-codes.js'
 import { type CommandName, commandTable } from './command-table.js'
 

@@ -1,5 +1,6 @@
 import { noSettings } from '../app/options/ansible-settings.js'
-import { type AppOptions, optionTable, readOptions } from '../app/options/options.js'
+import { optionTable } from '../app/options/option-table.js'
+import { type AppOptions, readOptions } from '../app/options/options.js'
 import { parseArguments } from './arguments.js'
 
 /** Options of ansible-playbook that are not supported, and why. */

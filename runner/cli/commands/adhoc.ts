@@ -1,6 +1,7 @@
 import { resolve } from 'node:path'
 import { readAnsibleSettings } from '../../app/options/ansible-settings.js'
-import { type AppOptions, optionTable, readOptions } from '../../app/options/options.js'
+import { optionTable } from '../../app/options/option-table.js'
+import { type AppOptions, readOptions } from '../../app/options/options.js'
 import { usage } from '../../errors.js'
 import { diskFiles, type Files, withFile } from '../../syntax/files.js'
 import { parseArguments } from '../arguments.js'

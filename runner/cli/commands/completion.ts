@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { journalFolder } from '../../app/options/journal-folder.js'
-import { type OptionRow, optionTable } from '../../app/options/options.js'
+import { type OptionRow, optionTable } from '../../app/options/option-table.js'
 import { usage } from '../../errors.js'
 import { type ExitCode, exitCodes } from '../../exit-codes.js'
 import { loadLibrary } from '../../library/load.js'

@@ -1,6 +1,7 @@
 import { readAnsibleSettings } from '../../app/options/ansible-settings.js'
 import { journalFolder } from '../../app/options/journal-folder.js'
-import { fieldOf, type OptionRow, optionTable, readOptions } from '../../app/options/options.js'
+import { type OptionRow, optionTable } from '../../app/options/option-table.js'
+import { fieldOf, readOptions } from '../../app/options/options.js'
 import { type ExitCode, exitCodes } from '../../exit-codes.js'
 import { parseArguments } from '../arguments.js'
 import { refusedOptions } from '../parse-options.js'

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { optionTable } from '../../../runner/app/options/options.js'
+import { optionTable } from '../../../runner/app/options/option-table.js'
 import { runApp } from '../../../runner/app/run.js'
 import { parseOptions, refusedOptions } from '../../../runner/cli/parse-options.js'
 import { isRecording, Recording } from '../../support/ansible/recording.js'

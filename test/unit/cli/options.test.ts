@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { withExtraVars } from '../../../runner/app/options/extra-vars.js'
-import { optionTable } from '../../../runner/app/options/options.js'
+import { optionTable } from '../../../runner/app/options/option-table.js'
 import { helpPage } from '../../../runner/cli/help.js'
 import { parseOptions as parse } from '../../../runner/cli/parse-options.js'
 import { InputError } from '../../../runner/errors.js'
