@@ -15,7 +15,7 @@ const args = z.strictObject({
 
 type Args = z.output<typeof args>
 
-/** Asks for a job that `async` with `poll: 0` started. */
+/** Queries a job that was started with `async` and `poll: 0`. */
 export const asyncStatus = defineModule({
   name: 'async_status',
   doc: {

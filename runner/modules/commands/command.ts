@@ -95,7 +95,7 @@ export const command = defineModule({
     return { summary: [programShown(wordsOf(args))], provides: ['*'], data: undefined }
   },
   findMissing(host, args) {
-    // The program of a secret command line is not to be named.
+    // Do not reveal the program name of a secret command line.
     const [program = ''] = args.cmd instanceof Secret ? [] : wordsOf(args)
     const join = args.expand_argument_vars ? joinExpandedWords : joinWords
     return missingForCommand(host, args, program === '' ? '' : join([program]))
@@ -113,7 +113,7 @@ export const command = defineModule({
   result: (args, state) => guardResult(args.cmd instanceof Secret ? '***' : wordsOf(args), state),
 })
 
-/** A program that the shell could not start has changed nothing. The exit code is that of the system's error, as in Ansible. */
+/** Returns an unchanged failure if the shell could not start the program. As in Ansible, `rc` is then the errno. */
 function notStarted(error: unknown, program: string): ModuleFailure | undefined {
   if (!(error instanceof ModuleFailure) || typeof error.fields.stderr !== 'string') return undefined
   const { rc } = error.fields

@@ -24,7 +24,7 @@ export const stripArg = bool
   .default(true)
   .describe('Remove the line breaks at the end of `stdout` and `stderr`.')
 
-/** `enter_chdir`: goes to `$chdir`, if there is one. */
+/** Defines the shell function `enter_chdir`, which changes to `$chdir` if it is set. */
 export const enterChdir = `${expandPath}enter_chdir() {
   [ -n "$chdir" ] || return 0
   fs_expand "$chdir"
@@ -33,8 +33,8 @@ export const enterChdir = `${expandPath}enter_chdir() {
 `
 
 /**
- * sh: programs get UTF-8 text, as with Ansible, and answer in English. The modules' own scripts run with LC_ALL=C; a task whose
- * `environment` sets another LC_ALL gets that.
+ * Shell code that selects UTF-8 and English messages for programs, as in Ansible. Module scripts run with LC_ALL=C. If the
+ * task's `environment` sets a different LC_ALL, that value is kept.
  */
 export const textLocale = `if [ "\${LC_ALL-}" = C ] && { [ -d /usr/lib/locale/C.utf8 ] || [ -d /usr/lib/locale/C.UTF-8 ]; }; then
   unset LC_ALL
@@ -51,12 +51,12 @@ interface GuardArgs {
   readonly strip_empty_ends?: boolean
 }
 
-/** Why there is nothing to run, where `creates` or `removes` says so. */
+/** The reason to skip the command, if `creates` or `removes` applies. */
 export interface GuardState {
   readonly skip?: string
 }
 
-// A path that cannot be looked at is not absent: the folder a plain path stands in must be searchable.
+// An inaccessible path is an error, not a missing file: the parent directory of a plain path must be searchable.
 const guardScript = shellScript(
   'creates-removes',
   'probe',
@@ -118,8 +118,8 @@ esac`,
 )
 
 /**
- * The folder and the program that a command needs, if the host does not have them.
- * @param program one word for the shell, quoted; '' where only the folder is asked for
+ * Returns the directory or program that a command needs but the host lacks.
+ * @param program a single shell-quoted word, or '' to check only the directory
  */
 export async function missingForCommand(
   host: ProbeHost,
@@ -131,7 +131,7 @@ export async function missingForCommand(
   return printed === '' ? [] : [printed]
 }
 
-/** No round trip at all without `creates` or `removes`. */
+/** Evaluates `creates` and `removes`. Does not contact the host if neither is set. */
 export async function probeGuards(host: ProbeHost, args: GuardArgs): Promise<GuardState> {
   const { chdir = '', creates = '', removes = '' } = args
   if (creates === '' && removes === '') return {}
@@ -143,8 +143,8 @@ export async function probeGuards(host: ProbeHost, args: GuardArgs): Promise<Gua
 }
 
 /**
- * What a summary shows of a command line: its program. The other words may hold passwords, and a summary goes into every log;
- * the result has all of them (Ansible shows those with -v, too).
+ * Returns a summary that names only the program, because arguments may contain passwords and summaries go into every log.
+ * The result contains the full command line (Ansible also shows it with -v).
  */
 export function programShown(words: readonly string[]): string {
   const [program = '', ...others] = words
@@ -152,15 +152,15 @@ export function programShown(words: readonly string[]): string {
   return others.length === 0 ? `run ${program}` : `run ${program} …`
 }
 
-/** The result of a command that was not run. */
+/** Returns the result of a command that was not run. */
 export function guardResult(cmd: unknown, state: GuardState): ResultFields {
   const why = state.skip === undefined ? {} : { msg: `not run: ${state.skip}` }
   return { cmd, rc: 0, stdout: '', stderr: '', stdout_lines: [], stderr_lines: [], ...why }
 }
 
 /**
- * Run a person's command and tell how it ended.
- * @throws ModuleFailure with all fields when it exits other than 0; `changed`, as it may have done something before
+ * Runs the user's command and returns its result fields.
+ * @throws ModuleFailure on a non-zero exit code, with all fields and `changed`, because the command may have had an effect
  */
 export async function runCommand(
   host: ApplyHost,

@@ -31,7 +31,7 @@ unset words
 eval "$program"`,
 )
 
-/** Runs a script that only reads. */
+/** Runs a read-only script. */
 export const inspect = defineModule({
   name: 'inspect',
   doc: {

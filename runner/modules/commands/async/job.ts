@@ -5,14 +5,14 @@ import { type Completed, ModuleFailure, type ProbeHost, type ResultFields } from
 import { mustRun, outputFields, timing } from '../../kit/outcome.js'
 import { cleanupScript, startScript, statusScript, supervisorScript } from './scripts.js'
 
-/** What is kept of a task beside its job: fields of its result, and its limit. */
+/** Task data stored with the job on the host: result fields and the time limit. */
 export interface JobMetadata {
   readonly fields: ResultFields
-  /** Whole seconds. */
+  /** The time limit in whole seconds. */
   readonly limit: number
 }
 
-/** How a job stands. `lost`: it was stopped from outside, or the host was started anew. */
+/** The status of a job. `lost` means that it was killed externally or the host rebooted. */
 export type JobReport =
   | { readonly state: 'absent' }
   | { readonly state: 'running' | 'lost'; readonly folder: string; readonly note: JobMetadata }
@@ -22,7 +22,7 @@ export type JobReport =
       readonly note: JobMetadata
       readonly startMs: number
       readonly endMs: number
-      /** It was stopped at its limit. */
+      /** Whether the job was killed at its time limit. */
       readonly expired: boolean
       readonly completed: Completed
     }
@@ -34,7 +34,7 @@ export function newJobId(): string {
 }
 
 /**
- * Starts a script as a job that goes on by itself; gives its folder on the host.
+ * Starts a script as a detached job and returns the job's directory on the host.
  * @throws ModuleFailure, HostError
  */
 export async function startJob(
@@ -64,7 +64,7 @@ export async function removeJob(host: ProbeHost, job: string): Promise<void> {
   await mustRun(host, cleanupScript({ job }), `remove the files of the job ${job}`)
 }
 
-/** The answer of the status script. @throws ModuleFailure where it is no such answer */
+/** Parses the output of the status script. @throws ModuleFailure if the output is malformed */
 export function readJob(answer: Completed): JobReport {
   const end = answer.stdout.indexOf('\n\n')
   const head = answer.stdout.subarray(0, end < 0 ? undefined : end).toString('utf8')
@@ -97,12 +97,12 @@ function readNote(text: string): JobMetadata {
   }
 }
 
-/** The message of a job that was stopped at its limit. */
+/** Returns the error message for a job that timed out. */
 function expiredMessage(job: string, { limit }: JobMetadata): string {
   return `the job ${job} ran longer than its limit (async: ${limit} s) and was stopped`
 }
 
-/** The fields of Ansible's result of a job. @throws ModuleFailure where it failed, or is not there */
+/** Returns the Ansible-compatible result fields of a job. @throws ModuleFailure if the job failed or does not exist */
 export function jobFields(job: string, report: JobReport): ResultFields {
   const known = { ansible_job_id: job, started: true }
   if (report.state === 'absent')

@@ -7,9 +7,10 @@ esac
 folder=$HOME/.tsplay_async/$job`
 
 /**
- * Runs beside the job, in a session of its own, and keeps it: the program gets another session, so that at the limit all of
- * it can be stopped; TERM first, KILL for what is left some seconds later. How it ended is told last, by a rename. A job whose
- * folder has gone, or whose disk is full, is stopped all the same: `true`, since a shell ends where `:` cannot write.
+ * Supervises the job from a separate session. The program gets its own session too, so that all its processes can be stopped
+ * at the time limit: first with TERM, then with KILL a few seconds later. The exit code is written last, by a rename.
+ * The job is stopped even if its directory was removed or the disk is full. That is why the script uses `true` and not `:`,
+ * whose failed redirection would exit the shell.
  */
 export const supervisorScript = shellScript(
   'async-keeper',
@@ -47,7 +48,7 @@ rm -f "$folder/program" "$folder/input"
 echo "$code" >"$folder/code.new" && mv "$folder/code.new" "$folder/code"`,
 )
 
-/** Starts a job; what it prints is its folder. The program's standard input is the script's own. */
+/** Starts a job and prints its directory. The script's stdin becomes the program's stdin. */
 export const startScript = shellScript(
   'async-start',
   'apply',
@@ -67,7 +68,7 @@ echo "$!" >"$folder/keeper"
 printf '%s\\n' "$folder"`,
 )
 
-/** How a job stands: lines `name value` and an empty one, then what it printed, once it has ended. */
+/** Prints the job status as `name value` lines, then an empty line, then the job's output if it has finished. */
 export const statusScript = shellScript(
   'async-status',
   'probe',
@@ -103,5 +104,5 @@ cat "$folder/stdout"
 cat "$folder/stderr" >&2`,
 )
 
-/** Forgets a job that has ended. */
+/** Removes the files of a finished job. */
 export const cleanupScript = shellScript('async-cleanup', 'apply', ['job'], `${inFolder}\nrm -rf "$folder"`)
