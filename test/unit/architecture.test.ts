@@ -48,7 +48,7 @@ const layers = [
   ...['python', 'plan', 'schema', 'engine', 'app', 'api.ts', 'index.ts', 'cli', 'cli.ts'],
 ]
 
-/** Lower parts that a folder must not know either. */
+/** Lower layers that a directory must not import either. */
 const forbidden: Readonly<Record<string, readonly string[]>> = {
   secrets: ['syntax'],
   transport: ['syntax'],
@@ -141,7 +141,7 @@ describe('architecture', () => {
         ),
       ].some(([, names]) => reads.test(names!)),
     )
-    // It tests paths of hosts, only to end a shortcut.
+    // This file tests host paths, and only to turn off an optimization.
     expect(direct).toEqual(['runner/engine/task/files.ts'])
   })
 
@@ -162,7 +162,7 @@ describe('architecture', () => {
       'transport/session/bsd-tools.ts',
       'transport/session/local.ts',
       'transport/ssh/config/match-exec.ts',
-      // Itself, to keep connections.
+      // Spawns tsplay itself, to keep connections open.
       'transport/ssh/keeper/start.ts',
       'transport/ssh/proxy-command.ts',
     ])
@@ -172,7 +172,7 @@ describe('architecture', () => {
 /** Keywords and arguments whose whole value is an expression. */
 const conditions = ['when', 'until', 'changed_when', 'failed_when', 'that']
 
-/** The expressions of a file of YAML, as they are written: in tags, or as conditions. */
+/** Returns the source of each expression in a YAML file, from tags and from conditions. */
 function expressionsIn(text: string): { readonly source: string; readonly line: number }[] {
   const found: { source: string; line: number }[] = []
   const add = (source: string, at: number) =>
@@ -191,7 +191,7 @@ function expressionsIn(text: string): { readonly source: string; readonly line: 
 }
 
 describe('roles and playbooks', () => {
-  /** A call that only passes variables, however many. */
+  /** Whether the expression is a call that only passes variables. Such a call may have any length. */
   const isPlainCall = (source: string) => /^\w+\(\{(\s*\w+(: (vars\.)?\w+)?,?)+\s*\}\)$/.test(source)
 
   it('import only tsplay, Node.js and shipped roles, and no two roles import each other', () => {

@@ -11,7 +11,7 @@ import { diskFiles } from '../../runner/syntax/files.js'
 import { optionsOf, shippedRoles } from '../../scripts/docs/roles.js'
 import { play, temporaryFolder } from '../support/playbook.js'
 
-/** Files that were made for commit 68c8ba1, and what it printed for them (expected.json). */
+/** Fixtures written for commit 68c8ba1, with the output of that commit in expected.json. */
 const recorded = resolve(import.meta.dirname, '../recorded/compatibility')
 const read = (name: string): string => readFileSync(join(recorded, name), 'utf8')
 const expected = JSON.parse(read('expected.json')) as {
@@ -26,7 +26,7 @@ function copied(): string {
   return dir
 }
 
-/** What a caller had to give: options that came later must not be required. */
+/** The options of the first release. Options added since must stay optional. */
 const firstOptions: CliOptions = {
   playbooks: ['play.yaml'],
   inventories: ['h1,'],

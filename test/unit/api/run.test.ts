@@ -62,7 +62,7 @@ it('keeps the signature with the options of the command line', async () => {
   const parts: string[] = []
   const { signal } = new AbortController()
   const stream = { write: (text: string) => void parts.push(text) }
-  // The options that there were first.
+  // Only the options of the first release.
   const options = {
     playbooks: ['play.yaml'],
     inventories: [join(dir, 'inventory.yaml')],

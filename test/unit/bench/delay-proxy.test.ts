@@ -45,7 +45,7 @@ describe('the delaying proxy', () => {
     for (let i = 0; i < 10; i++) socket.write('x')
     await once(socket, 'data')
     expect(performance.now() - started).toBeGreaterThanOrEqual(78)
-    // One after another, the second would be sent when the first had come back.
+    // Without pipelining, only the first byte would have arrived by now.
     expect(arrived).toBe(10)
     socket.destroy()
   })

@@ -4,7 +4,7 @@ import { adhocRun, isAdhoc } from '../../../runner/cli/commands/adhoc.js'
 import { InputError } from '../../../runner/errors.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
-/** `tsplay adhoc` on hosts that are shells on this machine. */
+/** Runs `tsplay adhoc` on two hosts with local connections. */
 async function adhoc(...args: string[]): Promise<{ code: number; text: string }> {
   const cwd = temporaryFolder({
     'inventory.yaml':

@@ -7,7 +7,7 @@ import { Interrupted } from '../../../runner/errors.js'
 import { exitCodes } from '../../../runner/exit-codes.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
-/** The passwords that options and answers give, and what was asked. */
+/** Reads the passwords with scripted answers. Returns them along with the prompts that were shown. */
 async function given(argv: readonly string[], answers: readonly string[] = []) {
   const asked: string[] = []
   const passwords = await readPasswords(parseOptions(argv), async (question) => {

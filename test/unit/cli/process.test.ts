@@ -7,10 +7,10 @@ import { temporaryFolder } from '../../support/playbook.js'
 import { program, type Started, startProgram } from '../../support/program.js'
 import { inventoryOf, type TestServer, testServer } from '../transport/ssh-server.js'
 
-/** A bound against hanging: what is tested is that a run ends at all, and a busy machine may take long for each start. */
+/** A generous timeout: these tests only check that a run exits, and a process may start slowly on a busy machine. */
 const timeout = 120_000
 
-/** A run as a process of its own, on a host that is this machine unless an inventory says otherwise. */
+/** Starts tsplay in a separate process. The host is local unless `files` overrides the inventory. */
 async function start(
   tasks: string,
   files: Readonly<Record<string, string>> = {},
@@ -76,7 +76,7 @@ it.each([
   ['SIGHUP', 'the terminal was closed'],
   ['SIGINT', 'interrupted'],
 ] as const)('%s runs the always section, and ends the process', { timeout }, async (signal, told) => {
-  // SIGTERM ends the task, the others let it come to its end.
+  // SIGTERM aborts the running task; the other signals let it finish.
   const last = signal === 'SIGTERM' ? 'sleep 600' : 'until [ -e go ]; do sleep 0.1; done'
   const cwd = temporaryFolder()
   const { child, ended, text } = await start(`    - block:
@@ -131,7 +131,7 @@ it('ends after a connection was lost under several tasks that only read', { time
   expect(host.connections).toBe(2)
 })
 
-/** With a file that takes a host a moment to read. */
+/** Creates a directory with a file large enough that reading it takes noticeable time. */
 function folderWithLarge(): string {
   const dir = temporaryFolder({ large: '', 'target/.keep': '' })
   truncateSync(join(dir, 'large'), 300 * 1024 * 1024)

@@ -166,7 +166,7 @@ describe('tsplay completion', () => {
     expect(completionCommand([shell], out)).toBe(0)
     const file = join(temporaryFolder({ script: out.text() }), 'script')
     const { error, status, stderr } = spawnSync(shell, ['-n', file], { encoding: 'utf8' })
-    // Not every machine has every shell.
+    // The shell may not be installed.
     if (!error) expect([status, stderr]).toEqual([0, ''])
   })
 

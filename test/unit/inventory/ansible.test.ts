@@ -21,7 +21,7 @@ function write(name: string, files: Readonly<Record<string, string>>): string {
   return home
 }
 
-/** What is asked of an inventory: in words of both commands, by its name. */
+/** A query against an inventory. `argv` is valid for both `tsplay inventory` and `ansible-inventory`. */
 interface Query {
   readonly name: string
   readonly files: Readonly<Record<string, string>>

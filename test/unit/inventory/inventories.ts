@@ -2,7 +2,7 @@ interface Example {
   readonly name: string
   readonly files: Readonly<Record<string, string>>
   readonly sources: readonly string[]
-  /** Holds what JavaScript has no word for (tuples, the order of numeric keys): `--graph` is compared without values. */
+  /** Compare `--graph` without variables, which JavaScript cannot represent exactly (tuples, the order of numeric keys). */
   readonly plainGraph?: true
 }
 
@@ -10,7 +10,7 @@ const lines = (...text: readonly string[]): string => `${text.join('\n')}\n`
 
 const program = (answer: object): string => `#!/bin/sh\ncat <<'EOF'\n${JSON.stringify(answer)}\nEOF\n`
 
-/** Inventories of many shapes, each of which Ansible reads without an error. */
+/** Example inventories, all of which Ansible accepts. */
 export const inventories: readonly Example[] = [
   {
     name: 'ini: groups, children, vars',
