@@ -69,7 +69,7 @@ describe('architecture', () => {
     expect(layers.toSorted()).toEqual(readdirSync(runner).sort())
   })
 
-  it.each(layers)('%s imports only lower parts, and no code of a role', (folder) => {
+  it.each(layers)('%s imports only lower layers and no role code', (folder) => {
     const allowed = layers
       .slice(0, layers.indexOf(folder) + 1)
       .filter((part) => !forbidden[folder]?.includes(part))
@@ -83,7 +83,7 @@ describe('architecture', () => {
     expect(wrong).toEqual([])
   })
 
-  it('has no folder with more than 30 files', () => {
+  it('has no directory with more than 30 files', () => {
     const folders = ['runner', 'roles', 'playbooks', 'scripts', 'test']
       .flatMap((top) => readdirSync(join(root, top), { recursive: true, withFileTypes: true }))
       .filter((entry) => entry.isFile())
@@ -118,7 +118,7 @@ describe('architecture', () => {
     ['@renovatebot/pep440', /^expression\/pep440\.ts$/],
     ['ipaddr.js', /^expression\/helpers\/addresses\.ts$/],
     ['diff', /^report\/format\.ts$/],
-  ])('%s has its own importer', (name, place) => {
+  ])('%s is imported only by its designated files', (name, place) => {
     const importers = modules.filter((module) =>
       module.imports.some((path) => path === name || path.startsWith(`${name}/`)),
     )
@@ -145,7 +145,7 @@ describe('architecture', () => {
     expect(direct).toEqual(['runner/engine/task/files.ts'])
   })
 
-  it('starts processes only where a user asked for a program', () => {
+  it('spawns processes only in the allowed files', () => {
     const starters = modules.filter((module) =>
       module.imports.some((name) => /^node:(child_process|worker_threads)$/.test(name)),
     )
@@ -212,7 +212,7 @@ describe('roles and playbooks', () => {
     ).toEqual([])
   })
 
-  it('have expressions of one line: longer ones are functions of the role', () => {
+  it('have only one-line expressions of at most 150 characters', () => {
     const files = ['roles', 'playbooks'].flatMap((folder) =>
       readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
         .filter((name) => name.endsWith('.yaml'))

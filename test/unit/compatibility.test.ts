@@ -68,19 +68,19 @@ const firstOptions: CliOptions = {
   warnings: [],
 }
 
-describe('what was made for the first release works', () => {
-  it('a playbook with a role and a custom module', async () => {
+describe('compatibility with the first release', () => {
+  it('runs a playbook with a role and a custom module', async () => {
     const ran = await play(read('play.yaml'), { dir: copied() })
     expect([...ran.messages, `exit ${ran.exitCode}`]).toEqual(expected.play)
   })
 
-  it('an inventory with all variables of the roles: nodes get the same configuration', async () => {
+  it('generates the same node configuration from an inventory that sets all role variables', async () => {
     const files = { 'inventory.yaml': read('inventory.yaml') }
     const ran = await play(read('configuration.yaml'), { dir: copied(), files, args: ['-c', 'local'] })
     expect([...ran.messages, `exit ${ran.exitCode}`]).toEqual(expected.configuration)
   })
 
-  it('and each of its variables is one that a role still accepts', () => {
+  it('still accepts every role variable in that inventory', () => {
     const roles = shippedRoles()
     const options = new Map<string, ArgumentOption>(roles.flatMap((role) => Object.entries(optionsOf(role))))
     const { k3s_cluster } = parse(read('inventory.yaml'))
@@ -93,7 +93,7 @@ describe('what was made for the first release works', () => {
     expect(problems).toEqual([])
   })
 
-  it.each(expected.options)('options: $args', ({ args, options }) => {
+  it.each(expected.options)('parses the options $args', ({ args, options }) => {
     const parsed = parseOptions(args)
     expect({
       ...parsed,
@@ -101,7 +101,7 @@ describe('what was made for the first release works', () => {
     }).toMatchObject(options)
   })
 
-  it('the TypeScript API, called with the options of that time', async () => {
+  it('accepts the original options of the TypeScript API', async () => {
     const dir = copied()
     let text = ''
     const stdout = { write: (more: string) => (text += more) }
@@ -112,7 +112,7 @@ describe('what was made for the first release works', () => {
     expect(code).toBe(exitCodes.ok)
   })
 
-  it('a backup: it is found complete, with its data', async () => {
+  it('validates a backup and finds its data', async () => {
     const dir = copied()
     const playbook = `- hosts: server-1
   connection: local
@@ -128,7 +128,7 @@ describe('what was made for the first release works', () => {
   })
 })
 
-it.each(['68c8ba1', '21e45395'])('loads copies of the playbooks of %s', (commit) => {
+it.each(['68c8ba1', '21e45395'])('loads copies of the playbooks from commit %s', (commit) => {
   const cwd = resolve(recorded, '../playbooks', commit)
   const inventories = [resolve(import.meta.dirname, '../../inventories/ha.yaml')]
   const options = { cwd, inventories, extraVars: new Map(), files: diskFiles() }

@@ -7,7 +7,7 @@ import { temporaryFolder } from '../../support/playbook.js'
 const inventory = { web: { hosts: { a: null, b: null }, vars: { ansible_connection: 'local' } } }
 const root = resolve(import.meta.dirname, '../../..')
 
-it('runs plays and groups that are no files', async () => {
+it('runs a playbook and an inventory given as objects', async () => {
   const said: unknown[] = []
   const { exitCode, stats } = await run({
     playbook: [{ hosts: 'web', gather_facts: false, tasks: [{ debug: { msg: '{{ word }}' } }] }],
@@ -23,7 +23,7 @@ it('runs plays and groups that are no files', async () => {
   expect(said).toEqual(['b', 'hello'])
 })
 
-it('resolves where hosts fail, and throws where files are wrong', async () => {
+it('resolves when hosts fail, and throws on invalid input', async () => {
   const playbook = (task: object) => [{ hosts: 'web', gather_facts: false, tasks: [task] }]
   const { exitCode, stats } = await run({ playbook: playbook({ command: 'false' }), inventory, check: false })
   expect([exitCode, stats.a?.failed]).toEqual([2, 1])
@@ -54,7 +54,7 @@ it('runs the first example of docs/api.md', async () => {
   expect(lines).toEqual([['a: Say it'], [0, { a: expect.objectContaining({ ok: 1, changed: 1 }) }]])
 })
 
-it('keeps the signature with the options of the command line', async () => {
+it('still supports the signature that takes command-line options', async () => {
   const dir = temporaryFolder({
     'play.yaml': '- { hosts: all, gather_facts: false, tasks: [{ ping: }] }\n',
     'inventory.yaml': 'all: { hosts: { a: { ansible_connection: local } } }\n',
@@ -91,7 +91,7 @@ it('keeps the signature with the options of the command line', async () => {
   expect(events.at(-1)?.type).toBe('run_finished')
 })
 
-it('gives concurrent runs their own custom modules', async () => {
+it('keeps the custom modules of concurrent runs separate', async () => {
   const project = (name: string) =>
     temporaryFolder({
       'library/who.js': `import { defineModule, z } from 'tsplay'

@@ -18,8 +18,8 @@ afterEach(async () => {
   server.close()
 })
 
-describe('the delaying proxy', () => {
-  it('gives back every byte in order, and the end after the last of them', async () => {
+describe('the delay proxy', () => {
+  it('forwards all bytes in order, then the end of the stream', async () => {
     const socket = await through(5, (peer) => peer.pipe(peer))
     const sent = Array.from({ length: 500 }, (_, index) => `${index},`).join('')
     for (const part of sent.match(/.{1,37}/g)!) socket.write(part)
@@ -32,7 +32,7 @@ describe('the delaying proxy', () => {
     expect(received).toBe(sent)
   })
 
-  it('delays each way, and what is sent at once is under way at once', async () => {
+  it('delays both directions, and pipelines consecutive writes', async () => {
     let arrived = 0
     const socket = await through(40, (peer) => {
       peer.on('data', ({ length }) => {
@@ -50,7 +50,7 @@ describe('the delaying proxy', () => {
     socket.destroy()
   })
 
-  it('ends what it holds open when it is closed', async () => {
+  it('ends open connections when it is closed', async () => {
     const socket = await through(1, (peer) => peer.write('hello'))
     await once(socket, 'data')
     const ended = once(socket.resume(), 'end')
@@ -58,7 +58,7 @@ describe('the delaying proxy', () => {
     await ended
   })
 
-  it('knows its own round trip', async () => {
+  it('measures its round-trip time', async () => {
     await through(1, () => {})
     expect(await measureRoundTrip(20)).toBeGreaterThanOrEqual(39)
   })

@@ -13,8 +13,8 @@ import { checkRecap, readRecap } from '../../../scripts/bench/lib/recap.js'
 import { runAnyway, runProcess } from '../../../scripts/bench/process.js'
 import { play } from '../../support/playbook.js'
 
-describe('the mix', () => {
-  it('is the fifty tasks that it is said to be', () => {
+describe('the task mix', () => {
+  it('has 50 tasks, 35 of which report a change', () => {
     const [play] = parse(renderPlaybook(mixTasks())) as [{ tasks: Record<string, unknown>[] }]
     const count = (name: string) => play.tasks.filter((task) => name in task).length
     const names = ['copy', 'lineinfile', 'command', 'file', 'systemd']
@@ -22,7 +22,7 @@ describe('the mix', () => {
     expect(mixChanges(mixTasks())).toBe(35)
   })
 
-  it('is a playbook that tsplay takes', async () => {
+  it('passes the syntax check', async () => {
     const hosts = [{ name: 'one', address: '192.0.2.1', port: 22 }]
     const inventory = renderInventory(hosts, { user: 'root', key: '/k', knownHosts: '/h' })
     const checked = await play(renderPlaybook(mixTasks()), {
@@ -33,25 +33,22 @@ describe('the mix', () => {
   })
 })
 
-it.each(['jinja', 'javascript'] as const)(
-  'the mix in %s is a playbook that tsplay takes',
-  async (language) => {
-    const text = renderTemplated(mixTasks(), language)
-    const folder = language === 'jinja' ? '{{ folder }}' : '<%= folder %>'
-    expect(text.split(folder)).toHaveLength(36)
-    expect(text.match(/, when: /g)).toHaveLength(50)
-    expect(await play(text, { args: ['--syntax-check'] })).toMatchObject({ exitCode: 0, stderr: '' })
-  },
-)
+it.each(['jinja', 'javascript'] as const)('the task mix in %s passes the syntax check', async (language) => {
+  const text = renderTemplated(mixTasks(), language)
+  const folder = language === 'jinja' ? '{{ folder }}' : '<%= folder %>'
+  expect(text.split(folder)).toHaveLength(36)
+  expect(text.match(/, when: /g)).toHaveLength(50)
+  expect(await play(text, { args: ['--syntax-check'] })).toMatchObject({ exitCode: 0, stderr: '' })
+})
 
-describe('a bare task, through a real sh', () => {
+describe('bareTask, run through a real sh', () => {
   const inFolder = async (work: (folder: string) => Promise<void>): Promise<void> => {
     const folder = mkdtempSync('/tmp/tsb-')
     await work(folder).finally(() => rmSync(folder, { recursive: true }))
   }
   const sh = async (script: string): Promise<string> => (await runProcess(['sh', '-c', script])).stdout
 
-  it.each(['copy', 'lineinfile', 'file'] as const)('%s changes what is not so, then nothing', (kind) =>
+  it.each(['copy', 'lineinfile', 'file'] as const)('%s is idempotent and detects a changed mode', (kind) =>
     inFolder(async (folder) => {
       const path = `${folder}/x`
       const content = "it's\nright\n"
@@ -71,11 +68,12 @@ describe('a bare task, through a real sh', () => {
   )
 })
 
-describe('a recap', () => {
+describe('recap parsing', () => {
   const text =
     'a : ok=50   changed=35   unreachable=0    failed=0\nb : ok=50 changed=35 unreachable=0 failed=0\n'
-  it('is summed', () => expect(readRecap(text)).toEqual({ hosts: 2, ok: 100, changed: 70, failed: 0 }))
-  it('is refused when it is not what was to be measured', () => {
+  it('sums the counts of all hosts', () =>
+    expect(readRecap(text)).toEqual({ hosts: 2, ok: 100, changed: 70, failed: 0 }))
+  it('rejects a recap with unexpected counts', () => {
     expect(() => checkRecap(text, 2, 70)).not.toThrow()
     expect(() => checkRecap(text, 3, 70)).toThrow('expected 3 hosts')
     expect(() => checkRecap(text, 2, 0)).toThrow('0 changes')
@@ -83,11 +81,11 @@ describe('a recap', () => {
   })
 })
 
-describe('a process that is measured', () => {
-  it('fails loudly, with what it said', () =>
+describe('runProcess', () => {
+  it('rejects with the exit code and stderr', () =>
     expect(runProcess(['sh', '-c', 'echo why >&2; exit 3'])).rejects.toThrow(/ended with 3:\nwhy/))
 
-  it('is killed with all that it started when it takes too long', async () => {
+  it('kills the process and its children after the timeout', async () => {
     const mark = '86399.25'
     await expect(
       runProcess(['sh', '-c', `sleep ${mark} & sleep ${mark}`], { timeoutMs: 200 }),

@@ -5,18 +5,18 @@ import { pageOf, replaceBetween, table } from '../../../scripts/bench/page.js'
 const page = 'before\n<!-- a -->\nold\n<!-- /a -->\nbetween\n<!-- ab -->\n<!-- /ab -->\n'
 
 describe('replaceBetween', () => {
-  it('replaces what stands there alone, and again gives the same', () => {
+  it('replaces only the text between the markers, and is idempotent', () => {
     const once = replaceBetween(page, 'a', '\nnew $&\n')
     expect(once).toBe(page.replace('old', () => 'new $&'))
     expect(replaceBetween(once, 'a', '\nnew $&\n')).toBe(once)
   })
-  it('refuses a place that is not there', () =>
+  it('throws if the markers are missing', () =>
     expect(() => replaceBetween(page, 'b', 'new')).toThrow("no place 'b'"))
 
   const sections = ['mix', 'round-trips', 'true', 'scale', 'upload', 'start-up', 'second-run']
   const places = sections.map((name) => [pageOf(name), name] as const)
   const figures = ['second-run', 'mix'].map((name) => ['README.md', name] as const)
-  it.each([...places, ...figures])('finds in %s the place %s', (file, name) => {
+  it.each([...places, ...figures])('%s has markers for %s', (file, name) => {
     const text = readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8')
     expect(replaceBetween(text, name, 'measured')).toContain(`<!-- ${name} -->measured<!-- /${name} -->`)
   })

@@ -10,11 +10,11 @@ const results = (totals: string) => `--> Results:
 --> Disconnecting from hosts...
 `
 
-it('accepts a run of pyinfra with the expected changes, besides the commands', () => {
+it('accepts pyinfra totals that equal the expected changes plus the commands', () => {
   expect(() => checkResults(results('100   90   -   10  '), mixTasks(), 2, 70)).not.toThrow()
   expect(() => checkResults(results('100   20   -   80  '), mixTasks(), 2, 0)).not.toThrow()
 })
 
-it.each(['100  21  -  79', '100  20  1  79', '50  10  -  40', ''])('refuses the totals "%s"', (totals) =>
+it.each(['100  21  -  79', '100  20  1  79', '50  10  -  40', ''])('rejects the totals "%s"', (totals) =>
   expect(() => checkResults(results(totals), mixTasks(), 2, 0)).toThrow('expected the totals 100 20 - 80'),
 )

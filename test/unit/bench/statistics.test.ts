@@ -2,15 +2,15 @@ import { describe, expect, it } from 'vitest'
 import { median, slope, withTarget } from '../../../scripts/bench/lib/statistics.js'
 
 describe('median', () => {
-  it('is the middle, in whatever order', () => {
+  it('returns the middle value of unsorted input', () => {
     expect(median([9, 1, 5])).toBe(5)
     expect(median([4, 1, 3, 2])).toBe(2)
   })
-  it('refuses nothing', () => expect(() => median([])).toThrow('no median'))
+  it('throws on an empty list', () => expect(() => median([])).toThrow('no median'))
 })
 
 describe('slope', () => {
-  it('is that of the line through the points, whatever the offset', () => {
+  it('returns the slope of the fitted line, regardless of its intercept', () => {
     expect(
       slope([
         [1, 107],
@@ -19,11 +19,11 @@ describe('slope', () => {
       ]),
     ).toBeCloseTo(2)
   })
-  it('refuses a single x', () => expect(() => slope([[1, 2]])).toThrow('two different x'))
+  it('throws if there is only one x value', () => expect(() => slope([[1, 2]])).toThrow('two different x'))
 })
 
-describe('against', () => {
-  it('warns of a missed target, and shows only the value', () => {
+describe('withTarget', () => {
+  it('warns about a missed target, and returns only the formatted value', () => {
     const missed: string[] = []
     const show = (...args: [number, '≤' | '≥', number, number?]) =>
       withTarget('time', args[0], args[1], args[2], args[3], (text) => missed.push(text))

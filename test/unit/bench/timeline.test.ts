@@ -10,7 +10,7 @@ const result = (host: string, status: string, durationMs: number) => ({
   items: [],
 })
 
-test('a task that ran in two batches is told twice, as long as its slowest host, without those that skipped it', () => {
+test('lists a task once per batch with the duration of its slowest host, and omits skipped tasks', () => {
   const events = [
     { type: 'task_started', task: task(1, 'start'), hosts: ['a', 'b'] },
     { type: 'host_finished', task: task(1, 'start'), result: result('a', 'ok', 1000) },

@@ -23,14 +23,14 @@ async function adhoc(...args: string[]): Promise<{ code: number; text: string }>
   }
 }
 
-it('shows what a command prints, once for hosts that say the same', async () => {
+it('prints the output of a command, grouping hosts with identical output', async () => {
   const { code, text } = await adhoc('all', '-a', 'echo {{ word }}')
   expect(code).toBe(0)
   expect(text).toMatch(/~ changed (a b|b a)\n +hi\n/)
   expect(text).toContain('RECAP\na : ok=1')
 })
 
-it('takes arguments as key=value, as JSON and as a command with options', async () => {
+it('accepts arguments as key=value, as JSON and as a command with options', async () => {
   const pairs = await adhoc('a', '-m', 'debug', '-a', "msg='two words'")
   expect(pairs.text).toContain('msg: two words\n')
   const json = await adhoc('a', '-m', 'debug', '-a', '{"msg": "{{ n }}: #1"}')
@@ -39,7 +39,7 @@ it('takes arguments as key=value, as JSON and as a command with options', async 
   expect(skipped.text).toContain('ok=1    changed=0')
 })
 
-it('passes on -e, --check, --diff and --limit', async () => {
+it('honours -e, --check, --diff and --limit', async () => {
   const args = ['all', '-m', 'copy', '-a', 'content={{ word }} dest=/nowhere-there/x', '-e', 'word=given']
   const { text } = await adhoc(...args, '--check', '--diff', '-l', 'b')
   expect(text).toContain('check mode')
@@ -47,7 +47,7 @@ it('passes on -e, --check, --diff and --limit', async () => {
   expect(text).not.toContain('a : ')
 })
 
-it('ends with the exit codes of a run', async () => {
+it('uses the same exit codes as a playbook run', async () => {
   expect((await adhoc('all', '-a', 'false')).code).toBe(2)
   expect((await adhoc('nobody', '-a', 'true')).code).toBe(6)
   const wrong = await adhoc('all', '-m', 'pingg')
@@ -55,7 +55,7 @@ it('ends with the exit codes of a run', async () => {
   expect(wrong.text).toContain("did you mean 'ping'?")
 })
 
-it('gives -B, -P and --task-timeout to the task', () => {
+it('applies -B, -P and --task-timeout to the task', () => {
   const { files } = adhocRun(['a', '-B', '60', '-P', '0', '--task-timeout', '9', '-a', 'true'], '/somewhere')
   expect(files!.read('/somewhere/adhoc command')!.text).toMatch(/async: 60\n +poll: 0\n +timeout: 9\n/)
   expect(() => adhocRun(['a', '-B', 'x', '-a', 'true'], '/')).toThrow('--background must be a number')
@@ -69,6 +69,6 @@ it.each([
   [['-i', 'x', 'cluster.yaml'], false],
   [['-i', 'x', 'cluster.yaml', '--ssh-common-args', '-m hmac-sha2-256'], false],
   [['-i', 'x', 'cluster.yaml', '--ask-pass'], false],
-])('knows the form of `ansible`: %j', (argv, known) => {
+])('detects an ad hoc command line in the style of `ansible`: %j', (argv, known) => {
   expect(isAdhoc(argv)).toBe(known)
 })

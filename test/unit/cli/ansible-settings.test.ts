@@ -12,7 +12,7 @@ function settingsOf(cfg: string, env: Record<string, string> = {}) {
 }
 
 describe('ansible.cfg', () => {
-  it('gives the options that the command line leaves out', () => {
+  it('provides defaults for command-line options', () => {
     const { dir, settings } = settingsOf(`# a comment
 [defaults]
 inventory = hosts.yml, more   ; another comment
@@ -49,12 +49,12 @@ ssh_args = -o ControlMaster=auto
     })
   })
 
-  it('may be saved with a byte order mark and CRLF', () => {
+  it('may have a byte order mark and CRLF line endings', () => {
     const { settings } = settingsOf('\uFEFF[defaults]\r\nforks = 7\r\nremote_user = ops\r\n')
     expect(settings.options).toMatchObject({ forks: '7', user: 'ops' })
   })
 
-  it('loses to the variables of the environment', () => {
+  it('is overridden by environment variables', () => {
     const { dir, settings } = settingsOf('[defaults]\nforks = 7\nhost_key_checking = True\n', {
       ANSIBLE_FORKS: '9',
       ANSIBLE_HOST_KEY_CHECKING: 'False',
@@ -65,7 +65,7 @@ ssh_args = -o ControlMaster=auto
     expect(settings).toMatchObject({ checksHostKeys: false, rolePaths: [join(dir, 'r')] })
   })
 
-  it('names once what is not used', () => {
+  it('produces a single warning for all unsupported settings', () => {
     const { settings } = settingsOf(
       '[defaults]\nno_log = true\nconnection_plugins = x\nstdout_callback = yaml\nbecome = True\n',
     )
@@ -73,7 +73,7 @@ ssh_args = -o ControlMaster=auto
     expect(settings.warnings[0]!.message).toContain('no_log, connection_plugins')
   })
 
-  it('has indented keys, a section DEFAULT, quotes and variables of the environment', () => {
+  it('supports indented keys, a DEFAULT section, quotes and environment variables', () => {
     const cfg =
       '[DEFAULT]\nforks = 3\n[defaults]\n  remote_user = "ops"\n  vault_password_file = $KEYS/vault\n'
     expect(settingsOf(cfg, { KEYS: '/keys' }).settings.options).toEqual({
@@ -83,11 +83,11 @@ ssh_args = -o ControlMaster=auto
     })
   })
 
-  it('refuses a flag that is none', () => {
+  it('rejects an invalid boolean', () => {
     expect(() => settingsOf('[defaults]\nhost_key_checking = perhaps\n')).toThrow(/must be True or False/)
   })
 
-  it('is not read from a folder that anybody may write to, unless it is named', () => {
+  it('is ignored in a world-writable directory, unless ANSIBLE_CONFIG points to it', () => {
     const dir = temporaryFolder({ 'ansible.cfg': '[defaults]\nforks = 7\n' })
     chmodSync(dir, 0o777)
     const settings = readAnsibleSettings({}, dir)

@@ -7,13 +7,13 @@ import { optimizingFlags } from '../../../scripts/bundle/built-program.js'
 import { codeKeeper, ownCodePath } from '../../../scripts/bundle/code-cache.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
-it('sets only flags that this V8 knows', () => {
+it('sets only flags that this version of V8 supports', () => {
   const known = spawnSync(process.execPath, ['--v8-options'], { encoding: 'utf8' }).stdout
   const [flag, usual] = optimizingFlags[Number.parseInt(process.versions.node, 10)] ?? []
   if (flag !== undefined) expect(known).toContain(`default: --${flag}=${usual}`)
 })
 
-it('keeps the code of functions that a run has compiled, where nobody else can write', () => {
+it('caches compiled code in a private directory', () => {
   const home = temporaryFolder()
   const path = ownCodePath('digest', { XDG_CACHE_HOME: join(home, 'cache') })!
   expect(statSync(join(home, 'cache/tsplay')).mode & 0o777).toBe(0o700)
@@ -34,7 +34,7 @@ it('keeps the code of functions that a run has compiled, where nobody else can w
   expect(statSync(path).mode & 0o777).toBe(0o600)
 })
 
-it('uses no folder for code that others can enter, and none that cannot be made', () => {
+it('does not cache code if the directory is accessible to others or cannot be created', () => {
   const home = temporaryFolder({ file: '' })
   mkdirSync(join(home, 'tsplay'), { mode: 0o755 })
   expect(ownCodePath('digest', { XDG_CACHE_HOME: home })).toBeUndefined()

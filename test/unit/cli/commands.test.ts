@@ -31,7 +31,7 @@ async function run(
 }
 
 describe('tsplay explain', () => {
-  it('tells the value, what won and what it hides', async () => {
+  it('prints the value, its origin and the definitions it overrides', async () => {
     const lines = (await run(explainCommand, 's1', 'v')).split('\n')
     expect(lines[0]).toBe('v = "host"')
     expect(lines[1]).toMatch(/^ {2}set by PATH:1:23, s1, inventory-host-vars /)
@@ -39,12 +39,12 @@ describe('tsplay explain', () => {
     expect(lines[3]).toMatch(/^ {2}hides PATH:\d+:5, all, .*: "all"$/)
   })
 
-  it('evaluates what the inventory alone can tell', async () => {
+  it('evaluates templates that depend only on the inventory', async () => {
     expect(await run(explainCommand, 's2', 'end')).toMatch(/^end = "host"\n/)
     expect(await run(explainCommand, 's2', 'group_names')).toContain('"server"')
   })
 
-  it('counts -e, and a playbook that names the variable in one of its plays', async () => {
+  it('includes -e and the play variables of a playbook', async () => {
     const playbook = join(dir, 'play.yaml')
     writeFileSync(
       playbook,
@@ -60,7 +60,7 @@ describe('tsplay explain', () => {
     expect(lines.join()).toMatch(/play-vars \(.*\): "play"/)
   })
 
-  it('knows the modules of library/', async () => {
+  it('loads custom modules from library/', async () => {
     mkdirSync(join(dir, 'library'))
     const module = `import { defineModule, z } from 'tsplay'
 export const own = defineModule({
@@ -72,7 +72,7 @@ export const own = defineModule({
     expect(await run(explainCommand, 's1', 'v', 'own.yaml')).toMatch(/^v = "host"\n/)
   })
 
-  it('tells which value the tasks of each role see', async () => {
+  it('prints the value that each role sees', async () => {
     const files = {
       'roles/one/defaults/main.yaml': 'w: one\n',
       'roles/two/defaults/main.yaml': 'w: two\n',
@@ -107,7 +107,7 @@ export const own = defineModule({
     await expect(explained('v', '--role', 'late')).rejects.toThrow(/name a playbook/)
   })
 
-  it('shows no value that a role calls secret', async () => {
+  it('hides a value that a role marks as no_log', async () => {
     const spec = 'argument_specs: { main: { options: { hush: { type: str, no_log: true } } } }\n'
     mkdirSync(join(dir, 'roles/r/meta'), { recursive: true })
     writeFileSync(join(dir, 'roles/r/meta/argument_specs.yaml'), spec)
@@ -120,13 +120,13 @@ export const own = defineModule({
     [['-e', 'x', 's1', 'v'], /--extra-vars must be/],
     [['server', 'v'], /more than one host/],
     [['s1'], /give a host and a variable/],
-  ])('%j is a mistake', async (args, message) => {
+  ])('rejects %j', async (args, message) => {
     await expect(run(explainCommand, ...args)).rejects.toThrow(message)
   })
 })
 
 describe('tsplay inventory', () => {
-  it('prints templates as they are written, and honours --limit', async () => {
+  it('prints templates unevaluated, and honours --limit', async () => {
     const view = JSON.parse(await run(inventoryCommand, '--list', '--limit', 's2'))
     expect(view.server).toEqual({ hosts: ['s2'] })
     expect(view._meta.hostvars.s2.end).toMatch(/^\{\{ hostvars/)
@@ -144,7 +144,7 @@ describe('tsplay inventory', () => {
     [['--graph', 'servr'], /did you mean server/],
     [['--lst'], /did you mean --list/],
     [['--host', 'server'], /more than one host/],
-  ])('%j is a mistake', async (args, message) => {
+  ])('rejects %j', async (args, message) => {
     await expect(run(inventoryCommand, ...args)).rejects.toThrow(message)
   })
 })

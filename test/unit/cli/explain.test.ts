@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { explainCommand } from '../../../runner/cli/commands/explain.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
-it('gives one answer for a variable of a role that is read several times', async () => {
+it('prints a role variable once although the role is loaded several times', async () => {
   const cwd = temporaryFolder({
     'site.yml': '- { hosts: all, roles: [r], tasks: [import_role: { name: r, tasks_from: other }] }',
     'roles/r/vars/main.yml': 'x: 1',

@@ -16,13 +16,13 @@ const ended = (over: object = {}) => ({
   ...over,
 })
 
-it('goes on with the hosts that failed, whatever the run was limited to', () => {
+it('replaces any --limit with --limit @failed', () => {
   const next = 'tsplay -i hosts.yaml site.yaml --limit @failed'
   for (const limit of [[], ['-l', 'web'], ['--limit', 'web'], ['--limit=web'], ['-lweb']])
     expect(nextCommand(['-i', 'hosts.yaml', ...limit, 'site.yaml'], ended())).toBe(next)
 })
 
-it('goes on with all hosts where the run ended before the others were done, or all failed', () => {
+it('repeats the command unchanged if the run was incomplete or all hosts failed', () => {
   const argv = ['-i', 'hosts.yaml', '-l', 'web', 'site.yaml']
   const same = 'tsplay -i hosts.yaml -l web site.yaml'
   expect(nextCommand(argv, ended({ complete: false }))).toBe(same)
@@ -30,13 +30,13 @@ it('goes on with all hosts where the run ended before the others were done, or a
   expect(nextCommand(argv, ended({ exitCode: 130, complete: false, stats: { a: emptyStats() } }))).toBe(same)
 })
 
-it('continues from where each host stood, if that is recorded', () => {
+it('suggests --resume if the progress of the hosts was recorded', () => {
   const next = 'tsplay -i hosts.yaml site.yaml --resume'
   for (const more of [[], ['--resume'], ['--resume', '2026-01-31'], ['--resume=last'], ['-l', 'web']])
     expect(nextCommand(['-i', 'hosts.yaml', ...more, 'site.yaml'], ended(), true)).toBe(next)
 })
 
-it('is shown as another try where nothing was changed', () => {
+it('says "to try again" if nothing was changed', () => {
   const lines = (changed: number, next: string) =>
     nextLine({ next, stats: { a: { ...failed, changed }, b: emptyStats() } })
   expect(lines(0, 'tsplay site.yaml')).toBe('to try again: tsplay site.yaml')
@@ -44,7 +44,7 @@ it('is shown as another try where nothing was changed', () => {
   expect(lines(0, 'tsplay site.yaml --resume')).toBe('to continue from here: tsplay site.yaml --resume')
 })
 
-it('is silent where nothing is left', () => {
+it('suggests nothing if no work is left', () => {
   expect(nextCommand([], ended({ exitCode: 0 }))).toBeUndefined()
   expect(nextCommand([], ended({ exitCode: 3 }))).toBeUndefined()
 })
@@ -64,11 +64,11 @@ it.each([
   [['-e', 'pin: 1234'], '-e <variables>'],
   [['web', '-m', 'shell', '-a', 'mysql -popen', '-b'], 'web -m shell -a <args> -b'],
   [['--ssh-common-args', '-o ProxyCommand="login open"', '--check'], '--ssh-common-args <args> --check'],
-])('quotes words, and shows no free text that may hold a secret: %j', (words, shown) => {
+])('quotes arguments and masks free text that may contain a secret: %j', (words, shown) => {
   expect(nextCommand(words, ended({ complete: false }))).toBe(`tsplay ${shown}`)
 })
 
-it('a line with placeholders that is pasted into a shell runs nothing', () => {
+it('a suggestion with placeholders runs nothing when pasted into a shell', () => {
   const line = nextCommand(['-e', 'pw=open', '-a', 'x', 'site.yaml'], ended())!
   const { status, stdout } = spawnSync('sh', ['-c', `tsplay() { echo ran; }\n${line}`], { encoding: 'utf8' })
   expect([status === 0, stdout]).toEqual([false, ''])
@@ -78,7 +78,7 @@ it.each([
   [true, ''],
   [false, 'any_errors_fatal: true, '],
   [false, 'serial: 1, '],
-])('a run tells whether the hosts that did not fail are done: %s with %s', async (complete, keyword) => {
+])('run_finished reports whether the other hosts completed: %s with %s', async (complete, keyword) => {
   const tasks = `[{ name: one, command: "test <%= own %> != 1" }, { name: two, ping: }]`
   const ran = await play(`- { hosts: web, ${keyword}gather_facts: false, tasks: ${tasks} }\n`, { hosts: 2 })
   expect(ran.events.at(-1)).toMatchObject({ type: 'run_finished', exitCode: 2, complete })

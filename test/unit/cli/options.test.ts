@@ -10,7 +10,7 @@ import { temporaryFolder } from '../../support/playbook.js'
 const parseOptions = (argv: readonly string[]) => withExtraVars(parse(argv), diskFiles())
 
 describe('options', () => {
-  it('reads extra variables: text for key=value, types for YAML and JSON', () => {
+  it('parses extra variables: strings for key=value, typed values for YAML and JSON', () => {
     const { extraVars } = parseOptions([
       '-e',
       "a=1 b=true c='two words'",
@@ -29,7 +29,7 @@ describe('options', () => {
     })
   })
 
-  it('reads a file of extra variables, whose values keep their types', () => {
+  it('reads extra variables from a file and keeps their types', () => {
     const dir = temporaryFolder({ 'v.yaml': 'a: 1\nb: [x]\nc: <%= 1 %>\n', 'v.json': '{"a": true}' })
     const { extraVars } = parseOptions(['-e', `@${dir}/v.yaml`, '-e', 'd=@e'])
     expect(Object.fromEntries(extraVars)).toEqual({ a: 1, b: ['x'], c: '<%= 1 %>', d: '@e' })
@@ -42,17 +42,17 @@ describe('options', () => {
     ['a="two\nlines"\n b=\'\' c=', { a: 'two\nlines', b: '', c: '' }],
     ['a=x\\ny b=C:\\\\x c="\\u00e9\\x41\\101"', { a: 'x\ny', b: 'C:\\x', c: 'éAA' }],
     ['a={{ b }} b={"k":1} c=[1,2] d=#x', { a: '{{ b }}', b: '{"k":1}', c: '[1,2]', d: '#x' }],
-  ])('reads %j as Ansible does', (text, values) => {
+  ])('parses %j as Ansible does', (text, values) => {
     expect(Object.fromEntries(parseOptions(['-e', text]).extraVars)).toEqual(values)
   })
 
-  it('warns of what YAML makes another number of', () => {
+  it('warns when YAML reads 1.30 as 1.3', () => {
     const { extraVars, warnings } = parseOptions(['-e', '{a: 1.30, b: yes, c: 0644}'])
     expect(Object.fromEntries(extraVars)).toEqual({ a: 1.3, b: true, c: 420 })
     expect(warnings.map(({ message }) => message)).toEqual(['1.30 is read as the number 1.3'])
   })
 
-  it('lets a later extra variable win', () => {
+  it('lets a later extra variable override an earlier one', () => {
     expect(parseOptions(['-e', 'a=1', '-e', 'a=2']).extraVars.get('a')).toBe('2')
   })
 
@@ -71,12 +71,12 @@ describe('options', () => {
     [['--ssh-common-args', '-o Proxy=1'], /--ssh-common-args: the ssh argument -o Proxy is not supported/],
     [['--user', '--check'], /'--user'|-u/],
     [['-e', 'facts=1'], /'facts' is not a valid variable name/],
-  ])('refuses %j', (argv, message) => {
+  ])('rejects %j', (argv, message) => {
     expect(() => parseOptions(argv)).toThrow(InputError)
     expect(() => parseOptions(argv)).toThrow(message)
   })
 
-  it('takes ssh arguments as one word, and the other names of options', () => {
+  it('accepts ssh arguments as a single value, and option aliases', () => {
     expect(parseOptions(['--ssh-extra-args', '-o User=a -4', '--key-file=k', 'play.yaml'])).toMatchObject({
       sshExtraArgs: '-o User=a -4',
       privateKey: 'k',

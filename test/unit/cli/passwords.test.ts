@@ -19,7 +19,7 @@ async function given(argv: readonly string[], answers: readonly string[] = []) {
 }
 
 describe('passwords', () => {
-  it('are asked for in turn, the second being the first where nothing is typed', async () => {
+  it('are prompted for in order, and the become password defaults to the SSH password', async () => {
     expect(await given(['-k', '-K'], ['one', ''])).toEqual({
       connection: 'one',
       become: 'one',
@@ -31,7 +31,7 @@ describe('passwords', () => {
     expect(await given([])).toEqual({ asked: [] })
   })
 
-  it('come from the first line of a file', async () => {
+  it('are read from the first line of a file', async () => {
     const file = join(temporaryFolder({ word: ' a b \r\nmore\n' }), 'word')
     expect(await given(['--conn-pass-file', file])).toMatchObject({ connection: ' a b ' })
     expect(await given(['--become-password-file', file])).toMatchObject({ become: ' a b ' })
@@ -42,7 +42,7 @@ describe('passwords', () => {
     )
   })
 
-  it('without a terminal, or with Ctrl-C, end the run before it begins', async () => {
+  it('abort the run if there is no terminal or the user presses Ctrl-C', async () => {
     await expect(given(['-k'])).rejects.toThrow(
       /--ask-pass: there is no terminal[\s\S]*--connection-password-file/,
     )

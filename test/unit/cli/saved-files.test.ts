@@ -12,17 +12,17 @@ function optionsWith(config: string | Buffer) {
   return parseOptions([], readAnsibleSettings({}, dir))
 }
 
-it('reads ansible.cfg with CR line ends, and comments after numbers and flags', () => {
+it('reads ansible.cfg with CR line endings, and comments after numbers and booleans', () => {
   expect(
     optionsWith('[defaults]\rforks = 7  # note\r[privilege_escalation]\rbecome = True # note\r'),
   ).toMatchObject({ forks: 7, become: true })
 })
 
-it.each(['\uFEFF', ''])('refuses ansible.cfg in UTF-16', (mark) => {
+it.each(['\uFEFF', ''])('rejects ansible.cfg in UTF-16', (mark) => {
   expect(() => optionsWith(Buffer.from(`${mark}[defaults]\n`, 'utf16le'))).toThrow(/not UTF-8/)
 })
 
-it('names the line of a wrong setting', () => {
+it('reports the line of an invalid setting', () => {
   expect(() => optionsWith('[defaults]\nforks = many\n')).toThrow(/ansible\.cfg:2/)
 })
 

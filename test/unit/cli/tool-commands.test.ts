@@ -23,7 +23,7 @@ function world(cwd: string) {
 describe('tsplay init', () => {
   const noTerminal = () => Promise.reject(new Error('there is no terminal'))
 
-  it('offers api_vip for several servers', async () => {
+  it('prompts for api_vip if there are several servers', async () => {
     const cwd = temporaryFolder()
     const answers = ['10.0.0.[11:13]', '', '', '10.0.0.10']
     await initCommand([], { ...world(cwd), ask: async () => answers.shift()! })
@@ -34,7 +34,7 @@ describe('tsplay init', () => {
     )
   })
 
-  it('writes an inventory that the playbooks take', async () => {
+  it('writes an inventory that the shipped playbooks accept', async () => {
     const cwd = temporaryFolder()
     const hosts = ['--server', '10.0.0.[11:13]', '--agent', 'agent-1,agent-2', '--user', 'debian']
     expect(await initCommand(hosts, { ...world(cwd), ask: noTerminal })).toBe(0)
@@ -73,14 +73,14 @@ describe('tsplay init', () => {
     [['--from', 'a b'], "'a b' is not a host name"],
     [['--server', 'a', '--k3s-version', 'v1', '--kubeadm-version', 'v1.34.3'], 'from --kubeadm-version'],
     [['--server', 'a', '--distribution', 'rke2'], 'must be k3s or kubeadm'],
-  ])('refuses %j', async (options, message) => {
+  ])('rejects %j', async (options, message) => {
     const run = () => expect.unreachable()
     await expect(initCommand(options, { ...world(temporaryFolder()), ask: noTerminal, run })).rejects.toThrow(
       message,
     )
   })
 
-  it('asks where no server is named, and overwrites nothing', async () => {
+  it('prompts if no server is given, and never overwrites a file', async () => {
     const cwd = temporaryFolder()
     const answers = ['10.0.0.1', '', '']
     const ask = () => Promise.resolve(answers.shift()!)
@@ -96,7 +96,7 @@ describe('tsplay init', () => {
   })
 })
 
-it('tsplay config tells each setting with its origin, and no variable', () => {
+it('tsplay config prints each setting with its origin, but no variables', () => {
   const cwd = temporaryFolder({ 'ansible.cfg': '[defaults]\nforks = 7\nremote_user = admin\n' })
   const out = world(cwd)
   const env = { ANSIBLE_REMOTE_USER: 'eve', TSPLAY_JOURNAL: 'none' }
@@ -141,13 +141,13 @@ describe('tsplay completion', () => {
     ],
     [['-i', 'ho'], []],
     [['-i', 'nowhere.yaml', '-l', 'a'], []],
-  ])('%j', (words, found) => {
+  ])('completes %j', (words, found) => {
     const folder = cwd()
     const names = words.map((word) => (/^(hosts|nowhere).yaml$/.test(word) ? join(folder, word) : word))
     expect(candidates(names, world(folder)).map(([word]) => word)).toEqual(found)
   })
 
-  it('runs no code of the project', () => {
+  it('does not execute project code', () => {
     const folder = temporaryFolder({
       'library/own.ts': "throw new Error('it ran')\n",
       'roles/r/tasks/main.yml': '- { ping: , tags: of-role }\n',
@@ -161,7 +161,7 @@ describe('tsplay completion', () => {
     expect(existsSync(join(folder, 'ran'))).toBe(false)
   })
 
-  it.each(['bash', 'zsh', 'fish'])('has a script that %s reads', (shell) => {
+  it.each(['bash', 'zsh', 'fish'])('prints a syntactically valid %s script', (shell) => {
     const out = world('/')
     expect(completionCommand([shell], out)).toBe(0)
     const file = join(temporaryFolder({ script: out.text() }), 'script')
@@ -179,7 +179,7 @@ COMP_WORDS=(tsplay -l we) COMP_CWORD=2; _tsplay; printf '%s ' "\${COMPREPLY[@]}"
   })
 })
 
-it('the man page and the help have every command and option', () => {
+it('the man page and the help list every command and option', () => {
   const page = manPage()
   for (const name of Object.keys(optionTable)) expect(page).toContain(`--${name}`.replaceAll('-', '\\-'))
   for (const name of Object.keys(commandTable)) {
@@ -189,7 +189,7 @@ it('the man page and the help have every command and option', () => {
   expect(page).not.toMatch(/^'/m)
 })
 
-it('proposes the command that was meant', async () => {
+it('suggests the closest command for a misspelt one', async () => {
   await expect(runCommand(['inventry', '--list'])).rejects.toThrow('did you mean tsplay inventory?')
   expect(await runCommand(['site.yaml'])).toBeUndefined()
 })

@@ -52,13 +52,13 @@ it.each([
   ['rekey secret +prod', ['a', 'b'], /do not match/],
   ['rekey secret clear +prod', ['a', 'a'], /not encrypted/],
   ['edit secret +prod --new-vault-id prompt', [], /no effect/],
-])('refuses %s with the answers %j, and changes nothing', async (line, answers, message) => {
+])('rejects %s with the answers %j, and changes nothing', async (line, answers, message) => {
   const { vault, text, open } = project()
   await expect(vault(line, ...answers)).rejects.toThrow(message)
   expect([text('clear'), open('secret', 'prod')]).toEqual(['old', 'old'])
 })
 
-it('follows a symbolic link, and rekeys to the typed password despite the environment', async () => {
+it('follows a symlink, and rekeys to the typed password even if the environment names a password file', async () => {
   const { dir, vault, open } = project()
   symlinkSync('clear', join(dir, 'link'))
   await vault('encrypt link +dev +prod --encrypt-vault-id prod')
@@ -75,7 +75,7 @@ it('uses ansible.cfg, and reads a file with a byte order mark', async () => {
   expect(await vault('view bom')).toBe('x')
 })
 
-it.each(['INT', 'TERM', 'HUP'])('deletes the clear text after SIG%s', async (signal) => {
+it.each(['INT', 'TERM', 'HUP'])('deletes the plaintext file on SIG%s', async (signal) => {
   const { dir } = project({ editor: `kill -${signal} $PPID; exec sleep 20` })
   const env = { ...process.env, TMPDIR: temporaryFolder(), EDITOR: 'sh editor' }
   const { ended } = await startProgram(['vault', 'edit', 'secret', '--vault-id', 'prod'], { cwd: dir, env })

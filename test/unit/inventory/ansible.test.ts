@@ -70,7 +70,7 @@ beforeAll(async () => {
   )
 }, 900_000)
 
-describe('inventories are read as ansible-inventory reads them', () => {
+describe('the output matches ansible-inventory', () => {
   it.each(questions)('$name', (question) => {
     expect(ours(question)).toBe(recording.answer(question.name, question.files))
   })

@@ -46,18 +46,18 @@ describe('an INI inventory', () => {
     ['h:99999', '1:1 "99999" is not a port (1 to 65535)'],
     ['[g]\nn[3]', '2:1 [3] is not a range: write [begin:end] or [begin:end:step]'],
     ['[g]\nh groups=1', '~2:3 the variable groups has no effect'],
-  ])('%j is a mistake with a place', (text, message) => {
+  ])('reports %j with its position', (text, message) => {
     expect(loadIni(text).messages).toEqual([message])
   })
 
-  it('tells all mistakes at once', () => {
+  it('reports all errors at once', () => {
     expect(
       loadIni('h x\n[g]\nh y\n[h:vars]\n').messages.filter((each) => !each.startsWith('~')),
     ).toHaveLength(3)
   })
 })
 
-describe('its values', () => {
+describe('values in an INI inventory', () => {
   const value = (text: string): unknown => loadIni(`[g]\nh\n[g:vars]\nv=${text}\n`).value('h', 'v')
 
   it.each<[string, unknown]>([
@@ -87,7 +87,7 @@ describe('its values', () => {
     ['[]]', '[]]'],
     ['1 2', '1 2'],
     [`${'['.repeat(5000)}`, '['.repeat(5000)],
-  ])('%s', (text, expected) => {
+  ])('parses %s', (text, expected) => {
     expect(value(text)).toEqual(expected)
   })
 })

@@ -7,13 +7,13 @@ const files: Readonly<Record<string, string>> = { retry: 'h1\n\n h2 \n', empty: 
 const read = (path: string) => files[path]
 
 describe('--limit @file', () => {
-  it('is the patterns of the file, one a line', () => {
+  it('expands to the patterns in the file, one per line', () => {
     expect(expandLimit('@retry', read)).toBe('h1,h2')
     expect(expandLimit('web,@retry,!h2', read)).toBe('web,h1,h2,!h2')
     expect(expandLimit('web:!h2', read)).toBe('web:!h2')
   })
 
-  it('fails closed', () => {
+  it('throws if the file is unreadable or empty', () => {
     expect(() => expandLimit('@nowhere', read)).toThrow(/nowhere cannot be read/)
     const failure = (() => {
       try {

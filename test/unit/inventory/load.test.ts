@@ -14,7 +14,7 @@ const cluster = `k3s_cluster:
 `
 
 describe('groups and hosts', () => {
-  it("reads k3s-ansible's shape", () => {
+  it('reads the inventory layout of k3s-ansible', () => {
     const { inventory, messages, value } = loadText(cluster)
     expect(messages).toEqual([])
     expect(inventory.hostsOf('server')).toEqual(['10.0.0.11', '10.0.0.12', '10.0.0.13'])
@@ -26,7 +26,7 @@ describe('groups and hosts', () => {
     expect(value('10.0.0.21', 'ansible_become')).toBe(true)
   })
 
-  it('always has all and ungrouped', () => {
+  it('always defines the groups all and ungrouped', () => {
     const { inventory } = loadText('all: {hosts: {a:, b: {x: 1}}}\ng: {hosts: {b:}}\n')
     expect([...inventory.groups.keys()]).toEqual(['all', 'ungrouped', 'g'])
     expect(inventory.groupNames('a')).toEqual(['ungrouped'])
@@ -34,13 +34,13 @@ describe('groups and hosts', () => {
     expect(inventory.groups.get('all')?.children).toEqual(new Set(['ungrouped', 'g']))
   })
 
-  it('unites what stands in several places; the later value wins', () => {
+  it('merges repeated definitions, and the later value wins', () => {
     const text = 'a: {hosts: {h: {x: 1, y: 1}}}\nb: {hosts: {h: {x: 2}}, children: {a: {vars: {v: 1}}}}\n'
     const { value, hosts } = loadText(text)
     expect([value('h', 'x'), value('h', 'y'), value('h', 'v'), hosts]).toEqual([2, 1, 1, ['h']])
   })
 
-  it('takes a bare string as one entry, and empty bodies', () => {
+  it('accepts a bare string as a single entry, and empty sections', () => {
     const { inventory, messages } = loadText(
       'a: {hosts: h, children: b}\nb:\nc: {hosts: , vars: , children: }\n',
     )
@@ -49,13 +49,13 @@ describe('groups and hosts', () => {
     expect(inventory.groups.get('b')?.parents).toEqual(new Set(['a']))
   })
 
-  it('takes the port out of a key', () => {
+  it('parses the port from a host:port key', () => {
     const { value } = loadText('a: {hosts: {"h:2222": , "i:22": {ansible_port: 23}}}\n')
     expect([value('h', 'ansible_port'), value('i', 'ansible_port')]).toEqual([2222, 23])
   })
 })
 
-describe('mistakes', () => {
+describe('errors', () => {
   it.each([
     ['- a\n', '1:1 an inventory must be a mapping, not a list'],
     ['a: {hosts: [h]}\n', '1:12 hosts of a must be a mapping, not a list'],
@@ -86,17 +86,17 @@ describe('mistakes', () => {
     ['a: {children: {all: }}\n', /^1:16 groups contain each other: all → a → all$/],
     ['', 'the inventory hosts.yaml is empty'],
     ['[server]\nh1 port\n', '2:4 this is not key=value'],
-  ])('%j', (text, message) => {
+  ])('reports %j', (text, message) => {
     const { messages } = loadText(text)
     expect(messages).toHaveLength(1)
     expect(messages[0]).toEqual(message instanceof RegExp ? expect.stringMatching(message) : message)
   })
 
-  it('are told all at once', () => {
+  it('reports all errors at once', () => {
     expect(loadText('a: {host: x, hosts: {1: , "n[1:": }}\nb: 3\n').messages).toHaveLength(4)
   })
 
-  it('a missing source is one', () => {
+  it('reports a missing source as an error', () => {
     const { found } = load({}, ['none.yaml'])
     expect(found).toMatchObject([{ code: 'missing-file', message: 'there is no inventory none.yaml' }])
     expect(found[0]?.severity).toBeUndefined()
@@ -104,7 +104,7 @@ describe('mistakes', () => {
 })
 
 describe('sources', () => {
-  it('are united in order; the later one wins', () => {
+  it('are merged in order, and the later one wins', () => {
     const files = {
       'a/x.yaml': 'g: {hosts: {h: {v: 1}}, vars: {w: 1}}',
       'b/y.yaml': 'g: {hosts: {h: {v: 2}, i: }, vars: {w: 2}}',
@@ -121,7 +121,7 @@ describe('sources', () => {
     expect(load({}, ['h:x,']).messages).toEqual(['-i h:x,: "x" is not a port (1 to 65535)'])
   })
 
-  it('may be folders, their group_vars left out, and JSON', () => {
+  it('may be directories with JSON and YAML files, where group_vars is not a source', () => {
     const files = {
       'inv/01.json': '{"g": {"hosts": {"h": {"v": 1}, "7": {}}}}',
       'inv/02.yaml': 'g: {hosts: {h: {v: 2}}}',
@@ -149,7 +149,7 @@ describe('precedence', () => {
     ])
   })
 
-  it('orders files beside the inventory and the playbook as Ansible does', () => {
+  it("applies group_vars and host_vars of the inventory and the playbook in Ansible's order", () => {
     const base = { 'inv/hosts.yaml': 'g: {hosts: {h: }, vars: {v: file-group}}\n' }
     const steps: [string, string, unknown][] = [
       ['inv/group_vars/all.yml', 'v: inv-all', 'inv-all'],
@@ -168,7 +168,7 @@ describe('precedence', () => {
     }
   })
 
-  it('reads folders of variables in name order, recursively, without hidden and backup files', () => {
+  it('reads variable directories recursively in name order, skipping hidden and backup files', () => {
     const files = {
       'hosts.yaml': 'g: {hosts: {h: }}',
       'group_vars/g/1.yml': 'v: 1\nw: 1',
@@ -181,7 +181,7 @@ describe('precedence', () => {
     expect([messages, value('h', 'v'), value('h', 'w')]).toEqual([[], 2, 1])
   })
 
-  it('warns of a file that would never be read', () => {
+  it('warns about a file that is shadowed by another', () => {
     const files = {
       'hosts.yaml': 'g: {hosts: {h: }}',
       'group_vars/g.yml': 'v: 1',
@@ -210,7 +210,7 @@ describe('values', () => {
     expect(loadText(text).value('n1', 'url')).toBe('https://1:6443')
   })
 
-  it('localhost is local where no inventory names it', () => {
+  it('the implicit localhost has a local connection', () => {
     const { value } = load({ 'hosts.yaml': 'all: {vars: {v: 1}}', 'host_vars/localhost.yml': 'w: 2' }, [
       'hosts.yaml',
     ])

@@ -55,7 +55,7 @@ describe('patterns', () => {
     ['all:&localhost', []],
     ['', []],
     [',', []],
-  ])('%j', (pattern, hosts) => {
+  ])('resolves %j', (pattern, hosts) => {
     expect([...resolvePattern(inventory, pattern)].sort()).toEqual([...hosts].sort())
     if (!/^[&!]|^$|[*?[~]/.test(pattern)) expect(resolvePattern(inventory, pattern)).toEqual(hosts)
   })
@@ -67,7 +67,7 @@ describe('patterns', () => {
     ['nope[0]', expect.any(String)],
     ['10.0.0.2', 'did you mean 10.0.0.1?'],
     ['WEB', 'did you mean web?'],
-  ])('%s is no name', (pattern, hint) => {
+  ])('rejects the unknown name in %s', (pattern, hint) => {
     const error = (() => {
       try {
         return resolvePattern(inventory, pattern)
@@ -83,11 +83,11 @@ describe('patterns', () => {
     ])
   })
 
-  it('refuses a broken regular expression', () => {
+  it('rejects an invalid regular expression', () => {
     expect(() => resolvePattern(inventory, '~w(')).toThrow(/not a regular expression/)
   })
 
-  it('takes lists of patterns', () => {
+  it('accepts a list of patterns', () => {
     expect(resolvePattern(inventory, ['web', '!w1'])).toEqual(['w2', 'w3'])
   })
 })
@@ -100,11 +100,11 @@ describe('--limit', () => {
     expect(resolvePattern(inventory, 'localhost', { limit: 'localhost' })).toEqual(['localhost'])
   })
 
-  it('that is empty leaves nothing', () => {
+  it('selects no hosts if it is empty', () => {
     expect(resolvePattern(inventory, 'web', { limit: '' })).toEqual([])
   })
 
-  it('must name something', () => {
+  it('rejects an unknown name', () => {
     expect(() => resolvePattern(inventory, 'web', { limit: 'w9' })).toThrow(InputError)
   })
 })
@@ -117,6 +117,6 @@ it.each<[string, string[]]>([
   ['!::1,a', ['!::1', 'a']],
   ['~a:b', ['~a', 'b']],
   ['~a:b,c', ['~a:b', 'c']],
-])('cuts %s', (pattern, terms) => {
+])('splits %s into terms', (pattern, terms) => {
   expect(splitPattern(pattern)).toEqual(terms)
 })
