@@ -41,7 +41,7 @@ command -v "$make" >/dev/null 2>&1 || { echo 'make is not installed on this host
 eval "set -- $words"
 `
 
-// -q only asks: 0 where all is up to date, 1 where not, 2 for an error that the run itself shall tell.
+// `make -q` builds nothing. It exits with 0 if up to date, 1 if not, and 2 on an error, which the real run then reports.
 const probeScript = shellScript(
   'probe-make',
   'probe',
@@ -76,7 +76,7 @@ const valuesOf = (args: Args) => ({
   words: joinWords(wordsOf(args)),
 })
 
-/** Targets of makefiles. */
+/** Builds makefile targets. */
 export const make = defineModule({
   name: 'make',
   doc: {
@@ -100,7 +100,7 @@ export const make = defineModule({
       data: said,
     }
   },
-  // An error may come of a makefile that runs make itself, which only asks, too. These do not.
+  // A recursive make inherits -q and can cause spurious errors, so report only the errors for a missing target.
   async findMissing(_host, _args, { data }) {
     const error = data.find((line) => /No rule to make target|No targets specified/.test(line))
     if (error) throw new ModuleFailure(error)

@@ -66,7 +66,7 @@ else
 fi`,
 )
 
-/** Runs a script of the controller. */
+/** Runs a script from the controller on the host. */
 export const runScript = defineModule({
   name: 'script',
   doc: {

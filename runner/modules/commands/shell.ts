@@ -35,7 +35,7 @@ const script = shellScript(
 exec "$executable" -c "$program"`,
 )
 
-/** Runs a line of shell. */
+/** Runs a shell command line. */
 export const shell = defineModule({
   name: 'shell',
   doc: {

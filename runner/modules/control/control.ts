@@ -4,65 +4,65 @@ import type { Scope } from '../../expression/compiled.js'
 import type { VarsRequest } from '../../vars/include.js'
 import type { Controller, ModuleDoc, ResultFields } from '../kit/module.js'
 
-/** What a module of the engine's own may use. */
+/** The engine API available to control modules. */
 export interface Control {
   readonly host: string
   readonly checkMode: boolean
   /** How many times `-v` was given. */
   readonly verbosity: number
   readonly scope: Scope
-  /** Evaluate an argument that is a list of conditions; stops at the first that is false and gives its text. */
+  /** Evaluates a list of conditions in order and returns the source text of the first false one. */
   firstFalse(argument: string): string | undefined
-  /** Ask the person at the terminal. @throws ModuleFailure where there is none */
+  /** Prompts the user for input. @throws ModuleFailure if there is no terminal */
   prompt(text: string, options: { private: boolean }): Promise<string>
-  /** Wait; a text is shown meanwhile, and who reads it at the terminal may go on with Enter. */
+  /** Sleeps. If `text` is given, it is displayed, and the user can press Enter to continue early. */
   sleep(ms: number, text?: string): Promise<void>
-  /** Give the host the variables of files; gives their paths. @throws ModuleFailure */
+  /** Loads variable files for the host and returns their paths. @throws ModuleFailure */
   includeVariables(
     request: VarsRequest & Readonly<Partial<Record<'name' | 'hash_behaviour', string | undefined>>>,
   ): readonly string[]
-  /** Put a host into groups of the inventory, to the end of the run; either may be new. */
+  /** Adds a host to inventory groups for the rest of the run, creating the host and the groups if needed. */
   addToInventory(host: string, groups: readonly string[], more: InventoryMore): void
-  /** Files of the controller. */
+  /** Access to files on the controller. */
   readonly files: Pick<Controller, 'readFile' | 'digest'>
-  /** Remember what the recap is to tell at the end. */
+  /** Records custom statistics for the recap. */
   addStats(data: Readonly<Record<string, unknown>>, options: { perHost: boolean; aggregate: boolean }): void
-  /** End the output of the run with this section, in place of an earlier one with its title. */
+  /** Adds a section to the end of the run's output, replacing any earlier section with the same title. */
   setSummary(summary: Summary): void
 }
 
 export interface InventoryMore {
-  /** What new groups are below; without any, `all`. */
+  /** The parents of newly created groups. Defaults to `all`. */
   readonly parents?: readonly string[]
   readonly vars?: ReadonlyMap<string, unknown>
 }
 
 export interface ControlResult {
   readonly changed?: boolean
-  /** Why it did nothing. */
+  /** The reason the task was skipped. */
   readonly skipped?: string
   readonly fields?: ResultFields
-  /** What people are to see, whatever the verbosity. */
+  /** A value to print at every verbosity level. */
   readonly says?: unknown
-  /** Variables that hold for this host to the end of the run. */
+  /** Variables to set for this host for the rest of the run. */
   readonly facts?: Readonly<Record<string, unknown>>
 }
 
-/** A module that works on the controller, on the run's own variables: it reaches no host, and runs in check mode. */
+/** A module that runs on the controller and works on the run's variables. It contacts no host and also runs in check mode. */
 export interface ControlModule<A = unknown> {
   readonly name: string
   readonly doc: ModuleDoc
   readonly args: z.ZodType<A>
   readonly freeForm?: string
-  /** It is run for the first host of a batch alone, as what it does is the same for all. */
+  /** Whether to run only for the first host of a batch, because the effect is the same for all hosts. */
   readonly once?: true
-  /** It only looks at variables: what was read of hosts for later tasks holds on (`canPrefetch` of modules). */
+  /** Whether the module only reads variables, so that host state prefetched for later tasks stays valid (see `canPrefetch`). */
   readonly readOnly?: true
-  /** All that it does is to set these variables of the host; `arguments`: one for each argument. */
+  /** The host variables that the module sets, if that is its only effect. `arguments` means one variable per argument. */
   readonly sets?: readonly string[] | 'arguments'
   /** Arguments that are bare JavaScript conditions. */
   readonly conditions?: readonly string[]
-  /** Arguments that are bare JavaScript expressions whose value is wanted. */
+  /** Arguments that are bare JavaScript expressions and are evaluated to a value. */
   readonly expressions?: readonly string[]
   run(args: A, control: Control): Promise<ControlResult> | ControlResult
 }

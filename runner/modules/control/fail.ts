@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { ModuleFailure } from '../kit/module.js'
 import { defineControl } from './control.js'
 
-/** Text, or a list of its lines. */
+/** A string, or a list of lines. */
 export const message = z.union([z.string(), z.array(z.unknown()).transform((lines) => lines.join('\n'))])
 
 export const failModule = defineControl({

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { text, textList } from '../kit/schema.js'
 import { defineControl } from './control.js'
 
-/** Ansible's rule: names of groups hold no blanks. */
+/** Replaces spaces in a group name, as Ansible does. */
 const groupName = (name: string) => name.replaceAll(' ', '-')
 
 export const groupByModule = defineControl({

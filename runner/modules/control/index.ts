@@ -11,7 +11,7 @@ import { setStatsModule } from './set-stats.js'
 import { setSummaryModule } from './set-summary.js'
 import { validateArgumentSpecModule } from './validate-argument-spec.js'
 
-/** The modules that work on the controller, by name. Add one by adding it here. */
+/** The modules that run on the controller, by name. Register new ones here. */
 export const controlModules: Readonly<Record<string, ControlModule>> = {
   add_host: addHostModule,
   assert: assertModule,

@@ -39,7 +39,7 @@ export const pauseModule = defineControl({
   },
 })
 
-/** What Ansible's result tells of the time. */
+/** Returns the timing fields of Ansible's result. */
 function waited(start: Date, stop: Date) {
   const seconds = (stop.getTime() - start.getTime()) / 1000
   const stdout = `Paused for ${Math.round(seconds * 100) / 100} seconds`

@@ -75,7 +75,7 @@ else
 fi`,
 )
 
-/** Databases of MySQL and MariaDB. */
+/** Manages MySQL and MariaDB databases. */
 export const mysqlDb = defineDatabaseModule({
   name: 'mysql_db',
   doc: {
@@ -136,7 +136,7 @@ export const mysqlDb = defineDatabaseModule({
     if (statements.length > 0) await mysqlClient.run(host, args, statements, doing)
     if (state !== 'dump' && state !== 'import') return {}
     const words = joinWords(state === 'dump' ? dumpWords(args) : importWords(args))
-    // Programs that dump do not know it.
+    // The dump programs do not support --connect-timeout.
     const login = mysqlValues({ ...args, connect_timeout: undefined })
     const script = moveScript({ ...login, target, state, words })
     return {

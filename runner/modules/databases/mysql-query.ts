@@ -37,7 +37,7 @@ function literal(value: unknown): string {
   return mysqlText(typeof value === 'string' ? value : JSON.stringify(value))
 }
 
-/** The statements, each followed by a question for the number of rows, whose name is `mark`. */
+/** Returns the session's statements. Each user statement is followed by a row count query whose column is named `mark`. */
 function session(args: Args, statements: readonly string[], mark: string): string[] {
   return [
     ...(args.login_db === undefined ? [] : [`USE ${mysqlName(args.login_db)}`]),
@@ -52,11 +52,11 @@ function session(args: Args, statements: readonly string[], mark: string): strin
 
 const sessionValue = (text: string) => (/^-?\d+(\.\d+)?$/.test(text) ? text : mysqlText(text))
 
-/** Numbers come as text: what is written as one is one. */
+/** Converts numeric strings to numbers, because the client returns every value as text. */
 const typed = (value: unknown) =>
   typeof value === 'string' && /^-?(?:0|[1-9]\d{0,14})(?:\.\d*[1-9])?$/.test(value) ? Number(value) : value
 
-/** `executed_queries` has the statements without their values, which may be secret. */
+/** Builds the result. `executed_queries` lists the statements without their arguments, which may be secret. */
 function resultsOf(
   { query: executed_queries }: Args,
   statements: readonly string[],
@@ -88,7 +88,7 @@ function resultsOf(
 
 const newMark = () => `tsplay_${randomBytes(8).toString('hex')}`
 
-/** Statements of the user, for MySQL and MariaDB. */
+/** Runs user-supplied SQL in MySQL or MariaDB. */
 export const mysqlQuery = defineModule({
   name: 'mysql_query',
   probeHasEffects: true,

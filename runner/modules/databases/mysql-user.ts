@@ -47,7 +47,7 @@ const args = z
     plugin_hash_string: secretLine.optional().describe('Hash for `plugin`.'),
     plugin_auth_string: secretLine.optional().describe('Password for `plugin`. It is set in every run.'),
     sql_log_bin: bool.default(true).describe('Write the changes to the binary log.'),
-    // Column names are compared without regard to case, as the server does.
+    // Column names are always compared case-insensitively, as on the server.
     ...withoutEffect('column_case_sensitive'),
     ...mysqlLogin,
   })
@@ -83,14 +83,14 @@ interface State {
   readonly isMariadb: boolean
 }
 
-/** MySQL and MariaDB write the names of columns in their own ways. */
+/** Lowercases column names, because MySQL and MariaDB capitalize them differently. */
 const lower = (row: Row): Row =>
   Object.fromEntries(Object.entries(row).map(([key, v]) => [key.toLowerCase(), v ?? '']))
 
 const accountOf = (user: string, host: string) => `${mysqlText(user)}@${mysqlText(host)}`
 const shownOf = ({ name: user, host, host_all }: Args) => (host_all ? user || "''" : `${user}@${host}`)
 
-/** Accounts of MySQL and MariaDB. */
+/** Manages MySQL and MariaDB accounts. */
 export const mysqlUser = defineDatabaseModule({
   name: 'mysql_user',
   doc: {
@@ -110,7 +110,7 @@ export const mysqlUser = defineDatabaseModule({
     `SELECT * FROM mysql.user WHERE User = ${mysqlText(user)}`,
     "SELECT PLUGIN_NAME FROM information_schema.PLUGINS WHERE PLUGIN_NAME = 'mysql_native_password' AND PLUGIN_STATUS = 'ACTIVE'",
     'SELECT VERSION() AS version',
-    // The last one: it fails where there is no such account.
+    // This query must come last, because it fails if the account does not exist.
     ...(priv === undefined || host_all ? [] : [`SHOW GRANTS FOR ${accountOf(user, host.toLowerCase())}`]),
   ],
   read: (_args, [accounts = [], native = [], server = [], grants = []]): State => ({
@@ -193,7 +193,7 @@ function changes(args: Args, state: State, account: Row): Step[] {
   ]
 }
 
-/** What the server keeps of a password; older ones have a column of its own for it. */
+/** Returns the stored password hash. Older servers keep it in a separate `password` column. */
 const hashIn = ({ password, authentication_string: string }: Row) => String(password || string || '')
 
 function isOther(
@@ -252,7 +252,7 @@ const tlsOf = (account: Row): Tls => {
   return { ...Object.fromEntries(values), ...(type ? { [type]: null } : {}) }
 }
 
-/** What stands after REQUIRE. */
+/** Returns the argument of the REQUIRE clause. */
 function requirement(tls: Tls): string {
   const values = ['CIPHER', 'ISSUER', 'SUBJECT'].flatMap((key) =>
     tls[key] ? [`${key} ${mysqlText(tls[key])}`] : [],

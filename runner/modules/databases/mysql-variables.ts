@@ -25,20 +25,20 @@ type Args = z.output<typeof args>
 
 interface State {
   readonly value: string | undefined
-  /** What the next start has; undefined where nothing is kept for it. */
+  /** The persisted value, or undefined if there is none. */
   readonly kept: string | undefined
 }
 
 const isNumber = (value: string) => /^-?\d+(\.\d+)?$/.test(value)
 
-/** ON is 1, and 3.0 is 3. */
+/** Normalizes a value for comparison: ON becomes 1, and 3.0 becomes 3. */
 function normal(value: string | undefined): string | undefined {
   if (value === undefined) return undefined
   if (/^(on|off)$/i.test(value)) return /^on$/i.test(value) ? '1' : '0'
   return isNumber(value) ? `${Number(value)}` : value
 }
 
-/** Variables of a MySQL or MariaDB server. */
+/** Manages the variables of a MySQL or MariaDB server. */
 export const mysqlVariables = defineDatabaseModule({
   name: 'mysql_variables',
   doc: {

@@ -78,7 +78,7 @@ case $program/$target in
 esac`,
 )
 
-/** Databases of PostgreSQL. */
+/** Manages PostgreSQL databases. */
 export const postgresqlDb = defineDatabaseModule({
   name: 'postgresql_db',
   doc: {
@@ -170,7 +170,7 @@ function removal({ name: db, force }: Args, { version }: Row): string[] {
   ]
 }
 
-/** @throws ModuleFailure for what a database keeps for life */
+/** @throws ModuleFailure if the encoding or locale differs, because neither can be changed after creation */
 function refuseChanges(args: Args, found: Row): void {
   const refuse = (what: string) => {
     const key = what as 'encoding' | 'lc_collate' | 'lc_ctype'

@@ -25,7 +25,7 @@ interface State {
   readonly versions: readonly string[]
 }
 
-/** Extensions of PostgreSQL. */
+/** Manages PostgreSQL extensions. */
 export const postgresqlExt = defineDatabaseModule({
   name: 'postgresql_ext',
   doc: {

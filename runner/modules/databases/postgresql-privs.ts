@@ -108,7 +108,7 @@ function titleOf({ state, privs = ['membership'], type, roles, ...rest }: Args):
   return `${state === 'present' ? 'grant' : 'revoke'} ${privs.join(', ')} on ${on} ${state === 'present' ? 'to' : 'from'} ${roles.join(', ')}`
 }
 
-/** Privileges in PostgreSQL. */
+/** Manages PostgreSQL privileges. */
 export const postgresqlPrivs = defineDatabaseModule({
   name: 'postgresql_privs',
   doc: {
@@ -186,7 +186,7 @@ function statementsFor(args: Args, state: State, grantees: readonly Grantee[]): 
   if (type === 'default_privs') return defaults(args, state, wanted, granteeList)
   const found = state.rows as readonly unknown[] as readonly Target[]
   const names = isAll(args) ? [] : objectsOf(args)
-  // The server itself finds functions, with their arguments.
+  // The server resolves function signatures itself and fails if one does not exist.
   const missing = isRoutine(type) ? [] : names.filter((one) => !found.some((target) => target.name === one))
   if (missing.length > 0)
     throw new ModuleFailure(`${type} ${missing.join(', ')} does not exist in the database ${args.login_db}`)

@@ -34,7 +34,7 @@ function literal(value: unknown): string {
   return pgText(typeof value === 'string' ? value : JSON.stringify(value))
 }
 
-/** Text that psql sends to the server as it is: nothing in it is a command or a variable of psql. */
+/** Hex-encodes a statement so that psql sends it verbatim, without interpreting backslash commands or variables. */
 const sent = (statement: string) =>
   `SELECT convert_from(decode('${Buffer.from(statement).toString('hex')}', 'hex'), 'UTF8') \\gexec`
 
@@ -76,7 +76,7 @@ function resultsOf({ query }: Args, statements: readonly string[], printed: stri
   }
 }
 
-/** The rows, or the word with which the server says what it did. */
+/** Returns the rows and the command tag of a statement, and whether it changed anything. */
 function resultOf(statement: string, output: string) {
   const { rows, status } = readResult(readStatement(statement), output.split(`${start}\n`).at(-1)!)
   const count = Number(/ (\d+)$/.exec(status)?.[1] ?? rows.length)
@@ -84,7 +84,7 @@ function resultOf(statement: string, output: string) {
   return { rows: rows.length > 0 ? rows : {}, status, count, changed }
 }
 
-/** Statements of the user, for PostgreSQL. */
+/** Runs user-supplied SQL in PostgreSQL. */
 export const postgresqlQuery = defineModule({
   name: 'postgresql_query',
   probeHasEffects: true,

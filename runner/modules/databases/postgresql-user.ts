@@ -6,7 +6,7 @@ import { defineDatabaseModule, type Plan, type Row } from './lib/define.js'
 import { pgName, pgText, postgresqlAliases, postgresqlClient, postgresqlLogin } from './lib/postgresql.js'
 import { isPostgresqlPassword } from './lib/postgresql-password.js'
 
-/** Attributes of roles, by their columns. */
+/** Maps role attributes to their catalog columns. */
 const flags: Readonly<Record<string, string>> = {
   SUPERUSER: 'rolsuper',
   CREATEROLE: 'rolcreaterole',
@@ -46,7 +46,7 @@ interface State {
   readonly role: Row | undefined
 }
 
-/** Roles of PostgreSQL that can log in. */
+/** Manages PostgreSQL login roles. */
 export const postgresqlUser = defineDatabaseModule({
   name: 'postgresql_user',
   doc: {
@@ -67,7 +67,7 @@ export const postgresqlUser = defineDatabaseModule({
       expires === undefined ? 'true' : `rolvaliduntil IS NOT DISTINCT FROM ${pgText(expires)}::timestamptz`
     const question = (table: string) =>
       `SELECT r.*, ${isUntil} AS is_until, coalesce(shobj_description(r.oid, 'pg_authid'), '') AS comment, current_setting('password_encryption') AS encryption FROM ${table} r WHERE rolname = ${pgText(role)}`
-    // Clouds hide passwords even from those who manage roles.
+    // Managed cloud databases deny access to pg_authid even to role administrators, so fall back to pg_roles.
     return [
       "\\set tsplay_may false\nSELECT has_table_privilege('pg_authid', 'SELECT') AS tsplay_may \\gset\n\\if :tsplay_may",
       question('pg_authid'),

@@ -12,10 +12,10 @@ import {
 } from '../../kit/module.js'
 import { reveal } from '../../kit/schema.js'
 
-/** A row of a result, by the names of its columns. */
+/** A result row, keyed by column name. */
 export type Row = Readonly<Record<string, unknown>>
 
-/** The database cannot be asked: its client is not installed, or it does not run. An earlier task of the run may change that. */
+/** The database cannot be queried because the client is not installed or the server is down. An earlier task may fix that. */
 export interface Unavailable {
   readonly missing: Resource
   readonly message: string
@@ -23,15 +23,15 @@ export interface Unavailable {
 
 export const isUnavailable = (answer: object): answer is Unavailable => 'missing' in answer
 
-/** A kind of database, by the program that its hosts have for it. */
+/** Access to one kind of database through its command-line client on the host. */
 export interface Client<L> {
-  /** Statements that only read; a result for each. One round trip. */
+  /** Runs read-only statements in one round trip and returns one result per statement. */
   ask(host: ProbeHost, login: L, statements: readonly string[]): Promise<readonly Row[][] | Unavailable>
-  /** Runs statements, one after the other, until one fails. */
+  /** Runs statements in order and stops at the first failure. */
   run(host: ApplyHost, login: L, statements: readonly string[], doing: string): Promise<void>
 }
 
-/** What is to be done, and the statements that do it. */
+/** The planned changes and the statements that apply them. */
 export interface Plan {
   readonly summary: readonly string[]
   readonly statements: readonly string[]
@@ -41,7 +41,7 @@ export interface Plan {
 
 export interface Work {
   readonly statements: readonly string[]
-  /** Why it cannot be done. */
+  /** The reason the change cannot be applied. */
   readonly refusal?: string
 }
 
@@ -51,18 +51,18 @@ interface DatabaseModule<L, A extends L, S> {
   readonly args: z.ZodType<A>
   readonly aliases: Readonly<Record<string, string>>
   readonly client: Client<L>
-  /** What the task is about, for a database that cannot be asked yet: `create the database x`. */
+  /** Returns the summary to show if the database is not available yet, such as `create the database x`. */
   title(args: A): string
   questions(args: A): readonly string[]
   read(args: A, results: readonly Row[][]): S
   plan(args: A, state: S): Plan | undefined
-  /** `state` is undefined where the database could not be asked. */
+  /** `state` is undefined if the database was unavailable. */
   result?(args: A, state: S | undefined): ResultFields
-  /** Where statements alone do not do it. */
+  /** Overrides the default apply step, for changes that need more than SQL statements. */
   apply?(host: ApplyHost, args: A, plan: Work): Promise<ResultFields>
 }
 
-/** A module that asks a database with statements, and changes it with others. */
+/** Defines a module that reads and changes a database with SQL statements. */
 export function defineDatabaseModule<L, A extends L, S extends object>(module: DatabaseModule<L, A, S>) {
   const { name, doc, args, aliases, client } = module
   return defineModule({
@@ -95,7 +95,7 @@ export function defineDatabaseModule<L, A extends L, S extends object>(module: D
 
 const told = (resource: Resource) => resource.replace(':', ' ')
 
-/** The change of a task whose database is not there yet. */
+/** Returns the change for a task whose database is not available yet. */
 export const unavailable = (title: string, { missing, message }: Unavailable): Change<Work> => ({
   summary: [title],
   requires: [missing],
@@ -104,7 +104,7 @@ export const unavailable = (title: string, { missing, message }: Unavailable): C
 
 const isPassword = (name: string) => /password|plugin_auth_string/.test(name)
 
-/** Programs of databases may repeat what they were given: passwords are cut out of what they say. */
+/** Runs `work` and redacts passwords from its failure, because database clients may echo their input. */
 export async function hiding<T>(args: unknown, work: () => Promise<T>): Promise<T> {
   try {
     return await work()

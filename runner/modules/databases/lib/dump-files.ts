@@ -1,6 +1,6 @@
 /**
- * sh: `packed FILE COMMAND…` writes what a command prints to a file, which is replaced when all of it is there; `unpacked FILE
- * COMMAND…` gives it to one. The ending of the name says how it is compressed.
+ * Defines two shell functions. `packed FILE COMMAND…` writes the command's stdout to the file, which is replaced only on
+ * success. `unpacked FILE COMMAND…` feeds the file to the command's stdin. The file extension selects the compression.
  */
 export const unpack = `packer() {
   case $1 in

@@ -2,10 +2,10 @@ import { ModuleFailure } from '../../kit/module.js'
 import type { Row } from './define.js'
 import { mysqlName } from './mysql.js'
 
-/** Privileges by what they are for, as the server writes it: `` `shop`.* ``. The option to grant them is one more, `GRANT`. */
+/** Privileges keyed by object in the server's notation, such as `` `shop`.* ``. The grant option is listed as `GRANT`. */
 export type Grants = ReadonlyMap<string, readonly string[]>
 
-/** Names that MariaDB has for privileges of MySQL. */
+/** Maps alternative privilege names, mostly MariaDB's, to the canonical ones. */
 const otherNames: Readonly<Record<string, string>> = {
   'ALL PRIVILEGES': 'ALL',
   'GRANT OPTION': 'GRANT',
@@ -15,14 +15,14 @@ const otherNames: Readonly<Record<string, string>> = {
   'DELETE VERSIONING ROWS': 'DELETE HISTORY',
 }
 
-/** What MySQL 8 lists in the place of ALL. */
+/** The privileges that MySQL 8 lists instead of ALL. */
 const allOfMysql8 = (
   'SELECT,INSERT,UPDATE,DELETE,CREATE,DROP,RELOAD,SHUTDOWN,PROCESS,FILE,REFERENCES,INDEX,ALTER,SHOW DATABASES,SUPER,' +
   'CREATE TEMPORARY TABLES,LOCK TABLES,EXECUTE,REPLICATION SLAVE,REPLICATION CLIENT,CREATE VIEW,SHOW VIEW,CREATE ROUTINE,' +
   'ALTER ROUTINE,CREATE USER,EVENT,TRIGGER,CREATE TABLESPACE,CREATE ROLE,DROP ROLE'
 ).split(',')
 
-/** `SELECT (b, a), INSERT`: one each, with sorted columns. `USAGE` stands for none. */
+/** Splits a list such as `SELECT (b, a), INSERT` into privileges with sorted columns. Drops `USAGE`, which grants nothing. */
 function listed(text: string): string[] {
   const words = text.split(/,(?![^(]*\))/).map((word) => word.trim().replace(/\s+/g, ' '))
   return words.flatMap((word) => {
@@ -36,7 +36,7 @@ function listed(text: string): string[] {
   })
 }
 
-/** Reads what `SHOW GRANTS` prints. Roles and proxies are not ours. */
+/** Parses the output of `SHOW GRANTS`, ignoring role and proxy grants. */
 export function readGrants(rows: readonly Row[]): Grants {
   const found = new Map<string, string[]>()
   for (const row of rows) {
@@ -49,13 +49,13 @@ export function readGrants(rows: readonly Row[]): Grants {
       names.splice(0, names.length, 'ALL', ...names.filter((name) => name === 'GRANT'))
     found.set(on, [...(found.get(on) ?? []), ...names])
   }
-  // Privileges that only some servers have stand on a line of their own.
+  // Server-specific privileges are listed on a separate line, but ALL covers them.
   return new Map([...found].map(([on, names]) => [on, names.includes('ALL') ? onlyAll(names) : names]))
 }
 
 const onlyAll = (names: readonly string[]) => ['ALL', ...(names.includes('GRANT') ? ['GRANT'] : [])]
 
-/** Reads `shop.*:SELECT,INSERT/stock.items:ALL,GRANT`, or a mapping of the same. @throws ModuleFailure */
+/** Parses `shop.*:SELECT,INSERT/stock.items:ALL,GRANT` or the equivalent mapping. @throws ModuleFailure */
 export function readPrivileges(text: string | Readonly<Record<string, string>>): Grants {
   const pairs =
     typeof text === 'string'
@@ -89,7 +89,7 @@ export interface GrantStep {
   readonly names: readonly string[]
 }
 
-/** What makes the privileges of an account those that are wanted, adds them, or takes them away. */
+/** Returns the grants and revokes needed to set, append or subtract the `wanted` privileges. */
 export function planGrants(current: Grants, wanted: Grants, how: 'set' | 'append' | 'subtract'): GrantStep[] {
   const same = (a: string) => (b: string) => a.toUpperCase() === b.toUpperCase()
   const without = (names: readonly string[], others: readonly string[]) =>
@@ -116,11 +116,11 @@ export function planGrants(current: Grants, wanted: Grants, how: 'set' | 'append
   return steps.filter(({ names }) => names.length > 0)
 }
 
-/** ALL has every privilege but the option to grant. */
+/** Returns the privileges already held. ALL includes every privilege except the grant option. */
 const covered = (now: readonly string[], then: readonly string[]) =>
   now.includes('ALL') ? [...now, ...then.filter((name) => name !== 'GRANT')] : now
 
-/** The statement of a step. @param account as `'name'@'host'` */
+/** Returns the SQL statements for a step. @param account in the form `'name'@'host'` */
 export function grantStatement({ verb, on, names }: GrantStep, account: string): string[] {
   const plain = names.filter((name) => name !== 'GRANT')
   const mayGrant = names.includes('GRANT')

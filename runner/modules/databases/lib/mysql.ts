@@ -10,7 +10,7 @@ import type { Client, Row, Unavailable } from './define.js'
 
 const usualConfig = '~/.my.cnf'
 
-/** How to log in: the arguments that all modules of MySQL and MariaDB share. */
+/** The login arguments shared by all MySQL and MariaDB modules. */
 export const mysqlLogin = {
   login_user: name
     .optional()
@@ -35,17 +35,17 @@ export const mysqlAliases = { ssl_ca: 'ca_cert', ssl_cert: 'client_cert', ssl_ke
 const login = z.object(mysqlLogin)
 export type MysqlLogin = z.output<typeof login>
 
-/** Text as a literal of SQL, in a session of ours. */
+/** Quotes a string as an SQL literal. Assumes the SQL mode set by `plainSession`. */
 export const mysqlText = (value: string) => `'${value.replaceAll('\\', '\\\\').replaceAll("'", "''")}'`
 
 export const mysqlName = (value: string) => `\`${value.replaceAll('`', '``')}\``
 
-/** Variables of the scripts that call a program of MySQL. */
+/** The variables of scripts that call a MySQL client program. */
 export const mysqlVars = ['own', 'config', 'settings', 'options', 'verify'] as const
 
 /**
- * sh: `mysql_call PROGRAM WORD…` with the login. A password is neither an argument nor in the environment: the program reads it from
- * a pipe, after what the option file has.
+ * Defines the shell function `mysql_call PROGRAM WORD…`, which runs a program with the login options. The password is never
+ * passed as an argument or in the environment. It is appended to the option file's content, which the program reads from a pipe.
  */
 export const callMysql = `${expandHome}PATH=$PATH:/usr/local/bin:/usr/local/mysql/bin
 mysql_call() {
@@ -99,16 +99,16 @@ export function mysqlValues(args: Login): Record<(typeof mysqlVars)[number], Scr
   }
 }
 
-/** sh: sets `mysql_client`. */
+/** Shell code that sets `mysql_client`. */
 const findClient = `mysql_client=$(command -v mariadb || command -v mysql) ||
   { echo 'neither mariadb nor mysql is installed on this host' >&2; exit 1; }
 `
-/** sh: errors without the statement that they are about, which the client repeats: it may hold a password. */
+/** Defines a shell filter that removes the echoed statement from client errors, because it may contain a password. */
 const quietErrors = `mysql_quiet() { sed '/^--------------$/,/^--------------$/d'; }
 `
 const words = '--xml --binary-mode --default-character-set=utf8mb4'
 
-// A server that does not run, and a user without privileges, are answers.
+// A stopped server and a user without grants are valid probe results, not errors.
 const askScript = shellScript(
   'ask-mysql',
   'probe',
@@ -135,22 +135,22 @@ exit "$code"`,
 )
 
 /**
- * Statements as the client takes them: each goes to the server as it is, with any semicolon in it. The client's own commands are
- * off (`--binary-mode`).
+ * Formats statements as client input. Each is sent to the server verbatim, including any semicolons. `--binary-mode` disables
+ * the client's own commands.
  */
 function mysqlInput(statements: readonly string[]): string {
-  // The client keeps 15 characters of it.
+  // The client truncates the delimiter to 15 characters.
   const end = `;;${randomBytes(6).toString('hex')}`
   return `DELIMITER ${end}\n${statements.map((one) => `${one}\n${end}\n`).join('')}`
 }
 
-/** Literals mean the same on every server. */
+/** Resets the SQL mode so that literals are parsed the same way on every server. */
 const plainSession = "SET SESSION sql_mode = ''"
 
 const entities: Readonly<Record<string, string>> = { lt: '<', gt: '>', amp: '&', quot: '"' }
 const decoded = (text: string) => text.replace(/&(lt|gt|amp|quot);/g, (_, name: string) => entities[name]!)
 
-/** The results that the client printed as XML. */
+/** Parses the client's XML output into result sets. */
 function readMysql(xml: string): Row[][] {
   return [...xml.matchAll(/<resultset[^>]*>(.*?)<\/resultset>/gs)].map(([, rows = '']) =>
     [...rows.matchAll(/<row>(.*?)<\/row>/gs)].map(([, fields = '']) =>
@@ -163,7 +163,7 @@ function readMysql(xml: string): Row[][] {
   )
 }
 
-/** Results, with the statements in a session of ours; or why there are none. */
+/** Runs the statements in one session and returns their results, or the reason the database is unavailable. */
 export async function askMysql(
   host: ProbeHost,
   args: MysqlLogin,
@@ -194,7 +194,7 @@ export async function runMysql(
   return readMysql((await mustRun(host, script, doing)).stdout.toString('utf8'))
 }
 
-/** MySQL and MariaDB. */
+/** The client for MySQL and MariaDB. */
 export const mysqlClient: Client<MysqlLogin> = {
   ask: (host, args, statements) => askMysql(host, args, [plainSession, ...statements]),
   async run(host, args, statements, doing) {
@@ -202,7 +202,7 @@ export const mysqlClient: Client<MysqlLogin> = {
   },
 }
 
-/** The client ignores the port for `localhost`, and the socket may belong to another server. */
+/** Verifies the server's port. The client ignores the port for `localhost`, and the socket may belong to another server. */
 async function checkPort(host: ProbeHost, args: MysqlLogin): Promise<Unavailable | undefined> {
   if (args.login_host !== 'localhost' || args.login_unix_socket !== undefined || args.login_port === 3306)
     return undefined

@@ -1,9 +1,9 @@
 import { pgName, pgText } from './postgresql.js'
 
-/** Where privileges are kept: the letter that `acldefault` has for it, its catalogue, and the columns of that. */
+/** The location of an object type's privileges: its `acldefault` letter, its catalog and the catalog's columns. */
 interface Kind {
   readonly letter: string
-  /** As GRANT names it. */
+  /** The keyword for this object type in GRANT. */
   readonly sql: string
   readonly from: string
   readonly columns: readonly [name: string, acl: string, owner: string]
@@ -36,7 +36,7 @@ const plain = (letter: string, sql: string, from: string, prefix: string, owner:
   columns: [`${prefix}name`, `${prefix}acl`, `${prefix}${owner}`],
 })
 
-/** What privileges can be for, by the names of Ansible. */
+/** The object types that can have privileges, keyed by their Ansible names. */
 export const objectKinds = {
   table: relation('r', 'TABLE', "'r', 'p', 'v', 'm', 'f'"),
   sequence: relation('s', 'SEQUENCE', "'S'"),
@@ -55,7 +55,7 @@ export type ObjectKind = keyof typeof objectKinds
 
 export const isRoutine = (kind: ObjectKind) => kind === 'function' || kind === 'procedure'
 
-/** An object as GRANT names it. The arguments of a function stand behind its name, with colons between them. */
+/** Formats an object name for GRANT. In `name`, a function's arguments are separated by colons, as in `add(int:int)`. */
 export function objectName(kind: ObjectKind, schema: string | undefined, name: string): string {
   const [, plain = name, rest = ''] = isRoutine(kind) ? (/^([^(]+)(\(.*\))?$/s.exec(name) ?? []) : []
   const own = `${pgName(plain)}${rest.replaceAll(':', ',')}`
@@ -63,8 +63,9 @@ export function objectName(kind: ObjectKind, schema: string | undefined, name: s
 }
 
 /**
- * The objects, with who may do what: `fresh` has never had its privileges set; `everything` is what ALL stands for.
- * @param names undefined for all in the schema
+ * Returns a query for objects and their privileges. `fresh` is true if the privileges were never set, and `everything` is the
+ * expansion of ALL.
+ * @param names undefined selects all objects in the schema
  */
 export function askObjects(
   kind: ObjectKind,
@@ -94,7 +95,7 @@ export function askObjects(
 const entry =
   "json_build_object('role', CASE grantee WHEN 0 THEN 'PUBLIC' ELSE pg_get_userbyid(grantee) END, 'isPublic', grantee = 0, 'name', privilege_type, 'mayGrant', is_grantable)"
 
-/** Objects that will be made, by the letters of pg_default_acl. */
+/** The object types that can have default privileges, each with its pg_default_acl letter and the expansion of ALL. */
 export const defaultKinds: Readonly<Record<string, readonly [letter: string, all: readonly string[]]>> = {
   TABLES: ['r', ['SELECT', 'INSERT', 'UPDATE', 'DELETE', 'TRUNCATE', 'REFERENCES', 'TRIGGER', 'MAINTAIN']],
   SEQUENCES: ['S', ['SELECT', 'UPDATE', 'USAGE']],
@@ -103,7 +104,7 @@ export const defaultKinds: Readonly<Record<string, readonly [letter: string, all
   SCHEMAS: ['n', ['CREATE', 'USAGE']],
 }
 
-/** Privileges for objects that will be made. @param schema undefined for those of all schemas */
+/** Returns a query for default privileges. @param schema undefined selects the defaults that apply to all schemas */
 export function askDefaults(schema: string | undefined): string {
   const namespace =
     schema === undefined ? '0' : `(SELECT oid FROM pg_namespace WHERE nspname = ${pgText(schema)})`

@@ -1,6 +1,6 @@
 import { createHash, createHmac, pbkdf2Sync } from 'node:crypto'
 
-/** SASLprep (RFC 4013), as far as passwords that people type need it. */
+/** Applies the subset of SASLprep (RFC 4013) that typed passwords need. */
 const prepared = (password: string) =>
   password
     .replace(/[\u00a0\u1680\u2000-\u200b\u202f\u205f\u3000]/g, ' ')
@@ -10,9 +10,9 @@ const prepared = (password: string) =>
 const isHash = (text: string) => /^(?:md5[0-9a-f]{32}|SCRAM-SHA-256\$\d+:[^$]+\$[^:]+:.+)$/.test(text)
 
 /**
- * Whether what the server keeps is a password, or the hash that was given in its place.
- * @param hash `rolpassword`; null for a role without one
- * @param encryption the server's `password_encryption`: one of an older kind is renewed
+ * Checks whether the stored hash matches `password`, which may itself be a hash.
+ * @param hash the value of `rolpassword`, or null if the role has no password
+ * @param encryption the server's `password_encryption`; an MD5 hash does not match if this is newer, so it gets replaced
  */
 export function isPostgresqlPassword(
   hash: string | null,

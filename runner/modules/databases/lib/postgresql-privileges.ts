@@ -1,6 +1,6 @@
 import { defaultKinds } from './postgresql-objects.js'
 
-/** One privilege of one role. */
+/** A privilege granted to a role. */
 export interface Entry {
   readonly role: string
   readonly isPublic: boolean
@@ -16,9 +16,9 @@ export interface Target {
   readonly everything: readonly string[]
 }
 
-/** A role as a task names it, and as the server does. */
+/** A role that receives or loses privileges. */
 export interface Grantee {
-  /** In SQL. */
+  /** The role as written in SQL. */
   readonly sql: string
   readonly name: string
   readonly isPublic: boolean
@@ -28,7 +28,7 @@ export interface Wanted {
   readonly state: 'present' | 'absent'
   readonly privileges: readonly string[]
   readonly grantees: readonly Grantee[]
-  /** undefined: as it is. */
+  /** Whether to set the grant option. Undefined leaves it unchanged. */
   readonly mayGrant: boolean | undefined
 }
 
@@ -41,8 +41,8 @@ const expanded = (privileges: readonly string[], everything: readonly string[]) 
   privileges.includes('ALL') ? everything : privileges
 
 /**
- * Whether a GRANT or REVOKE would change an object. The first one always does: the server writes down what only applied by default
- * before.
+ * Returns whether a GRANT or REVOKE would change an object. The first one always does, because the server then stores the
+ * privileges that were implicit before.
  */
 export function changesTarget({ fresh, entries, everything }: Target, wanted: Wanted): boolean {
   if (fresh) return true
@@ -64,7 +64,7 @@ export interface DefaultRow {
   readonly entries: readonly Entry[] | null
 }
 
-/** Whether the privileges for objects that `owner` will make are others than the wanted ones, which replace them. */
+/** Returns whether the default privileges of `owner` differ from the wanted ones, which replace them. */
 export function changesDefaults(
   rows: readonly DefaultRow[],
   owner: string,

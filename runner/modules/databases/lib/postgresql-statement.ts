@@ -14,7 +14,7 @@ export const outputFormat = [
   "fieldsep '\\037'",
 ].map((setting) => `\\pset ${setting}`)
 
-/** One entry of `query`, which may have several statements. Its result is that of the last one. */
+/** An entry of `query`. It may contain several statements, and the last one provides the result. */
 export interface Statement {
   /** The statements before `sql`, whose output is discarded. */
   readonly before: string
@@ -58,7 +58,7 @@ function asJson(sql: string, code: string, verb: string): string | undefined {
     : undefined
 }
 
-/** The rows and the command tag in psql's output for a statement. */
+/** Parses the rows and the command tag from psql's output for a statement. */
 export function readResult(
   { verb, rows: format }: Statement,
   output: string,

@@ -8,7 +8,7 @@ import { type ScriptValue, shellScript, yesNo } from '../../kit/script.js'
 import { withoutEffect } from '../../kit/without-effect.js'
 import type { Client, Row, Unavailable } from './define.js'
 
-/** How to log in: the arguments that all modules of PostgreSQL share. */
+/** The login arguments shared by all PostgreSQL modules. */
 export const postgresqlLogin = {
   login_user: name.default('postgres').describe('Role to log in as.'),
   login_password: secretLine.optional().describe('Password of `login_user`.'),
@@ -43,13 +43,13 @@ export interface PostgresqlLogin extends z.output<typeof login> {
   readonly maintenance_db?: string | undefined
 }
 
-/** Text as a literal of SQL, whatever the server's `standard_conforming_strings` says. */
+/** Quotes a string as an SQL literal that works with either setting of `standard_conforming_strings`. */
 export const pgText = (value: string) =>
   value.includes('\\') ? `E'${value.replace(/[\\']/g, '$&$&')}'` : `'${value.replaceAll("'", "''")}'`
 
 export const pgName = (value: string) => `"${value.replaceAll('"', '""')}"`
 
-/** Variables of the scripts that call a program of PostgreSQL. */
+/** The variables of scripts that call a PostgreSQL client program. */
 export const pgVars = [
   'host',
   'port',
@@ -62,7 +62,7 @@ export const pgVars = [
   'sslkey',
 ] as const
 
-/** sh: sets what all programs of PostgreSQL log in with. A password is in their environment, never among their arguments. */
+/** Shell code that exports the libpq login variables. The password is passed in the environment, never as an argument. */
 export const loginPg = `${expandHome}PATH=$PATH:/usr/local/bin:/usr/local/pgsql/bin
 PGCLIENTENCODING=UTF8
 PGPORT=$port
@@ -125,7 +125,7 @@ psql ${words}`,
 const roleOf = ({ session_role: role }: PostgresqlLogin) =>
   role === undefined ? [] : [`SET ROLE ${pgName(role)};`]
 
-/** What psql prints for its input, without what precedes the first question. */
+/** Runs read-only input through psql and returns its stdout, or the reason the database is unavailable. */
 export async function askPsql(
   host: ProbeHost,
   args: PostgresqlLogin,
@@ -159,11 +159,11 @@ export async function runPsql(
   return (await mustRun(host, script, doing)).stdout.toString('utf8')
 }
 
-/** The rows of a question as one line of JSON. */
+/** Wraps a query so that it returns its rows as one JSON array. */
 const asJson = (question: string) =>
   `SELECT coalesce(json_agg(row_to_json(tsplay)), '[]')::text FROM (${question}) AS tsplay;`
 
-/** PostgreSQL. A question is a SELECT without its semicolon, or a command of psql that begins with a backslash. */
+/** The PostgreSQL client. Each query is a SELECT without a semicolon, or a psql backslash command. */
 export const postgresqlClient: Client<PostgresqlLogin> = {
   async ask(host, args, questions) {
     const mark = `tsplay ${randomBytes(12).toString('hex')}`
@@ -182,7 +182,7 @@ export const postgresqlClient: Client<PostgresqlLogin> = {
   },
 }
 
-/** json_agg puts each row on a line. */
+/** Parses the output of json_agg, which can span several lines. */
 function rowsIn(text: string): Row[] {
   return readJson('psql', text) as Row[]
 }

@@ -4,7 +4,7 @@ import { text, withoutNul } from '../../kit/schema.js'
 import { isUnavailable, type Unavailable, unavailable } from './define.js'
 import { type Dialect, maskSql } from './sql-text.js'
 
-/** The arguments of a module that runs statements of the user. */
+/** The arguments shared by modules that run user-supplied SQL. */
 export const queryArgs = {
   query: z
     .union([text.transform((v) => [v]), z.array(text)])
@@ -33,12 +33,12 @@ export function refuseBothKinds(given: Given, context: z.RefinementCtx): void {
     })
 }
 
-/** What statements returned. */
+/** The result fields of executed statements. */
 export interface Results extends ResultFields {
   readonly changed: boolean
 }
 
-/** `read` has the results of statements that only read, which the probe has run. */
+/** If all statements are read-only, the probe runs them and stores their results in `read`. */
 export type QueryState = Unavailable | { readonly read: Results | undefined }
 
 export function planQuery({ query }: Given, state: QueryState): Change<undefined> | undefined {
@@ -53,7 +53,7 @@ export function fieldsOfQuery(state: QueryState): ResultFields {
   return fields
 }
 
-/** The statements with their values in them. @throws ModuleFailure for a value that is missing */
+/** Substitutes the arguments into the statements. @throws ModuleFailure if a value is missing */
 export function filled(given: Given, literal: (value: unknown) => string): string[] {
   const { query, positional_args: positional, named_args: named } = given
   if (!positional?.length && !Object.keys(named ?? {}).length) return [...query]
@@ -71,7 +71,7 @@ export function filled(given: Given, literal: (value: unknown) => string): strin
   })
 }
 
-/** Words that stand before a bracket and are no functions, and functions that change nothing. */
+/** Words that may precede a parenthesis in a read-only statement: keywords, and functions without side effects. */
 const harmless = new Set(
   (
     'in and or not on as from where when then else by values select exists any all some over filter using with distinct union intersect except lateral ' +
@@ -87,8 +87,8 @@ const writing =
   /\b(?:into|insert|update|delete|merge|replace\s+into|create|drop|alter|truncate|call|do|set|lock|copy|grant|revoke|analyze)\b/i
 
 /**
- * Whether a statement only reads, as far as its text shows: then check mode can run it, too. A function that is not known may do
- * anything.
+ * Returns whether a statement is read-only, judging by its text, so that check mode can run it. Unknown functions are assumed
+ * to have side effects.
  */
 export function readsOnly(statement: string, dialect: Dialect): boolean {
   const plain = maskSql(statement, dialect)
@@ -97,7 +97,7 @@ export function readsOnly(statement: string, dialect: Dialect): boolean {
   return [...plain.matchAll(/([\w.?]+)\s*\(/g)].every(([, name = '']) => harmless.has(name.toLowerCase()))
 }
 
-/** One statement for the title of a task. */
+/** Shortens a statement for the task summary. */
 const shown = (statement: string): string => {
   const line = statement.trim().replace(/\s+/g, ' ')
   return line.length > 60 ? `${line.slice(0, 57)}...` : line

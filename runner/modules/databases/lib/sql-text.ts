@@ -1,12 +1,12 @@
 export type Dialect = 'mysql' | 'postgresql'
 
-/** Comments, strings and quoted names. MySQL executes comments that begin with an exclamation mark. */
+/** Matches comments, strings and quoted names, except comments that begin with an exclamation mark, which MySQL executes. */
 const opaque: Readonly<Record<Dialect, RegExp>> = {
   mysql: /(?:--(?=\s)|#)[^\n]*|\/\*(?!M?!).*?\*\/|'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`[^`]*`/gs,
   postgresql:
     /--[^\n]*|\/\*(?:\/\*(?:(?!\*\/).)*\*\/|(?!\/\*).)*?\*\/|\bE'(?:[^'\\]|''|\\.)*'|'[^']*'|"[^"]*"|(?<![\w$])(\$(?:[a-z_]\w*)?\$).*?\1/gis,
 }
 
-/** SQL of the same length in which only keywords, plain names and punctuation remain: comments become spaces, and quoted text `?`. */
+/** Replaces comments with spaces and quoted text with `?`, preserving the length of the SQL. */
 export const maskSql = (sql: string, dialect: Dialect): string =>
   sql.replace(opaque[dialect], (found) => (/^[-/#]/.test(found) ? ' ' : '?').repeat(found.length))
