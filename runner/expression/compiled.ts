@@ -4,10 +4,10 @@ import { withoutFloats } from './float.js'
 import type { RoleFunctions } from './functions.js'
 import type { JinjaPlugins } from './plugins.js'
 
-/** A value that is known. */
+/** An evaluated value. */
 export interface Known {
   readonly value: unknown
-  /** The same as Jinja sees it, where it holds floats that print as `8.0`. */
+  /** The value for Jinja. Set only if it contains floats that print as `8.0`. */
   readonly exact?: unknown
 }
 
@@ -20,43 +20,42 @@ export interface Effects {
   before(impurity: Impurity): void
   /** Shows a warning to the user. Call `before` first. */
   readonly warn?: ((text: string) => void) | undefined
-  /** The number of calls that had effects, or were forbidden. */
+  /** The number of calls that had side effects or were forbidden. */
   readonly count: number
 }
 
-/** Where names are looked up when an expression is evaluated. */
+/** Resolves names during the evaluation of an expression. */
 export interface Scope {
-  /** The value of a name, evaluated if it is a template itself; `undefined` where nothing defines it. */
+  /** Returns the value of a variable, evaluating it if it is a template. Returns `undefined` if it is not defined. */
   lookup(name: string): Known | undefined
-  /** Every name that is defined, for `vars` and for "did you mean". */
+  /** Returns all defined names, for `vars` and for "did you mean" hints. */
   names(): Iterable<string>
-  /** Without it, all calls are allowed. */
+  /** The policy for impure calls. If absent, all calls are allowed. */
   readonly effects?: Effects | undefined
   readonly functions?: RoleFunctions | undefined
-  /** The definition that gives a variable its value. */
+  /** Returns the highest-precedence definition of a variable. */
   explain?(name: string): { readonly winner: { readonly origin: { readonly layer: string } } } | undefined
-  /** This scope with more variables, which the templates of its other variables see too. */
+  /** Returns a scope with additional variables. Templates in the existing variables can read them too. */
   withValues?(values: Readonly<Record<string, unknown>>): Scope
-  /** The result of `compute`, through the cache of variables. Undefined where the scope does not cache it. */
+  /** Returns the result of `compute`, using the variable cache. Returns undefined if the scope does not cache this key. */
   remember?(key: object, compute: () => unknown): Known | undefined
 }
 
 /**
- * Something written on the controller that gives a value: an expression, a template, or plain data. Only text that
- * stands in a file on the controller becomes one; values from hosts, the command line and prompts are wrapped by
- * `constant` and never looked into.
+ * A compiled expression, template or constant. Only text from files on the controller is compiled. Values from hosts,
+ * the command line and prompts are wrapped by `constant` and never evaluated.
  */
 export interface Compiled {
-  /** The variables and role functions that it names. Helpers and JavaScript's own globals are not among them. */
+  /** The variables and role functions that it references, excluding helpers and JavaScript globals. */
   readonly names: ReadonlySet<string>
   readonly span?: Span | undefined
-  /** Where one of its names stands first; nothing where that is not known. */
+  /** Returns the location of the first use of a name, if known. */
   readonly place?: ((name: string) => Span | undefined) | undefined
-  /** Errors that it is certain to run into when it is evaluated: reported where the run would use it. */
+  /** Returns errors that evaluation is certain to raise. They are reported only if the run would use the value. */
   readonly problems?: (plugins: JinjaPlugins | undefined) => readonly Diagnostic[]
-  /** Set when the value is plain data, known without a scope. */
+  /** Set if the value is plain data that needs no scope. */
   readonly constant?: Known
-  /** The value as it stands in the file, templates not evaluated, where it is not constant. */
+  /** The source value with its templates unevaluated. Set only for non-constant values. */
   readonly written?: unknown
   /** @throws EvaluationError */
   evaluate(scope: Scope): unknown
@@ -64,7 +63,7 @@ export interface Compiled {
 
 const noNames: ReadonlySet<string> = new Set()
 
-/** Of the values of a large playbook most are constant: one small object each, and nothing of its own besides. */
+/** A class, to keep instances small: most values in a large playbook are constants. */
 class Constant implements Compiled {
   constructor(
     readonly value: unknown,
@@ -98,26 +97,26 @@ class ConstantWithFloats extends Constant {
   }
 }
 
-/** Plain data as a `Compiled`. */
+/** Wraps plain data in a `Compiled`. */
 export function constant(value: unknown, span?: Span): Compiled {
   const known = knownAs(value)
   return 'exact' in known ? new ConstantWithFloats(known.value, span, value) : new Constant(value, span)
 }
 
-/** A value as a scope gives it. */
+/** Wraps a value in the form that `Scope.lookup` returns. */
 export function knownAs(value: unknown): Known {
   const plain = withoutFloats(value)
   return Object.is(plain, value) ? { value } : { value: plain, exact: value }
 }
 
-/** The names that any of these reads. */
+/** Returns the union of the names that the parts reference. */
 export function namesOf(parts: readonly Compiled[]): ReadonlySet<string> {
   const reading = parts.filter((part) => part.names.size > 0)
   if (reading.length < 2) return reading[0]?.names ?? noNames
   return new Set(reading.flatMap((part) => [...part.names]))
 }
 
-/** An expression or a template could not be evaluated: an undefined name, a wrong type, an exception in it. */
+/** Evaluating an expression or template failed, for example on an undefined name, a wrong type or an exception. */
 export class EvaluationError extends Error {
   constructor(
     message: string,
@@ -129,8 +128,8 @@ export class EvaluationError extends Error {
   }
 }
 
-/** A template in Jinja used a variable or a member that is undefined. */
+/** A Jinja template used an undefined variable or member. */
 export class UndefinedValueError extends EvaluationError {}
 
-/** A value exists, but must not be read here. No default takes its place. */
+/** The value exists but must not be read here. Defaults do not suppress this error. */
 export class RefusedValueError extends EvaluationError {}

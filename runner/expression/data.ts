@@ -3,17 +3,17 @@ import { Secret } from '../secrets/secret.js'
 import { EvaluationError } from './compiled.js'
 import { Float } from './float.js'
 
-/** Values that were found to be plain, all the way down, and frozen: they need not be walked again. */
+/** Values that are already validated and deeply frozen, so they need not be traversed again. */
 const sealed = new WeakSet<object>()
-/** Sealed values that hold a secret somewhere, with the same value in clear. */
+/** Maps each sealed value to its equivalent with all secrets in plaintext. */
 const revealed = new WeakMap<object, unknown>()
 
-/** Deeper than any data that people write; a cycle runs into it. */
+/** The nesting limit. Real data never reaches it, but cyclic data does. */
 const maxDepth = 200
 
 /**
- * Check that a value is plain data (text, numbers, true and false, null, lists, objects, secrets, marks such as
- * `omit`) and freeze it, so that no expression can change what another one sees. Lazy views are copied.
+ * Checks that a value is plain data (strings, numbers, booleans, null, lists, objects, secrets, markers such as
+ * `omit`) and freezes it, so that one expression cannot modify the input of another. Lazy views are copied.
  * @throws EvaluationError for functions, Sets, Maps, dates, cycles and the like
  */
 export function seal(value: unknown, depth = 0): unknown {
@@ -31,8 +31,8 @@ export function seal(value: unknown, depth = 0): unknown {
 }
 
 /**
- * What `o['__proto__']` gives, should a host name a key so: JavaScript's own objects, which must not be frozen, nor be
- * taken for data that is empty.
+ * Detects built-in prototypes, which `o[key]` returns if a host supplies the key `__proto__`. They must not be frozen
+ * or mistaken for empty data.
  */
 function isPrototype(value: object): boolean {
   if (types.isProxy(value)) return false
@@ -57,13 +57,13 @@ function sealObject(value: object, depth: number): object {
   return Object.freeze(same ? value : Object.fromEntries(entries))
 }
 
-/** A view that computes its members when they are asked for, such as `hostvars`: it must not be walked. */
+/** Whether the value computes its members on access, as `hostvars` does. Such views must not be traversed. */
 export function isLazy(value: unknown): boolean {
   if (value === null || typeof value !== 'object' || sealed.has(value)) return false
   return types.isProxy(value) || Object.values(Object.getOwnPropertyDescriptors(value)).some(({ get }) => get)
 }
 
-/** The value as expressions compute with it: secrets in clear, because `'a' + secret` must not give `a***`. */
+/** Returns the value with its secrets in plaintext. Expressions need this: `'a' + secret` must not yield `a***`. */
 export function reveal(value: unknown): unknown {
   if (value instanceof Secret) return value.reveal()
   if (value === null || typeof value !== 'object' || !sealed.has(value)) return value

@@ -1,6 +1,6 @@
 import { type Effects, EvaluationError, type Impurity } from './compiled.js'
 
-/** For tasks in their turn. */
+/** Allows all impure calls. Used while a task is running. */
 export class AllowedEffects implements Effects {
   count = 0
 
@@ -11,7 +11,7 @@ export class AllowedEffects implements Effects {
   }
 }
 
-/** For evaluation before a task's turn. An expression may catch the error: discard its result unless `count` is 0. */
+/** Forbids impure calls before a task runs. An expression may catch the error, so discard its result unless `count` is 0. */
 export class ForbiddenEffects implements Effects {
   count = 0
 

@@ -1,10 +1,10 @@
 import { RefusedValueError } from './compiled.js'
 import { markVolatile } from './variable-cache.js'
 
-/** In a pod, this variable lists those that are set on the controller. Their values are not sent. */
+/** In a pod, this variable lists the names of the controller's environment variables. Their values are not sent. */
 export const withheldName = 'TSPLAY_WITHHELD'
 
-/** A variable of the controller's environment. @throws EvaluationError in a pod that lacks it */
+/** Reads an environment variable of the controller. @throws EvaluationError in a pod if the value was withheld */
 export function readEnvironment(name: string): string | undefined {
   markVolatile()
   const value = process.env[name]

@@ -1,9 +1,9 @@
-/** Whether there is any in this process: most runs have none, and their data need not be looked through. */
+/** Whether this process has created a `Float`. Most runs create none and can skip searching their data. */
 let isUsed = false
 
 /**
- * A whole number that Python has as a float: it prints `8.0`. Only Jinja sees it, so that `php{{ version }}` is what Ansible makes of
- * it; for everything else it is the number.
+ * A whole number that is a float in Python, and so prints as `8.0`. Only Jinja sees this wrapper, so that
+ * `php{{ version }}` renders as in Ansible. All other code sees a plain number.
  */
 export class Float extends Number {
   constructor(value: number) {
@@ -20,7 +20,7 @@ export class Float extends Number {
   }
 }
 
-/** An integer beyond 2^53. Jinja sees all its digits; for everything else it is the nearest number. */
+/** An integer beyond 2^53. Jinja sees the exact digits; all other code sees the nearest number. */
 export class LargeInteger extends Float {
   constructor(readonly exact: bigint) {
     super(Number(exact))
@@ -34,7 +34,7 @@ export class LargeInteger extends Float {
 export const integer = (value: bigint): number | LargeInteger =>
   Number.isSafeInteger(Number(value)) ? Number(value) : new LargeInteger(value)
 
-/** The value of an integer of any size; undefined for all else. */
+/** Converts an integer of any size to a bigint. Returns undefined for other values. */
 export const bigOf = (value: unknown): bigint | undefined =>
   value instanceof LargeInteger
     ? value.exact
@@ -55,14 +55,14 @@ export function parseJson(text: string, revive?: (value: any) => unknown): unkno
   })
 }
 
-/** Sealed data without its floats: itself where it has none. */
+/** Cache of the results of `withoutFloats`. */
 const plain = new WeakMap<object, unknown>()
 
-/** Sealed data with numbers in place of floats. */
+/** Replaces each `Float` in sealed data with a plain number. */
 export function withoutFloats(value: unknown): unknown {
   if (!isUsed || value === null || typeof value !== 'object') return value
   if (value instanceof Float) return value.value
-  // What is not frozen is a view that must not be walked, or no data.
+  // An unfrozen object is either a lazy view, which must not be traversed, or not data.
   if (!Object.isFrozen(value)) return value
   if (!plain.has(value)) plain.set(value, withoutFloatsInside(value))
   return plain.get(value)
@@ -81,8 +81,8 @@ function withoutFloatsInside(value: object): unknown {
 }
 
 /**
- * The arguments of a module with text, or a number, in place of each float: Ansible's modules make of it what they need. Within
- * mappings it is a number.
+ * Converts each `Float` in a module's arguments to a string or a number, because Ansible modules coerce arguments to
+ * the type they need. Floats nested in mappings always become numbers.
  */
 export function floatsAs(kind: 'text' | 'number', values: unknown): unknown {
   if (!isUsed || typeof values !== 'object' || values === null) return values

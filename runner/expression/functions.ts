@@ -1,6 +1,6 @@
 import type { JinjaPlugins } from './plugins.js'
 
-/** A function that a role gives to expressions. */
+/** A function that a role provides to expressions. */
 export interface RoleFunction {
   (...args: never[]): unknown
   readonly isPure?: true
@@ -10,13 +10,13 @@ export interface RoleFunction {
 export interface RoleFunctions {
   get(name: string): RoleFunction | undefined
   keys(): Iterable<string>
-  /** What Jinja falls back on. */
+  /** Fallback for filters, tests and lookups that are not built in. */
   readonly plugins?: JinjaPlugins
 }
 
 /**
- * Declares that a function has no effects, and that its result depends only on its arguments. Only then may it run before its
- * task's turn, and its result be cached.
+ * Declares that a function has no side effects and that its result depends only on its arguments. Only pure functions
+ * may be called before their task runs, and only their results are cached.
  */
 export function pure<F extends RoleFunction>(call: F): F {
   return Object.assign(call, { isPure: true } as const)

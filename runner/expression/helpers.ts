@@ -13,7 +13,7 @@ import { combine, fromJson, fromYaml, range, toBool, toJson, toYaml, unique } fr
 import { b64decode, b64encode, quote, regexEscape, sha256 } from './helpers/text.js'
 import { versionCompare } from './versions.js'
 
-/** A function that every expression and template can call by its name. */
+/** A function that is available in every expression and template. */
 export interface Helper {
   readonly name: string
   readonly signature: string
@@ -21,7 +21,7 @@ export interface Helper {
   readonly call: (...args: never[]) => unknown
 }
 
-/** All helpers: what `tsplay doc` and docs/expressions.md show. Add one here. */
+/** All helpers, as listed by `tsplay doc` and docs/expressions.md. Register new helpers here. */
 export const helpers: readonly Helper[] = [
   { name: 'b64encode', signature: 'b64encode(text)', doc: 'Encode text as base64 (UTF-8).', call: b64encode },
   { name: 'b64decode', signature: 'b64decode(text)', doc: 'Decode base64 to text (UTF-8).', call: b64decode },
@@ -146,5 +146,5 @@ export const helperFunctions: ReadonlyMap<string, Helper['call']> = new Map(
   helpers.map(({ name, call }) => [name, call]),
 )
 
-/** The names that helpers take, so that no variable can have them. */
+/** The helper names. Variables may not use them. */
 export const helperNames: ReadonlySet<string> = new Set(helperFunctions.keys())

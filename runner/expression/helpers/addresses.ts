@@ -10,19 +10,19 @@ interface Network {
   readonly bits: number
 }
 
-/** 4 or 6, or null for anything that is no address. An address with a prefix length is none. */
+/** Returns 4 or 6, or null if the value is not an IP address. An address with a prefix length also returns null. */
 export function ipVersion(value: unknown): 4 | 6 | null {
   if (typeof value !== 'string') return null
   return ipaddr.IPv4.isValidFourPartDecimal(value) ? 4 : ipaddr.IPv6.isValid(value) ? 6 : null
 }
 
-/** Whether a text is a network, such as 10.42.0.0/16. */
+/** Whether the value is a network in CIDR notation, such as 10.42.0.0/16. */
 export function isCidr(value: unknown): boolean {
   if (typeof value !== 'string') return false
   return ipVersion(value.split('/')[0]) !== null && ipaddr.isValidCIDR(value)
 }
 
-/** Whether the network holds the address, or the whole of the other network. False where one is IPv4 and the other IPv6. */
+/** Whether the network contains an address or a whole network. False if one is IPv4 and the other IPv6. */
 export function cidrContains(network: unknown, inner: unknown): boolean {
   const [outer, other] = [read('cidrContains', network), read('cidrContains', inner)]
   if (outer.first.kind() !== other.first.kind() || other.bits < outer.bits) return false
@@ -35,8 +35,8 @@ export function cidrsOverlap(a: unknown, b: unknown): boolean {
 }
 
 /**
- * The n-th address of a network, from 0; a negative n counts from its end.
- * @throws EvaluationError when the network is smaller
+ * Returns the n-th address of a network, starting at 0. A negative n counts from the end.
+ * @throws EvaluationError if n is out of range
  */
 export function cidrHost(network: unknown, n: unknown): string {
   const { first, bits } = read('cidrHost', network)
@@ -48,8 +48,8 @@ export function cidrHost(network: unknown, n: unknown): string {
 }
 
 /**
- * The n-th of the networks with a longer prefix that a network is made of.
- * @throws EvaluationError when the prefix is not longer, or there are not so many
+ * Returns the n-th subnet with the given prefix length.
+ * @throws EvaluationError if the prefix length or n is out of range
  */
 export function cidrSubnet(network: unknown, prefix: unknown, n: unknown): string {
   const { first, bits } = read('cidrSubnet', network)
@@ -59,7 +59,7 @@ export function cidrSubnet(network: unknown, prefix: unknown, n: unknown): strin
   return `${format(toNumber(first) + (at << BigInt(width(first) - length)), first)}/${length}`
 }
 
-/** How many networks of a prefix length a network is made of: 256 of /24 in a /16, and none where it is smaller than one. */
+/** Counts the subnets with a prefix length: a /16 has 256 /24s. Returns 0 if the network is smaller than one subnet. */
 export function cidrCount(network: unknown, prefix: unknown): number {
   const { bits } = read('cidrCount', network)
   const divided = Number(integer('cidrCount', prefix)) - bits
@@ -100,7 +100,7 @@ function integer(helper: string, value: unknown): bigint {
   throw new EvaluationError(`${helper}: expected a whole number`)
 }
 
-/** An address as a number, to compute with. */
+/** An IP address as an integer, for arithmetic. */
 export interface Address {
   readonly version: 4 | 6
   readonly value: bigint
@@ -111,7 +111,7 @@ export function readAddress(written: string): Address | undefined {
   return version === null ? undefined : { version, value: toNumber(ipaddr.parse(written)) }
 }
 
-/** @throws EvaluationError when there is no such address */
+/** @throws EvaluationError if the value is outside the address range */
 export function writeAddress({ version, value }: Address): string {
   if (value < 0n || value >= 1n << (version === 4 ? 32n : 128n))
     throw new EvaluationError('the result is not a valid IP address')

@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto'
 import { EvaluationError } from '../compiled.js'
 import { text } from './argument.js'
 
-/** Text between them is passed over; k3s writes chains, the leaf first. */
+/** Parses all PEM certificates and ignores text between them. k3s writes chains with the leaf first. */
 export function certificates(value: unknown): unknown[] {
   const blocks = text('certificates', value).match(
     /-----BEGIN CERTIFICATE-----[\s\S]*?-----END CERTIFICATE-----/g,

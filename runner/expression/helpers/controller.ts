@@ -28,9 +28,9 @@ export function env(name: unknown, fallback?: unknown): unknown {
 }
 
 /**
- * The text of a file of the controller, whole. The path is absolute, or begins with `~/`: what a relative one would start
- * from depends on who reads the line.
- * @throws EvaluationError when it cannot be read, or is no UTF-8
+ * Reads a text file on the controller. The path must be absolute or start with `~/`, because the base directory of a
+ * relative path would be ambiguous.
+ * @throws EvaluationError if the file cannot be read or is not UTF-8
  */
 export function readFile(path: unknown): string {
   markVolatile()

@@ -26,7 +26,7 @@ export function fromJson(value: unknown): unknown {
   }
 }
 
-/** It is data and never compiled, whatever it holds; it may well come from a host. */
+/** Parses YAML as plain data. Templates in it are never compiled, because the text may come from a host. */
 export function fromYaml(value: unknown): unknown {
   const mistakes: Diagnostic[] = []
   const file = { path: '(text)', text: text('fromYaml', value) }
@@ -61,7 +61,7 @@ export function unique(list: unknown): unknown[] {
   })
 }
 
-/** Longer lists are a mistake, and would fill the memory. */
+/** A longer range is almost certainly a bug and would exhaust memory. */
 const maxRange = 1_000_000
 
 export function range(start: unknown, end?: unknown, step: unknown = 1): number[] {

@@ -32,7 +32,7 @@ export function quote(value: unknown): string {
   return quoteBytes(word).toString('utf8')
 }
 
-/** A hyphen is written as \x2d: that is legal with the flags u and v too, and means itself inside brackets. */
+/** Escapes a hyphen as \x2d, which is valid with the u and v flags and is literal inside a character class. */
 export function regexEscape(value: unknown): string {
   return text('regexEscape', value)
     .replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&')

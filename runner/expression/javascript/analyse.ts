@@ -1,7 +1,7 @@
 import type { AnyNode, Node } from 'acorn'
 import { bindingsOf, boundNames, children } from './bindings.js'
 
-/** Something in JavaScript that is refused, with its offsets in the parsed text. */
+/** A forbidden construct, with its offsets in the parsed text. */
 interface Finding {
   readonly message: string
   readonly hint?: string | undefined
@@ -9,18 +9,18 @@ interface Finding {
   readonly end: number
 }
 
-/** What was found in a piece of JavaScript. */
+/** The result of analysing JavaScript source. */
 export interface Analysis {
-  /** Names that nothing in the text itself binds, with the first place of each. */
+  /** The free names, each with the node of its first use. */
   readonly free: ReadonlyMap<string, Node>
   readonly findings: readonly Finding[]
 }
 
-/** What the analysis leaves to whoever generated the code. */
+/** Options for analysing generated code. */
 export interface WalkOptions {
-  /** An assignment that the generator wrote itself. */
+  /** Returns true for assignments that the code generator emitted. */
   readonly isOwnAssignment?: (node: AnyNode) => boolean
-  /** Names that no declaration may take. */
+  /** Names that may not be declared. */
   readonly reserved?: ReadonlySet<string>
 }
 
@@ -32,13 +32,13 @@ interface Walk {
 
 type Bound = ReadonlySet<string>
 
-/** Find the free names of a parsed text, and what is not allowed in it. */
+/** Finds the free names and the forbidden constructs in a syntax tree. */
 export function analyse(root: AnyNode, options: WalkOptions = {}): Analysis {
   const walk: Walk = { free: new Map(), findings: [], options }
   try {
     visit(root, new Set(), walk)
   } catch (error) {
-    // The parser goes deeper than the walk, which calls itself for each level.
+    // The recursive walk can overflow the stack on input that the parser still accepts.
     if (!(error instanceof RangeError)) throw error
     report(walk, root, 'this is nested too deeply')
   }
@@ -59,7 +59,7 @@ function visit(node: AnyNode, outer: Bound, walk: Walk): void {
   for (const child of references(node)) visit(child, bound, walk)
 }
 
-/** The children that are evaluated: names of members, keys and labels are not references. */
+/** Returns the child nodes that are evaluated. Member names, keys and labels are not references. */
 function references(node: AnyNode): AnyNode[] {
   switch (node.type) {
     case 'MemberExpression':
@@ -99,7 +99,7 @@ function refuse(node: AnyNode, walk: Walk): void {
   if ('async' in node && node.async) report(walk, node, 'async functions cannot be used here')
 }
 
-/** Variables are read only: what is assigned must have been declared in the same text. */
+/** Variables are read-only, so the target of an assignment must be declared in the same source text. */
 function checkAssignment(node: AnyNode, bound: Bound, walk: Walk): void {
   const target = unwrap(assigned(node))
   if (!target || walk.options.isOwnAssignment?.(node)) return

@@ -1,6 +1,6 @@
 import type { AnyNode, Function as FunctionNode, Pattern, Program } from 'acorn'
 
-/** The names that a parameter, a declaration or a destructuring binds. */
+/** Returns the names bound by a parameter, a declaration or a destructuring pattern. */
 export function boundNames(pattern: Pattern): string[] {
   switch (pattern.type) {
     case 'Identifier':
@@ -20,7 +20,7 @@ export function boundNames(pattern: Pattern): string[] {
   }
 }
 
-/** The nodes directly below, whatever the kind of node. */
+/** Returns the direct children of any node. */
 export function children(node: AnyNode): AnyNode[] {
   const found: AnyNode[] = []
   for (const value of Object.values(node) as unknown[])
@@ -34,7 +34,7 @@ function isFunction(node: AnyNode): node is FunctionNode & AnyNode {
   return /^(?:ArrowFunctionExpression|FunctionExpression|FunctionDeclaration)$/.test(node.type)
 }
 
-/** What `let`, `const`, `class` and `function` declare directly in a list of statements. */
+/** Returns the names that `let`, `const`, `class` and `function` declare directly in a list of statements. */
 function lexicalNames(statements: readonly AnyNode[]): string[] {
   return statements.flatMap((node) => {
     if (node.type === 'VariableDeclaration' && node.kind !== 'var')
@@ -45,7 +45,7 @@ function lexicalNames(statements: readonly AnyNode[]): string[] {
   })
 }
 
-/** What `var` declares anywhere in a function's body, inner functions left out. */
+/** Returns the names that `var` declares anywhere in a function body, excluding nested functions. */
 function varNames(node: AnyNode): string[] {
   if (isFunction(node)) return []
   const own =
@@ -55,7 +55,7 @@ function varNames(node: AnyNode): string[] {
   return [...own, ...children(node).flatMap(varNames)]
 }
 
-/** Names that a node binds for what is below it. */
+/** Returns the names that a node binds for its descendants. */
 export function bindingsOf(node: AnyNode): string[] {
   if (isFunction(node)) {
     const self = node.type === 'FunctionExpression' && node.id ? [node.id.name] : []

@@ -12,8 +12,8 @@ import { allowedGlobals, refusedName, varsName } from './names.js'
 import { explainError, lazyCode, resolveName } from './run.js'
 
 /**
- * One bare JavaScript expression (`when:` and its like). Its mistakes are reported at their places.
- * @returns `undefined` if it has any
+ * Compiles a bare JavaScript expression, such as the value of `when:`. Errors are reported with their locations.
+ * @returns `undefined` if the expression has errors
  */
 export function compileExpression(text: string, span: Span, report: Report): Compiled | undefined {
   return compiled(span, report, (each) =>
@@ -23,7 +23,7 @@ export function compileExpression(text: string, span: Span, report: Report): Com
 
 const compiled = reportingMemo<Span, Compiled | undefined>((span) => span.file)
 
-/** The same, for an expression whose places are known otherwise: the inside of a template tag. */
+/** Compiles an expression with a custom mapping from offsets to locations, as needed inside a template tag. */
 export function compileAt(text: string, span: Span, locate: Locate, report: Report): Compiled | undefined {
   const known = codes.get(text) ?? readCode(text, span, locate, report)
   if (!known) return undefined
@@ -31,23 +31,23 @@ export function compileAt(text: string, span: Span, locate: Locate, report: Repo
   return fromCode(known, text, span, locate)
 }
 
-/** What an expression without mistakes says of itself. */
+/** The analysis of a valid expression. */
 interface ReadExpression {
-  /** The offset of each free name where it stands first. */
+  /** The offset of the first use of each free name. */
   readonly starts: ReadonlyMap<string, number>
-  /** Is the whole expression one name? */
+  /** Whether the whole expression is a single identifier. */
   readonly bare: boolean
-  /** The free names that are none of JavaScript's own. */
+  /** The free names, excluding JavaScript globals. */
   readonly params: readonly string[]
 }
 
-/** What is the same for all expressions of one text, wherever they stand. */
+/** The location-independent part of a compiled expression, shared by all expressions with the same text. */
 interface Code extends ReadExpression {
   readonly names: ReadonlySet<string>
   readonly run: ReturnType<typeof lazyCode>
 }
 
-/** Expressions without mistakes by their text: a playbook has few that are different. */
+/** Cache of valid expressions by source text. Playbooks repeat the same few expressions many times. */
 const codes = new Map<string, Code>()
 
 function readCode(text: string, span: Span, locate: Locate, report: Report): Code | undefined {
@@ -72,7 +72,7 @@ function readCode(text: string, span: Span, locate: Locate, report: Report): Cod
   }
 }
 
-/** What an expression says of itself, mistakes included. */
+/** The analysis of an expression, including its errors. */
 interface Read extends Pick<Code, 'starts' | 'bare'> {
   readonly findings: Analysis['findings']
 }
@@ -89,7 +89,7 @@ function paramsOf(free: readonly string[]): string[] {
   return free.filter((name) => !allowedGlobals.has(name))
 }
 
-/** The names among `free` that variables or role functions must define. */
+/** Returns the free names that must be defined as variables or role functions. */
 export function variableNames(free: Iterable<string>): Set<string> {
   return new Set([...free].filter((name) => !isProvided(name)))
 }
@@ -142,7 +142,7 @@ function parse(text: string, locate: Locate, report: Report): Expression | undef
   }
 }
 
-/** acorn's message without its own line and column, and the offset. */
+/** Extracts the offset and the message of an acorn error, without acorn's line and column suffix. */
 export function syntaxError(error: unknown): { message: string; at: number } {
   if (!(error instanceof SyntaxError) || !('pos' in error)) throw error
   return { message: error.message.replace(/ \(\d+:\d+\)$/, ''), at: error.pos as number }
@@ -158,16 +158,16 @@ const words: readonly [RegExp, string][] = [
   [/\bnot\b/, '“not” is ! in JavaScript'],
 ]
 
-/** What somebody who writes Jinja's words should have written. */
+/** Suggests the JavaScript equivalent of Jinja syntax found in the text. */
 function wordHint(text: string): string | undefined {
   return words.find(([pattern]) => pattern.test(text))?.[1]
 }
 
-/** Words of JavaScript that begin no expression of people: as a name they are reached through `vars`. */
+/** Reserved words that are unlikely to start an expression. Variables with these names are accessed through `vars`. */
 const reserved =
   /(?<![.\w$])(?:case|class|const|default|enum|export|for|if|import|interface|let|package|private|protected|public|return|static|switch|var|while|with)(?![\w$])/
 
-/** A variable may have a name that JavaScript keeps for itself, if an inventory gives it. */
+/** Returns a hint for a reserved word. An inventory can define a variable with such a name. */
 function reservedHint(text: string): string | undefined {
   const word = reserved.exec(text)?.[0]
   return word && `${word} is reserved in JavaScript: for a variable of this name, write vars.${word}`

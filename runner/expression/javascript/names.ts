@@ -1,4 +1,4 @@
-/** JavaScript's own names that expressions and templates may use. None of them reaches outside the value world. */
+/** The JavaScript globals that expressions and templates may use. None of them performs I/O. */
 export const allowedGlobals: ReadonlySet<string> = new Set([
   ...[
     'Array',
@@ -19,7 +19,7 @@ export const allowedGlobals: ReadonlySet<string> = new Set([
   ...['isFinite', 'isNaN', 'parseFloat', 'parseInt', 'structuredClone'],
 ])
 
-/** Names of Node.js and JavaScript that people may try, and that are refused by name. */
+/** Node.js and JavaScript globals that users may try, and that are rejected with a specific error. */
 const refusedGlobals: ReadonlySet<string> = new Set([
   ...['eval', 'Function', 'arguments', 'process', 'require', 'module', 'exports', 'global', 'globalThis'],
   ...['Buffer', 'console', 'fetch', 'Promise', 'Proxy', 'Reflect', 'Symbol', 'WebAssembly', 'Worker'],
@@ -27,13 +27,13 @@ const refusedGlobals: ReadonlySet<string> = new Set([
   ...['queueMicrotask', '__dirname', '__filename'],
 ])
 
-/** Names that the code which EJS generates uses for itself: a variable of that name would break or undo it. */
+/** Names used by the code that EJS generates. A variable with one of these names would break that code. */
 export const templateNames: ReadonlySet<string> = new Set([
   ...['__append', '__line', '__lines', '__locals', '__output', '__filename'],
   ...['escapeFn', 'include', 'locals', 'rethrow'],
 ])
 
-/** Words that JavaScript (strict) keeps for itself. */
+/** The reserved words of strict-mode JavaScript. */
 const javascriptWords: ReadonlySet<string> = new Set(
   (
     'await break case catch class const continue debugger default delete do else enum export extends false finally ' +
@@ -42,25 +42,25 @@ const javascriptWords: ReadonlySet<string> = new Set(
   ).split(' '),
 )
 
-/** The name under which all variables stand: `vars.NAME` gives `undefined` where nothing defines it. */
+/** The name of the object that contains all variables. `vars.NAME` is `undefined` if NAME is not defined. */
 export const varsName = 'vars'
-/** The variables of each host: who asks for one of them has looked at that one alone. */
+/** The name of the object that contains each host's variables. Reads are tracked per variable. */
 export const hostVarsName = 'hostvars'
-/** `facts` are the facts of the host. A scope gives a variable of that name, which files in Jinja may set, under this one. */
+/** The scope key of a user variable named `facts`, which Jinja files may set. The key `facts` is the host's facts. */
 export const ownFactsName = 'facts (variable)'
 
-/** A scope gives the default of a variable of Ansible under this prefix. Only Jinja uses it, where nothing sets the variable. */
+/** The prefix of the scope keys for the defaults of Ansible variables. Only Jinja reads them, if the variable is unset. */
 export const defaultPrefix = 'default of '
 
-/** Why a free name of that spelling is refused in expressions. */
+/** Returns an error message if expressions may not use this global. */
 export function refusedName(name: string): string | undefined {
   if (!refusedGlobals.has(name)) return undefined
   return `${name} cannot be used here: expressions see variables and facts, not the program that runs them`
 }
 
 /**
- * Why no variable may have this name; `undefined` if it may. Variables are names in JavaScript, so its words, its
- * globals and what templates and helpers are called are taken.
+ * Returns the reason why a variable name is invalid, or `undefined` if it is valid. Variables are JavaScript identifiers,
+ * so reserved words, globals, template internals and helper names are not available.
  */
 export function variableNameProblem(name: string, helpers: ReadonlySet<string>): string | undefined {
   if (!/^[A-Za-z_][A-Za-z0-9_]*$/.test(name))

@@ -10,8 +10,8 @@ import { varsName } from './names.js'
 type Code = (...values: unknown[]) => unknown
 
 /**
- * JavaScript as a function of its free names, compiled when it is first needed: most of a large playbook's
- * expressions are checked and never run.
+ * Wraps JavaScript source in a function whose parameters are its free names. Compilation is deferred until first use,
+ * because most expressions of a large playbook are validated but never run.
  */
 export function lazyCode(body: string, names: readonly string[], filename: string): (scope: Scope) => Code {
   let code: Code | undefined
@@ -24,9 +24,9 @@ export function lazyCode(body: string, names: readonly string[], filename: strin
 }
 
 /**
- * The value of a free name: a helper, all variables as `vars`, a variable, or the function of a role.
- * @param place where the name stands: called only to report an error
- * @throws EvaluationError if nothing defines it
+ * Resolves a free name to `vars`, a helper, a variable or a role function.
+ * @param place returns the location of the name; called only to report an error
+ * @throws EvaluationError if the name is not defined
  */
 export function resolveName(name: string, scope: Scope, place?: (name: string) => Span | undefined): unknown {
   if (name === varsName) return varsView(scope)
@@ -51,13 +51,13 @@ export function resolveName(name: string, scope: Scope, place?: (name: string) =
   throw new EvaluationError(`nothing defines the variable ${name}`, place?.(name), hint)
 }
 
-/** Lazy views, such as `hostvars`, are left lazy. */
+/** Seals a value and reveals its secrets. Lazy views, such as `hostvars`, are returned unchanged. */
 function readable(value: unknown): unknown {
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return value
   return isLazy(value) ? value : reveal(seal(value))
 }
 
-/** All variables as one read-only object: a name that nothing defines is `undefined`. */
+/** Returns a read-only view of all variables, in which unknown names are `undefined`. */
 function varsView(scope: Scope): object {
   const get = (name: string | symbol): unknown => {
     const found = typeof name === 'string' ? scope.lookup(name) : undefined
@@ -91,8 +91,8 @@ const native = new Set<unknown>([
 ])
 
 /**
- * What an exception inside an expression means to its writer. Errors of our own pass as they are: an undefined
- * variable further in, or a value that an earlier task only would have made.
+ * Converts a native exception from an expression to an `EvaluationError` with a location and a hint. tsplay's errors
+ * pass through, such as a nested undefined variable or a value that an earlier task has not produced.
  */
 export function explainError(error: unknown, code: string, span: Span | undefined): unknown {
   if (error instanceof EvaluationError)

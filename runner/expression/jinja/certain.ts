@@ -1,12 +1,12 @@
 import type { Arguments, Expression, Statement } from './parse/nodes.js'
 import { globalNames } from './run/globals.js'
 
-/** Names that templates have by themselves, inside of loops and macros too. */
+/** Names that Jinja itself defines, including those inside loops and macros. */
 const provided = [...globalNames, 'loop', 'caller', 'varargs', 'kwargs']
-/** Filters and tests that may be given what nothing defines. */
+/** Filters and tests that accept an undefined operand. */
 const lenient = /(?:^|\.)(?:default|d|mandatory|type_debug|defined|undefined)$/
 
-/** What a template is certain to use when it is rendered, with the offset where it stands first. */
+/** The names and functions that every rendering of a template uses, each with the offset of a use. */
 export interface CertainUses {
   readonly names: ReadonlyMap<string, number>
   /** Filters and tests, as `filter NAME` and `test NAME`. */
@@ -14,9 +14,8 @@ export interface CertainUses {
 }
 
 /**
- * The names that must be defined for a template to work, and the filters and tests that it must find. Those in branches that
- * may not be taken, behind `and` and `or`, in front of `default`, or in loops, which may go over nothing, are not among them:
- * Ansible asks for nothing else either.
+ * Returns the names, filters and tests that a template always needs. Conditional uses are excluded, because Ansible does
+ * not require them either: branches, the right side of `and` and `or`, the operand of `default`, and loop bodies.
  */
 export function certainUses(tree: readonly Statement[] | Expression): CertainUses {
   const names = new Map<string, number>()
@@ -46,14 +45,14 @@ interface Parts {
   readonly binds?: readonly string[]
 }
 
-/** What of a statement is certain to run, and the names that it sets. */
+/** Returns the parts of a statement that always run, and the names that it binds. */
 function partsOfStatement(node: Statement): Parts {
   switch (node.kind) {
     case 'print':
     case 'do':
       return { reads: [node.value] }
     case 'if': {
-      // The other tests are made only where the first is false.
+      // The remaining conditions are evaluated only if the first is false.
       const test = node.branches[0]?.test
       return test ? { reads: [test] } : {}
     }
@@ -76,7 +75,7 @@ function partsOfStatement(node: Statement): Parts {
   }
 }
 
-/** What of an expression is certain to be evaluated. */
+/** Returns the subexpressions that are always evaluated. */
 function partsOf(node: Expression): readonly Expression[] {
   switch (node.kind) {
     case 'attribute':
@@ -111,7 +110,7 @@ const argumentsOf = ({ positional, named }: Arguments): Expression[] => [
   ...named.map(([, value]) => value),
 ]
 
-/** Of a path that may be undefined, the indices must exist nevertheless. */
+/** Returns the index expressions of a path. They must be defined even if the path itself may be undefined. */
 function indicesOf(node: Expression): readonly Expression[] {
   if (node.kind === 'name') return []
   if (node.kind === 'attribute') return indicesOf(node.object)

@@ -21,21 +21,21 @@ import { toText } from './values/text.js'
 import { truth, UndefinedError, ValueError } from './values/values.js'
 
 /**
- * A string of a YAML file that holds Jinja. What it prints keeps its type if it is a single piece; several pieces are text.
- * @returns `undefined` if it has a syntax error, which is reported
+ * Compiles a YAML string that contains Jinja. A single output value keeps its type; several are joined into a string.
+ * @returns `undefined` after reporting a syntax error
  */
 export function compileJinja(text: string, span: Span, report: Report): Compiled | undefined {
   return compile(text, span, report, () => readTemplate(text, { hasEscapes: false }))
 }
 
-/** A condition, or an expression whose value is wanted (`debug: var`), without braces around it. */
+/** Compiles a bare Jinja expression, such as a condition or the `var` argument of `debug`. */
 export function compileJinjaExpression(
   text: string,
   span: Span,
   report: Report,
   { isCondition }: { readonly isCondition: boolean },
 ): Compiled | undefined {
-  // Braces around a condition are out of date in Ansible, and people have them.
+  // Braces around a condition are deprecated in Ansible, but still common.
   const hasBraces = /^\s*\{[{%]/.test(text)
   const read = () => (hasBraces ? readTemplate(text) : readCondition(text))
   const compiled = cachedIfOfHosts(compile(text, span, report, read), text)
@@ -45,7 +45,7 @@ export function compileJinjaExpression(
   return Object.assign(compiled, { evaluate: (scope: Scope) => holds(evaluate(scope)) })
 }
 
-/** Ansible evaluates the text that a template gives as the condition. Here text is data: it may come from a host. */
+/** Ansible re-evaluates a templated condition's text as an expression. tsplay never does, as it may come from a host. */
 function truthOfTemplate(value: unknown, span: Span): boolean {
   if (Array.isArray(value) && value.some((item) => typeof item === 'string' || item === false))
     return value.every((item) => truthOfTemplate(item, span))
@@ -59,7 +59,7 @@ function truthOfTemplate(value: unknown, span: Span): boolean {
   )
 }
 
-/** A template file. As in Jinja, its own line endings do not count. */
+/** Compiles a template file. Line endings are normalized to `\n`, as in Jinja. */
 export function compileJinjaFile(
   file: SourceFile,
   report: Report,
@@ -77,7 +77,7 @@ export function compileJinjaFile(
   )
 }
 
-/** Said where the stack ends before a limit that is counted. */
+/** The message for a stack overflow that occurs before an explicit depth limit is reached. */
 const tooDeep = 'this is nested too deeply'
 
 function compile(
@@ -91,7 +91,7 @@ function compile(
     report({ code: 'template', message, span: locate(at, at + 1) }) as undefined
   try {
     const template = read()
-    // In playbooks a task may ask `is defined` for another: there, nothing is certain before the run.
+    // In a playbook, another task may guard this one with `is defined`, so no name is known to be required.
     const names = isJinja(span.file) ? noNames : certainUses(template.tree).names
     const place = (name: string): Span | undefined => {
       const at = names.get(name)
@@ -118,7 +118,7 @@ function compile(
 
 const noNames: CertainUses['names'] = new Map()
 
-/** Filters and tests that neither tsplay nor the user's Ansible has: an error if the value is used. */
+/** Returns an error for each filter or test that neither tsplay nor the user's Ansible provides. */
 function missingFunctions(
   functions: CertainUses['functions'],
   locate: Locate,
@@ -132,7 +132,7 @@ function missingFunctions(
   })
 }
 
-/** What Ansible defines in each template, or everywhere, the same for all hosts. */
+/** Whether Ansible always defines this name, either in template files or everywhere. */
 const isProvided = (name: string): boolean =>
   name === varsName ||
   hasDefault(name) ||
@@ -140,7 +140,7 @@ const isProvided = (name: string): boolean =>
   /^template_(?:host|path|fullpath|destpath|uid|mtime|run_date)$/.test(name) ||
   ansibleConstant(name) !== undefined
 
-/** Facts under Ansible's names need tsplay's facts, and the connection is the host's. */
+/** Maps Ansible's names to the tsplay variables they depend on: facts to `facts`, the connection to the host name. */
 function variableNames(names: Iterable<string>): Set<string> {
   const variables = [...names].filter((name) => !isProvided(name))
   return new Set(variables.map((name) => tsplayName(name)))
@@ -151,7 +151,7 @@ function tsplayName(name: string): string {
   return name === 'ansible_facts' || isPlainFact(name) || factNameOf(name) ? 'facts' : name
 }
 
-/** Why there are no facts, where that is so. */
+/** Returns the error that explains why facts are unavailable, if they are. */
 function missingFacts(scope: Scope): EvaluationError | undefined {
   try {
     scope.lookup('facts')
@@ -161,7 +161,7 @@ function missingFacts(scope: Scope): EvaluationError | undefined {
   }
 }
 
-/** An error of the interpreter for the writer of the template. Others pass as they are. */
+/** Converts an interpreter error to a user-facing error with a location and a hint. Other errors pass through. */
 function explained(
   error: unknown,
   scope: Scope,
@@ -178,7 +178,7 @@ function explained(
     return new UndefinedValueError(error.message, (isVariable && place(name)) || span, hint)
   }
   if (error instanceof ValueError) return new EvaluationError(error.message, span, error.hint)
-  // A macro that calls itself.
+  // Stack overflow, typically from a recursive macro.
   if (error instanceof RangeError) return new EvaluationError(tooDeep, span)
   if (error instanceof EvaluationError && !error.span)
     return new EvaluationError(error.message, span, error.hint)

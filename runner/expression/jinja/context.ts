@@ -33,7 +33,7 @@ const withValues = (scope: Scope, values: Mapping): Scope =>
     functions: scope.functions,
   }
 
-/** What a template in a file of the controller sees: the variables of a scope, and files near its own. */
+/** Creates the rendering context of a template: the variables of a scope and the search path for files. */
 export function contextOf(scope: Scope, file: SourceFile, search?: Search): Context {
   const folders = (): readonly string[] =>
     search?.folders ??
@@ -92,14 +92,14 @@ function pluginLookup(
   }
 }
 
-/** A fact of a Python module or of the cache wins over a role's default, and over nothing else. */
+/** Returns a Python module's fact or a cached fact if it overrides a role default. It overrides no other layer. */
 function overDefault(scope: Scope, name: string): { readonly value: unknown } | undefined {
   const fact = scope.functions?.plugins?.hasModules() ? variable(scope, moduleFactName(name)) : undefined
   if (fact) markVolatile()
   return fact && scope.explain?.(name)?.winner.origin.layer === 'role-defaults' ? fact : undefined
 }
 
-/** What only the user's Ansible, or one of its modules, can tell. */
+/** Resolves a name whose value comes from the user's Ansible installation or from one of its modules. */
 function fromPython(scope: Scope, name: string): { readonly value: unknown } | undefined {
   const plugins = scope.functions?.plugins
   if (name !== 'ansible_playbook_python')
@@ -108,7 +108,7 @@ function fromPython(scope: Scope, name: string): { readonly value: unknown } | u
   return { value: inPython('variable', name, () => plugins?.interpreter()) ?? 'python3' }
 }
 
-/** `with_NAME`: what the lookup NAME gives for these terms, in a task of the file. */
+/** Runs the lookup of a `with_NAME` loop and returns the items. */
 export function loopLookup(
   name: string,
   terms: unknown,
@@ -126,7 +126,7 @@ export function loopLookup(
   }
 }
 
-/** A variable; or a fact under its name in Ansible, which no host can put in a variable's place. */
+/** Resolves a variable, or else a fact by its Ansible name. Variables come first, so a host cannot override them. */
 function variable(scope: Scope, name: string): { readonly value: unknown } | undefined {
   if (name === varsName) return { value: resolveName(name, scope) }
   const own = name === 'facts' ? scope.lookup(ownFactsName) : undefined
@@ -161,7 +161,7 @@ function variable(scope: Scope, name: string): { readonly value: unknown } | und
   return value === undefined ? undefined : { value }
 }
 
-/** How a host is entered where no variable tells. */
+/** Returns the default connection type, used if no variable sets one. */
 function usualConnection(scope: Scope): string {
   const name = scope.lookup('inventory_hostname')?.value
   return localNames.has(String(name)) && !scope.lookup('ansible_host') ? 'local' : 'ssh'

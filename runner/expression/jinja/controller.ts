@@ -6,7 +6,7 @@ import { readEnvironment } from '../environment.js'
 import { markVolatile } from '../variable-cache.js'
 import type { Controller } from './library/define.js'
 
-/** The controller's files and environment, as filters, tests and lookups ask for them. */
+/** Access to the controller's files and environment for filters, tests and lookups. */
 export const controller: Controller = {
   environment: readEnvironment,
   get home() {

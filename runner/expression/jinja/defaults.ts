@@ -1,4 +1,4 @@
-/** The variables that Ansible has where nothing sets them. The engine gives their values; some stay undefined without a setting. */
+/** Variables that have a default in Ansible. The engine supplies the values; some are undefined unless configured. */
 export const defaultedNames = [
   'ansible_host',
   'ansible_ssh_host',

@@ -27,7 +27,7 @@ export interface NetworkFacts {
 
 const interfacesOf = ({ network }: NetworkFacts): readonly Interface[] => network?.interfaces ?? []
 
-/** Ansible writes `eth0-1` as `eth0_1`, since it is part of a variable's name. */
+/** Ansible converts `eth0-1` to `eth0_1`, because the interface name becomes part of a variable name. */
 const variableName = (name: string): string => name.replace(/[-:]/g, '_')
 
 const loopback = {
@@ -56,7 +56,7 @@ export const networkFacts: Readonly<Record<string, (facts: NetworkFacts) => unkn
   interfaces: (facts) => (facts.network ? ['lo', ...interfacesOf(facts).map(({ name }) => name)] : undefined),
 }
 
-/** The facts of each interface, under its name: `ansible_facts.eth0`. */
+/** Returns the facts of each interface, keyed by its name, as in `ansible_facts.eth0`. */
 export function interfaceFacts(facts: NetworkFacts): Readonly<Record<string, unknown>> {
   if (!facts.network) return {}
   return Object.fromEntries([
@@ -90,7 +90,7 @@ export function interfaceFacts(facts: NetworkFacts): Readonly<Record<string, unk
   ])
 }
 
-/** The address that a host reaches others from; `{}` where it has none (Ansible's rule). */
+/** Returns the facts of the default route's source address, or `{}` if there is none, as Ansible does. */
 function defaultOf(facts: NetworkFacts, route: DefaultRoute | undefined, family: 'ipv4' | 'ipv6'): unknown {
   if (!facts.network) return undefined
   if (!route?.address) return {}
@@ -116,7 +116,7 @@ function defaultOf(facts: NetworkFacts, route: DefaultRoute | undefined, family:
   }
 }
 
-/** `10.0.0.5/24` with what follows from it. */
+/** Parses an address such as `10.0.0.5/24`. For IPv4, also derives the network, netmask and broadcast address. */
 function blockOf(written: string) {
   const [address = '', prefix = ''] = written.split('/')
   const parsed = readAddress(address)

@@ -1,7 +1,7 @@
 import { interfaceFacts, type NetworkFacts, networkFacts } from './facts-network.js'
 import { formatTime } from './library/time.js'
 
-/** The facts that tsplay gathers, as far as Ansible has them. A host may answer anything, and a group may be missing. */
+/** The tsplay facts that have an Ansible equivalent. They come from the host, so any group may be missing or malformed. */
 interface Facts extends NetworkFacts {
   readonly os?: {
     readonly id?: string
@@ -94,11 +94,11 @@ const families: Readonly<Record<string, string>> = {
 const named = (names: Readonly<Record<string, string>>, id: string | undefined) =>
   id === undefined ? undefined : Object.hasOwn(names, id) ? names[id] : id
 
-/** Ansible takes Debian's version from /etc/debian_version, which has the point release. */
+/** Ansible reads Debian's version from /etc/debian_version, which includes the point release. */
 const versionOf = ({ os }: Facts): string | undefined =>
   os?.id === 'debian' && /^\d+\.\d+/.test(os.release ?? '') ? os.release! : os?.version
 
-/** The kinds of housing of the SMBIOS standard, by number. */
+/** The SMBIOS chassis types, indexed by number. */
 const formFactors = [
   ...['Unknown', 'Other', 'Unknown', 'Desktop', 'Low Profile Desktop', 'Pizza Box', 'Mini Tower', 'Tower'],
   ...['Portable', 'Laptop', 'Notebook', 'Hand Held', 'Docking Station', 'All In One', 'Sub Notebook'],
@@ -108,7 +108,7 @@ const formFactors = [
   ...['Detachable', 'IoT Gateway', 'Embedded PC', 'Mini PC', 'Stick PC'],
 ]
 
-/** What the firmware says, under Ansible's names; `NA` where it says nothing. */
+/** The firmware facts under their Ansible names. Missing values are `NA`. */
 const firmwareFacts = Object.fromEntries(
   [
     ...['bios_date', 'bios_vendor', 'bios_version', 'product_name', 'product_serial', 'product_uuid'],
@@ -120,7 +120,7 @@ const firmwareFacts = Object.fromEntries(
   ]),
 )
 
-/** As Ansible writes sizes: `20.00 GB`. */
+/** Formats a size as Ansible does: `20.00 GB`. */
 const sizeText = (mb: number): string => {
   const units = ['MB', 'GB', 'TB']
   const step = Math.min(units.length - 1, Math.floor(Math.log2(Math.max(mb, 1)) / 10))
@@ -143,7 +143,7 @@ const hostKey = (kind: string, part: 'key' | 'type') => (facts: Facts) =>
 
 const containers = new Set(['systemd-nspawn', 'lxc-libvirt', 'container-other', 'proot', 'pouch'])
 
-/** Each fact under its name in Ansible, out of tsplay's. */
+/** Maps each Ansible fact name to a function that derives its value from tsplay's facts. */
 const facts: Readonly<Record<string, (facts: Facts) => unknown>> = {
   ...networkFacts,
   ...firmwareFacts,
@@ -216,7 +216,7 @@ const facts: Readonly<Record<string, (facts: Facts) => unknown>> = {
     },
   memtotal_mb: ({ memory }) => memory?.total_mb,
   mounts: ({ mounts }) =>
-    // Ansible has none of overlay and its like: what a device or a server holds.
+    // Ansible lists only device and network mounts, not overlay and similar file systems.
     mounts
       ?.filter(({ device }) => device.startsWith('/') || device.includes(':/'))
       .map(({ path, device, fstype, options, size_mb, free_mb }) => ({
@@ -231,7 +231,7 @@ const facts: Readonly<Record<string, (facts: Facts) => unknown>> = {
   os_family: ({ os }) => named(families, os?.family),
   packages: ({ packages }) => packages,
   pkg_mgr: ({ package_manager }) => package_manager,
-  // For each processor its number, maker and model.
+  // A flat list with the index, vendor and model of each processor.
   processor: ({ cpu }) =>
     cpu &&
     Array.from({ length: cpu.count ?? 1 }, (_, at) =>
@@ -279,7 +279,7 @@ const facts: Readonly<Record<string, (facts: Facts) => unknown>> = {
     virtualization === 'none' ? 'NA' : containers.has(virtualization ?? '') ? 'container' : virtualization,
 }
 
-/** What the kernel was started with. An option that comes more than once has a list of its values. */
+/** Parses the kernel command line. A repeated option becomes a list of its values. */
 function allOptions(cmdline: string): Readonly<Record<string, unknown>> {
   const options = new Map<string, (string | true)[]>()
   for (const word of cmdline.split(/\s+/).filter((each) => each !== '')) {
@@ -291,7 +291,7 @@ function allOptions(cmdline: string): Readonly<Record<string, unknown>> {
   )
 }
 
-/** Ansible names a container as such, and by what runs it. */
+/** For a container, Ansible lists both `container` and the runtime. */
 function guestOf(virtualization: string | undefined): readonly string[] {
   if (virtualization === undefined || virtualization === 'none') return []
   return containers.has(virtualization) ? ['container', virtualization] : [virtualization]
@@ -316,17 +316,17 @@ function dateTime({ epoch, zone, utc_offset }: NonNullable<Facts['time']>): Read
   }
 }
 
-/** What Ansible defines without asking a host. */
+/** Variables that Ansible defines independently of the host. */
 const constants: Readonly<Record<string, unknown>> = {
   ansible_managed: 'Ansible managed',
   ansible_version: { full: '2.19.0', major: 2, minor: 19, revision: 0, string: '2.19.0' },
 }
 
-/** A name that Ansible defines and that is no fact. */
+/** Returns the value of a constant that Ansible defines, or undefined for any other name. */
 export const ansibleConstant = (name: string): unknown =>
   Object.hasOwn(constants, name) ? constants[name] : undefined
 
-/** `ansible_hostname` and its like: the name behind the prefix. Which interfaces a host has is known by asking it. */
+/** Returns the fact name in a variable such as `ansible_hostname`. Interface names vary by host, so a pattern is used. */
 export function factNameOf(variable: string): string | undefined {
   const name = variable.startsWith('ansible_') ? variable.slice('ansible_'.length) : ''
   return Object.hasOwn(facts, name) ||
@@ -335,7 +335,7 @@ export function factNameOf(variable: string): string | undefined {
     : undefined
 }
 
-/** In a run, every such name but those of the connection may be an interface, such as `ansible_lo` or `ansible_wg0`. */
+/** Like `factNameOf`, but treats any `ansible_*` name that is not a known setting as a possible interface (`ansible_wg0`). */
 export const possibleFactOf = (variable: string): string | undefined =>
   factNameOf(variable) ??
   /^ansible_(?!(?:facts|host|port|user|ssh|become|connection|password|private|python|shell|sudo|limit|loop|failed|parent|play|role|collection)(?:_|$))(.+)/.exec(
@@ -344,7 +344,7 @@ export const possibleFactOf = (variable: string): string | undefined =>
 
 const asFacts = (value: unknown): Facts => (typeof value === 'object' && value !== null ? value : {})
 
-/** One fact by Ansible's name; `undefined` where it has none here. */
+/** Returns a fact by its Ansible name, or `undefined` if it is unavailable. */
 export function ansibleFact(value: unknown, name: string): unknown {
   const known = Object.hasOwn(facts, name)
     ? facts[name]!(asFacts(value))
@@ -352,12 +352,12 @@ export function ansibleFact(value: unknown, name: string): unknown {
   return known ?? undefined
 }
 
-/** What `package_facts` and its like find has the same name in Ansible, and no prefix. */
+/** Whether this is a fact from a module such as `package_facts`. Ansible exposes these without the `ansible_` prefix. */
 export const isPlainFact = (name: string): boolean => /^(?:packages|services|getent_\w+)$/.test(name)
 
 const made = new WeakMap<object, object>()
 
-/** What `ansible_facts` is: all facts under their names in Ansible, made once for the same facts. */
+/** Returns the value of `ansible_facts`: all facts under their Ansible names. The result is cached per facts object. */
 export function ansibleFacts(value: unknown): object {
   const source = asFacts(value)
   const known = made.get(source)

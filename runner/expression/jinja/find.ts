@@ -1,14 +1,14 @@
-/** Jinja in a text where it is not interpreted: where the first piece stands, and the same in JavaScript. */
+/** A Jinja tag in text that is not rendered as Jinja, with its location and its JavaScript equivalent. */
 export interface JinjaPiece {
   readonly start: number
   readonly end: number
-  /** `<%= … %>`, where the piece is simple enough to be translated. */
+  /** The equivalent `<%= … %>` tag, if the Jinja is simple enough to translate. */
   readonly translation?: string | undefined
 }
 
 const piece = /\{\{([\s\S]*?)\}\}|\{%-?\s*(?:if|for|set|else|elif|endif|endfor|macro|raw|include)\b/
 
-/** The first `{{ … }}` or `{% … %}` of a text, tags of our own left out. */
+/** Finds the first `{{ … }}` or `{% … %}` outside of `<% … %>` tags. */
 export function findJinja(text: string): JinjaPiece | undefined {
   if (!text.includes('{{') && !text.includes('{%')) return undefined
   const match = piece.exec(text.replace(/<%[\s\S]*?%>/g, (tag) => ' '.repeat(tag.length)))
@@ -24,7 +24,7 @@ export function findJinja(text: string): JinjaPiece | undefined {
 const path = /^[A-Za-z_]\w*(?:\.[A-Za-z_]\w*|\[\d+\]|\['[^']*'\])*$/
 const literal = /^(?:'[^'\\]*'|"[^"\\]*"|-?\d+(?:\.\d+)?|\[\]|\{\})$/
 
-/** Filters with a counterpart in JavaScript; `x` is what stands before the bar, `a` the arguments. */
+/** Filters with a JavaScript equivalent. `x` is the operand and `a` the argument list. */
 const filters: Readonly<Record<string, (x: string, a: string) => string>> = {
   b64decode: (x) => `b64decode(${x})`,
   b64encode: (x) => `b64encode(${x})`,
@@ -59,7 +59,7 @@ function defaulted(x: string, a: string): string {
   return `${absent} ${flag ? '||' : '??'} ${fallback === '' ? "''" : fallback}`
 }
 
-/** A path or a literal with simple filters behind it; anything else has no safe translation. */
+/** Translates a path or a literal followed by simple filters. Anything else has no safe translation. */
 function translate(text: string): string | undefined {
   const [start = '', ...steps] = text.split('|').map((step) => step.trim())
   if (!path.test(start) && !literal.test(start)) return undefined

@@ -6,11 +6,11 @@ import { parseExpression, parseTemplate } from './parse/template-parser.js'
 export interface FunctionUse {
   readonly kind: PluginKind
   readonly name: string
-  /** Its offset in the text. */
+  /** The offset in the source text. */
   readonly at: number
 }
 
-/** Filters that call another function: its kind, and which argument names it. */
+/** Filters that call another function, with that function's kind and the index of the argument that names it. */
 const callers: ReadonlyMap<string, readonly [PluginKind, number]> = new Map([
   ['map', ['filter', 0]],
   ['select', ['test', 0]],
@@ -19,7 +19,7 @@ const callers: ReadonlyMap<string, readonly [PluginKind, number]> = new Map([
   ['rejectattr', ['test', 1]],
 ])
 
-/** Every filter, test and lookup that a text names, in all its branches. Nothing if the text is not valid. */
+/** Returns every filter, test and lookup that a text references in any branch. Returns [] on a syntax error. */
 export function functionUses(text: string, isExpression: boolean): FunctionUse[] {
   try {
     return usesIn((isExpression ? parseExpression : parseTemplate)(text, ansibleDelimiters))

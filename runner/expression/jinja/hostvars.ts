@@ -5,10 +5,10 @@ import { moduleFactName, moduleFacts } from './module-facts.js'
 type Variables = Readonly<Record<string, unknown>>
 export type HostVariables = Readonly<Record<string, Variables | undefined>>
 
-/** Ansible's `hostvars` lacks the variables of the play. In a run, Jinja asks for that view with this prefix, and for its names with the prefix alone. */
+/** Key prefix for reading a variable without the play's variables, as Ansible's `hostvars` does. The bare prefix lists names. */
 export const withoutPlay = 'host:'
 
-/** Facts that were not gathered are none in Ansible, where templates ask whether they are defined. */
+/** Returns undefined if `read` fails to evaluate: in Ansible, ungathered facts are undefined, and templates test for that. */
 export function factsIn<T>(read: () => T): T | undefined {
   try {
     return read()
@@ -18,7 +18,7 @@ export function factsIn<T>(read: () => T): T | undefined {
   }
 }
 
-/** `hostvars` with the facts of each host under their names in Ansible. */
+/** Extends `hostvars` with each host's facts under their Ansible names. */
 export function withFacts(hosts: HostVariables, hasModules: boolean): Variables {
   return lazyView({
     names: () => Object.getOwnPropertyNames(hosts),
@@ -62,11 +62,11 @@ function hostView(variables: Variables, hasModules: boolean): Variables {
 interface Properties {
   names(): readonly string[]
   has(name: string): boolean
-  /** Undefined where there is none of that name. */
+  /** Returns undefined for an unknown name. */
   get(name: string): unknown
 }
 
-/** A read-only object whose properties are computed when they are read. */
+/** Creates a read-only object whose properties are computed on access. */
 export function lazyView({ names, has, get }: Properties): Variables {
   const isThere = (name: string | symbol): name is string => typeof name === 'string' && has(name)
   return new Proxy(Object.create(null) as Variables, {

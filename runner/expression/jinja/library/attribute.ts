@@ -1,13 +1,13 @@
 import { types } from 'node:util'
 import { isMapping, Undefined } from '../values/values.js'
 
-/** The member that `attribute='a.b.0'` names; undefined where there is none. */
+/** Resolves a path such as `attribute='a.b.0'`. Returns an `Undefined` if a member is missing. */
 export function attributeOf(value: unknown, path: unknown): unknown {
   const found = String(path).split('.').reduce(memberOf, value)
   return found instanceof Undefined && found !== value ? new Undefined(`the member ${path}`) : found
 }
 
-/** One member, whose name may contain dots. */
+/** Returns a single member. Dots in the name are literal. */
 export function memberOf(value: unknown, name: unknown): unknown {
   if (value instanceof Undefined) return value
   const key = String(name)
@@ -18,12 +18,12 @@ export function memberOf(value: unknown, name: unknown): unknown {
   return found === undefined ? new Undefined(`the member ${key}`) : found
 }
 
-/** What items are compared by: the member that is named, or they themselves. */
+/** Returns the key function for comparing items: the named attribute, or the item itself if no path is given. */
 export function attributeReader(path: unknown): (item: unknown) => unknown {
   return path === undefined || path === null ? (item) => item : (item) => attributeOf(item, path)
 }
 
-/** The items of `groupby` are pairs whose parts also have names. */
+/** Resolves `grouper` and `list`, the names of the two elements of a `groupby` pair. */
 export function groupMember(pair: readonly unknown[], name: unknown): unknown {
   const isGroup = pair.length === 2 && Array.isArray(pair[1])
   return isGroup ? pair[['grouper', 'list'].indexOf(String(name))] : undefined

@@ -1,6 +1,6 @@
 import { fail } from '../values/values.js'
 
-/** Python's names without `-` and `_`. */
+/** Maps Python's encoding names, without `-` and `_`, to Node's. */
 const charsets: ReadonlyMap<string, BufferEncoding> = new Map([
   ['utf8', 'utf8'],
   ['utf16le', 'utf16le'],

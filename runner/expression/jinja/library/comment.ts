@@ -16,7 +16,7 @@ const styles: Readonly<Record<string, Style>> = {
   xml: { beginning: '<!--', decoration: ' - ', end: '-->' },
 }
 
-/** Ansible's filter `comment`: the text with a mark before each line, and an empty line of marks around it. */
+/** Ansible's `comment` filter: prefixes each line with a comment marker and adds an empty comment line above and below. */
 export function comment(text: string, name: string, given: Readonly<Record<string, unknown>>): string {
   if (!Object.hasOwn(styles, name))
     fail(`comment: unknown style ${name}: use one of ${Object.keys(styles).join(', ')}`)

@@ -31,7 +31,7 @@ export class Duration extends Members {
   }
 }
 
-/** Python's `datetime` in milliseconds: UTC if it has a zone such as `+02:00`, else what a clock shows. */
+/** Python's `datetime`, in milliseconds. The value is UTC if there is a zone such as `+02:00`, and wall-clock time otherwise. */
 export class DateTime extends Members {
   constructor(
     readonly ms: number,
@@ -75,7 +75,7 @@ export class DateTime extends Members {
   }
 }
 
-/** What each code of a format matches, and which part of a time it is. */
+/** Maps each format code to its regular expression and the date field that it sets. */
 const codes: Readonly<Record<string, readonly [source: string, part: string]>> = {
   Y: ['(\\d{4})', 'year'],
   m: ['(\\d{1,2})', 'month'],
@@ -90,7 +90,7 @@ const codes: Readonly<Record<string, readonly [source: string, part: string]>> =
   j: ['(\\d{1,3})', 'day'],
   I: ['(\\d{1,2})', 'hour12'],
   p: ['([AaPp])[Mm]', 'half'],
-  // Python ignores these too.
+  // Weekday and zone names are parsed but ignored, as in Python.
   a: ['([A-Za-z]+)', 'weekday'],
   A: ['([A-Za-z]+)', 'weekday'],
   Z: ['([A-Za-z]+)', 'zoneName'],
@@ -98,7 +98,7 @@ const codes: Readonly<Record<string, readonly [source: string, part: string]>> =
 }
 const months = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ')
 
-/** Python's `strptime`; undefined where the text is not in the format. */
+/** Python's `strptime`. Returns undefined if the text does not match the format. */
 export function readTime(text: string, format: string): DateTime | undefined {
   const parts: string[] = []
   const source = format.replace(/%([A-Za-z])|[.*+?^${}()|[\]\\]/g, (written, code?: string) => {

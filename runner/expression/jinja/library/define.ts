@@ -7,16 +7,16 @@ type Options = Readonly<Record<string, unknown>>
 export interface Controller {
   environment(name: string): string | undefined
   readonly home: string
-  /** `null`: nothing is there. Links are followed. */
+  /** Follows symlinks. Returns `null` if the path does not exist. */
   kindOf(path: string): 'file' | 'directory' | 'other' | null
   isLink(path: string): boolean
   inodeOf(path: string): { readonly dev: number; readonly ino: number } | undefined
   realPath(path: string): string
-  /** Paths that match a pattern with `*`, `?` and `[…]`, sorted. */
+  /** Returns the sorted paths that match a pattern with `*`, `?` and `[…]`. */
   glob(pattern: string): readonly string[]
 }
 
-/** What a filter or test may ask of the template that it runs in. */
+/** The services that the running template provides to filters and tests. */
 export interface Host {
   readonly parseYaml: (text: string) => unknown
   readonly controller: Controller
@@ -24,18 +24,18 @@ export interface Host {
   test(name: string, value: unknown, positional: readonly unknown[], named: Options): boolean
 }
 
-/** The arguments of a call by the names of the filter's parameters. */
+/** The arguments of a call, keyed by parameter name. */
 export class Given {
   constructor(
     private readonly values: ReadonlyMap<string, unknown>,
-    /** Positional arguments behind the named parameters. */
+    /** Extra positional arguments, like Python's `*args`. */
     readonly rest: readonly unknown[],
-    /** Named arguments that are no parameters. */
+    /** Extra keyword arguments, like Python's `**kwargs`. */
     readonly others: Options,
     readonly host: Host,
   ) {}
 
-  /** The argument, or the fallback where it is not given. @throws UndefinedError */
+  /** Returns the argument, or the fallback if it was omitted. @throws UndefinedError */
   get(name: string, fallback?: unknown): unknown {
     return this.values.has(name) ? defined(this.values.get(name)) : fallback
   }
@@ -45,7 +45,7 @@ export class Given {
   number(name: string, fallback: number): number {
     return toNumber(this.get(name, fallback))
   }
-  /** One of the choices; the first is the default. @throws ValueError for any other value */
+  /** Returns the argument, which must be one of `choices`. The first is the default. @throws ValueError otherwise */
   choice<const T extends string>(name: string, choices: readonly T[]): T {
     const value = this.get(name) ?? choices[0]
     return (
@@ -59,9 +59,9 @@ export class Given {
 }
 
 export interface Definition {
-  /** Whether it may be applied to what is undefined: `default`, `is defined`. */
+  /** Whether the operand may be undefined, as for `default` and `is defined`. */
   readonly takesUndefined: boolean
-  /** A test demands that each of these is read. */
+  /** The parameter names. A unit test checks that the implementation reads each one. */
   readonly parameters: readonly string[]
   call(value: unknown, positional: readonly unknown[], named: Options, host: Host, name: string): unknown
 }
@@ -77,10 +77,10 @@ function isEmpty(named: Options): boolean {
 export type Run = (value: unknown, given: Given) => unknown
 
 /**
- * A filter or test.
- * @param parameters names in order, with blanks between them; as in Python, `*` takes further positional arguments, names
- * after it are keyword-only, and `**` takes any other named argument. `name=value` accepts only that value, which is what the filter
- * does anyway. Everything else is refused by name.
+ * Defines a filter or test.
+ * @param parameters space-separated parameter names. As in Python, `*` accepts extra positional arguments, names after it
+ * are keyword-only, and `**` accepts extra keyword arguments. `name=value` accepts only that value, for options whose
+ * other values are not implemented. Any other argument is an error.
  */
 export function define(parameters: string, run: Run, { takesUndefined = false } = {}): Definition {
   const all = parameters.split(' ').filter(Boolean)
@@ -97,7 +97,7 @@ export function define(parameters: string, run: Run, { takesUndefined = false } 
     takesUndefined,
     parameters: names.filter((key) => declared.get(key) === undefined),
     call(value, positional, named, host, name) {
-      // Most are called with nothing.
+      // Fast path: most calls have no arguments.
       if (positional.length === 0 && isEmpty(named)) return run(value, new Given(nothing, [], none, host))
       if (!takesRest && positional.length > names.length)
         fail(`${name} takes ${names.length || 'no'} argument${names.length === 1 ? '' : 's'}`)
@@ -121,7 +121,7 @@ export function define(parameters: string, run: Run, { takesUndefined = false } 
   }
 }
 
-/** @throws ValueError that names the first option that is not known */
+/** @throws ValueError naming the first unknown option */
 export function checkOptions(owner: string, options: Options, known: readonly string[]): void {
   const unknown = Object.keys(options).find((key) => !known.includes(key))
   if (unknown !== undefined)

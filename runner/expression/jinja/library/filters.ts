@@ -9,7 +9,7 @@ import { textFilters } from './filters/text.js'
 import { timeFilters } from './filters/time.js'
 import { valueFilters } from './filters/values.js'
 
-/** All filters by name: those of Jinja, of ansible-core, and the most used ones of collections. */
+/** All filters by name: Jinja's, ansible-core's, and the most common ones from collections. */
 export const filters: ReadonlyMap<string, Definition> = new Map(
   [
     addressFilters,
