@@ -19,14 +19,14 @@ import { load } from './inventory/support.js'
 import { brief, read, source } from './syntax/support.js'
 
 /*
- * What docs/limits.md says. Large inputs are ten times what people bring: a reader whose time grows with the square of the input
- * would take minutes for one of them, which the time limit of tests ends.
+ * Checks the limits in docs/limits.md. The large inputs are ten times a realistic size, so a parser with quadratic running time
+ * would take minutes and exceed the test timeout.
  */
 
 const lines = (count: number, line: (index: number) => string): string =>
   Array.from({ length: count }, (_, index) => `${line(index)}\n`).join('')
 
-/** What is printed of a template file, or what is wrong with it. */
+/** Renders a template file. Returns its output, or the diagnostics if it does not compile. */
 function jinja(text: string, values: Readonly<Record<string, unknown>> = {}): unknown {
   const messages: string[] = []
   const compiled = compileJinjaFile(source(text, 'x.j2'), (found) => void messages.push(brief(found)))

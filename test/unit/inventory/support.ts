@@ -13,7 +13,7 @@ export interface Loaded {
   value(host: string, name: string): unknown
 }
 
-/** Load sources out of files in memory. */
+/** Loads inventory sources from in-memory files. */
 export function load(
   texts: Readonly<Record<string, string>>,
   sources: readonly string[],

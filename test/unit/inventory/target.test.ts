@@ -9,7 +9,7 @@ function target(vars: Readonly<Record<string, unknown>>, options: TargetOptions 
   return targetOf(name, scopeOf(vars), options)
 }
 
-/** What the ssh arguments of a target set, as ssh_config would say it. */
+/** Returns the ssh arguments of a target as ssh_config lines. */
 const set = (vars: Readonly<Record<string, unknown>>): string[] =>
   (target(vars).sshArgs ?? []).map(({ keyword, words }) => [keyword, ...words].join(' '))
 

@@ -29,7 +29,7 @@ const book = `- { name: First, hosts: h1, gather_facts: false, tasks: [{ debug: 
 `
 const files = { 'rare.yaml': '- debug: { msg: rare }\n', 'round.yaml': '- debug: { msg: <%= item %> }\n' }
 
-/** The events of one process, then those of the shards 1 to 3. */
+/** The events of an unsharded run, followed by those of shards 1 to 3. */
 let recorded: (readonly RunEvent[])[] = []
 
 async function record(): Promise<void> {

@@ -20,7 +20,7 @@ afterEach(() => {
   vi.unstubAllEnvs()
 })
 
-/** Only a computed name reaches `data/` and `roles/late/`, so they are not sent unless the user names them. */
+/** `data/` and `roles/late/` are referenced only by computed names, so they are not sent without --send. */
 const project = {
   'data/text': 'one\n',
   'data/text.j2': '{{ 1 + 1 }}\n',
@@ -118,7 +118,7 @@ function createProject(tasks: readonly string[]) {
   return { dir, out, args }
 }
 
-/** Runs the tasks locally, then with only the files of the Secret. Returns the results of both, by task. */
+/** Runs the tasks locally, then with only the files in the Secret. Returns the per-task results of both runs. */
 async function compare(tasks: readonly string[], sent: readonly string[] = []) {
   const { dir, out, args } = createProject(tasks)
   async function outcomes(context = {}) {

@@ -119,7 +119,7 @@ describe('flags', () => {
     }
   })
 
-  // As urfave/cli v2.27.7 says it with k3s's flags.
+  // The messages match those of urfave/cli v2.27.7 with the flags of k3s.
   it.each([
     [snapshot, ['--etcd-snapshot-dir=/a'], ['--dir=/b'], 'etcd-snapshot-dir dir'],
     [

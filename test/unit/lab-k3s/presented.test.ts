@@ -7,7 +7,7 @@ import { issue, type Pair } from '../../lab/k3s/src/pki/issue.js'
 
 const text = (...pairs: Pair[]): string => pairs.map(({ cert }) => cert).join('')
 
-/** As rotate-default-ca-certs.sh of k3s makes them: a new root that signs itself and is signed by the old one, and a CA below it. */
+/** A bundle like that of k3s's rotate-default-ca-certs.sh: a new root, self-signed and cross-signed, and an intermediate CA. */
 const old = issue({ commonName: 'old-root', days: 9 })
 const root = issue({ commonName: 'new-root', days: 9 })
 const cross = issue({ commonName: 'new-root', days: 9, ca: old, isCa: true, key: root.key })

@@ -20,7 +20,7 @@ const members: Member[] = ids.map((id) => ({
   since: 0,
 }))
 
-/** Starts a member from its own files; messages go straight to the members that run. */
+/** Starts a member from its files on disk. Messages are delivered in-process to the running members. */
 function boot(id: string): Raft {
   const disk = etcdDisk(path.join(directory, id))
   const kv = disk.load()
@@ -94,7 +94,7 @@ describe('replication', () => {
     await runTxn(nodes.get(first) as Raft, { set: { y: 1 } })
     kill(second)
     kill(third)
-    // at once, while the leader still believes that it is one
+    // Ask immediately, before the leader steps down.
     await expect(barrier(nodes.get(first) as Raft)).rejects.toBeInstanceOf(Unavailable)
     await expect(runTxn(nodes.get(first) as Raft, { set: { y: 2 } })).rejects.toBeInstanceOf(Unavailable)
     boot(second)

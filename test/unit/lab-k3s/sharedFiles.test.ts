@@ -15,7 +15,7 @@ const paths = bootstrapPaths(false)
 let server = ''
 const file = (name: string): string => path.join(server, name)
 
-/** A server's files as another one has them, all of one time. */
+/** Returns the shared files as another server would have stored them, all with the given modification time. */
 const shared = (time: number): SharedFiles =>
   Object.fromEntries(paths.map((name) => [name, { time, content: `${name}, shared` }]))
 

@@ -41,7 +41,7 @@ describe('tokens', () => {
     )
   })
 
-  // Each as pkg/clientaccess hashCA says it for the same certificates.
+  // The expected values match hashCA of pkg/clientaccess for the same certificates.
   describe('hash of a bundle, as rotate-default-ca-certs.sh of k3s makes it', () => {
     const old = issue({ commonName: 'old-root', days: 9 })
     const root = issue({ commonName: 'new-root', days: 9 })

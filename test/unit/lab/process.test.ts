@@ -28,7 +28,7 @@ describe('a process reference', () => {
       expect(isAlive(recycled)).toBe(false)
       killRef(recycled)
     }
-    expect(isAlive(ref)).toBe(true) // neither of them was killed under its pid
+    expect(isAlive(ref)).toBe(true) // The recycled references did not kill the process.
     killRef(ref)
     expect((await once(child, 'exit'))[1]).toBe('SIGKILL')
     expect(isAlive(ref)).toBe(false)

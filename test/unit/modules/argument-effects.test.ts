@@ -5,7 +5,7 @@ import { argumentsOf } from '../../../runner/modules/kit/doc.js'
 import { refusedFor } from '../../support/hostile.js'
 import { findModule, modules } from '../../support/library.js'
 
-/** Arguments that no code reads, as `argument` or `module.argument`, by the reason why the result is right all the same. */
+/** Arguments that no code reads, as `argument` or `module.argument`, keyed by the reason why ignoring them is safe. */
 const harmless: Readonly<Record<string, string>> = {
   'files are always replaced atomically': 'unsafe_writes get_url.tmp_dest',
   'only the value that describes tsplay is accepted':
@@ -35,7 +35,7 @@ const sources = new Map(
   ),
 )
 
-/** The code of a file and of all that it imports, without comments and sentences. */
+/** Returns the code of a file and its transitive imports, without comments and without strings of more than one word. */
 function codeOf(entry: string): string {
   const files = new Set([entry])
   for (const file of files)
@@ -47,7 +47,7 @@ function codeOf(entry: string): string {
     .replace(/^\s*(\/\/|\/?\*).*|'[^'\n]*'/gm, (text) => (/^'\w+'$/.test(text) ? text : ''))
 }
 
-// yum_repository writes all its arguments to the file, whatever their names. The k3s modules are not public.
+// yum_repository writes all arguments to the file without naming them in its code. The k3s modules are not public.
 const checked = Object.values(modules).filter(({ name }) => !/^(yum_repository$|k3s_)/.test(name))
 
 test.each(checked)('$name reads each of its arguments', (module) => {

@@ -7,7 +7,7 @@ import { modules } from '../../support/library.js'
 const root = resolve(import.meta.dirname, '../../..')
 const read = readCases(resolve(root, 'test/cases'))
 
-/** Modules without case files: what a case would have to bring along, and the test that has it, under each shell. */
+/** Modules without case files: the prerequisite that a case file cannot provide, and the test that covers them instead. */
 const elsewhere: Readonly<Record<string, readonly [why: string, test: string]>> = {
   capabilities: ['getcap and setcap', 'test/unit/modules/system/tools.test.ts'],
   filesystem: ['mkfs and an image', 'test/unit/modules/disks/images.test.ts'],
@@ -52,7 +52,7 @@ const elsewhere: Readonly<Record<string, readonly [why: string, test: string]>> 
   zypper: ['rpm’s tools and packages', 'test/lab/modules/packages.test.ts'],
 }
 
-/** Modules whose cases run on one kind of host alone, and what the other lacks. */
+/** Modules whose cases do not run on the busybox host, with the reason. */
 const oneKind: Readonly<Record<string, string>> = {
   alternatives: 'busybox has no alternatives',
   apt: 'busybox has no dpkg',

@@ -9,7 +9,7 @@ afterAll(() => {
   for (const shell of available) shell.close()
 })
 
-/** One shell each, the one furthest from what people write for; test/lab/modules/cases.test.ts runs all three. */
+/** Picks one shell per case, preferring busybox as the most restrictive. test/lab/modules/cases.test.ts runs all three. */
 const shellFor = ({ shells = ['busybox'] }: Case) =>
   available.find(({ name }) => name === (shells.includes('busybox') ? 'busybox' : shells[0]))!
 
