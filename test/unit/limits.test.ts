@@ -33,8 +33,8 @@ function jinja(text: string, values: Readonly<Record<string, unknown>> = {}): un
   return compiled ? compiled.evaluate(scopeOf(values)) : messages.join('\n')
 }
 
-describe('large inputs are read', () => {
-  it('an inventory of 5,000 hosts in 500 groups, in INI and in YAML', () => {
+describe('large inputs', () => {
+  it('loads 5,000 hosts in 500 groups from INI and from YAML', () => {
     const ini = lines(
       500,
       (group) => `[g${group}]\n${lines(10, (host) => `h${group}-${host} ansible_host=10.0.0.1 x="a b"`)}`,
@@ -63,18 +63,18 @@ describe('large inputs are read', () => {
     ['one line of text', `a: ${'word '.repeat(200_000)}end\n`],
     ['a text of many lines', `a: |\n${'  some text\n'.repeat(100_000)}`],
     ['anchors', `a: &a { b: 1 }\n${lines(3000, (index) => `k${index}: *a`)}`],
-  ])('much YAML: %s', (_name, text) => {
+  ])('parses large YAML: %s', (_name, text) => {
     const { node, messages } = read(text)
     expect(messages).toEqual([])
     expect(node).toBeDefined()
   })
 
-  it('a template of 30,000 tags', () => {
+  it('renders templates with 20,000 tags', () => {
     expect(jinja('{{ a }} word\n'.repeat(20_000), { a: 1 })).toHaveLength(20_000 * 7)
     expect(jinja('{% if a %}word{% endif %}\n'.repeat(10_000), { a: 1 })).toHaveLength(10_000 * 4 + 1)
   })
 
-  it('10,000 entries of known_hosts, ssh_config and ansible.cfg, and a long line', () => {
+  it('parses 10,000 or more entries of known_hosts, ssh_config and ansible.cfg, and very long lines', () => {
     const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJdD7y3aLq454yWBdwLWbieU1ebz9/cu7/QEXn9OIeZJ'
     expect(
       parseKnownHosts(
@@ -95,7 +95,7 @@ describe('large inputs are read', () => {
     expect(readConfig(source(`[defaults]\n${settings}`))).toHaveLength(10_000)
   })
 
-  it('known_hosts for each of 10,000 hosts', async () => {
+  it('looks up 10,000 hosts in known_hosts', async () => {
     const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJdD7y3aLq454yWBdwLWbieU1ebz9/cu7/QEXn9OIeZJ'
     const text = lines(10_000, (index) => `host-${index},10.0.${index >> 8}.${index & 255} ${key}`)
     const file = join(
@@ -116,7 +116,7 @@ describe('large inputs are read', () => {
     expect(await cache.linesFor([file], 'good.lan')).toHaveLength(1)
   })
 
-  it('groups that are 5,000 levels deep, and a pattern of 200,000 hosts', () => {
+  it('loads groups nested 5,000 levels deep, and matches a pattern against 200,000 hosts', () => {
     const groups = lines(5000, (index) => `[g${index}:children]\ng${index + 1}`)
     const deep = load({ hosts: `${groups}[g5000]\nh\n` }, ['hosts'])
     expect(deep.messages).toEqual([])
@@ -127,14 +127,14 @@ describe('large inputs are read', () => {
     expect(resolvePattern({ ...deep.inventory, hosts, groups: new Map() }, '*')).toHaveLength(200_000)
   })
 
-  it('a list of 10,000 hosts behind -i', () => {
+  it('accepts a list of 10,000 hosts in -i', () => {
     const list = lines(10_000, (index) => `h${index}:22,`).replaceAll('\n', '')
     expect(diskFiles().isFile(list)).toBe(false)
     expect(load({}, [list]).hosts).toHaveLength(10_000)
   })
 })
 
-describe('what goes beyond a limit is refused', () => {
+describe('input at and beyond a limit', () => {
   const nested = (count: number, open: string, close: string): string =>
     open.repeat(count) + close.repeat(count)
 
@@ -202,7 +202,7 @@ describe('what goes beyond a limit is refused', () => {
     ['operators', `x => ${'1 + '.repeat(20_000)}1`],
     ['members', `x => x${'.a'.repeat(20_000)}`],
     ['functions', `${'x => '.repeat(20_000)}1`],
-  ])('20,000 %s in JavaScript are an error or work', (_name, text) => {
+  ])('20,000 %s in JavaScript either evaluate or produce a regular error', (_name, text) => {
     const { compiled, messages } = expression(text)
     expect(messages).toHaveLength(compiled ? 0 : 1)
     const result = (): unknown => {
@@ -215,7 +215,7 @@ describe('what goes beyond a limit is refused', () => {
     expect(result()).toSatisfy((value) => !(value instanceof Error) || value instanceof EvaluationError)
   })
 
-  it('an archive with a path that no system has', async () => {
+  it('rejects an archive with a path of more than 4096 characters', async () => {
     const name = Buffer.from(`${'a/'.repeat(3000)}\0`)
     const head = (type: string, size: number): Buffer => {
       const block = Buffer.alloc(512)
@@ -245,7 +245,7 @@ describe('what goes beyond a limit is refused', () => {
   })
 })
 
-describe('JSON has the limits of YAML', () => {
+describe('JSON has the same limits as YAML', () => {
   const deep = `${'['.repeat(5000)}${']'.repeat(5000)}`
   const state = (value: string) =>
     `{"version":4,"lineage":"a","outputs":{"inventory":{"value":{"g":${value}}}}}`
@@ -258,39 +258,39 @@ describe('JSON has the limits of YAML', () => {
       /nested too deeply|nested deeper/,
     ],
     ['too much text', state(`{"hosts":{"h":{"v":"${'a'.repeat(20_000_000)}"}}}`), /may have 20 MB/],
-  ])('in a state of Terraform with %s', (_name, text, message) => {
+  ])('rejects a Terraform state with %s', (_name, text, message) => {
     expect(load({ 'a.tfstate': text }, ['a.tfstate']).messages[0]).toMatch(message)
   })
 
-  it('in the answer of an inventory program', async () => {
+  it('rejects deep nesting in the output of an inventory program', async () => {
     const dir = temporaryFolder({ list: `#!/bin/sh\necho '{"g":{"vars":{"v":${deep}}}}'\n` })
     chmodSync(join(dir, 'list'), 0o755)
     const ran = await play('- hosts: all\n', { dir, args: ['-i', join(dir, 'list')] })
     expect([ran.exitCode, ran.stderr]).toEqual([1, expect.stringContaining('nested deeper than 100 levels')])
   })
 
-  it('in a text that an argument takes as a mapping', async () => {
+  it('rejects deep nesting in a JSON string passed to a mapping argument', async () => {
     const task = `set_stats: { data: '{"v":${deep}}' }`
     expect((await play(`- { hosts: all, gather_facts: false, tasks: [{ ${task} }] }\n`)).exitCode).toBe(1)
   })
 
-  it('in fromJson', async () => {
+  it('rejects deep nesting in fromJson', async () => {
     const ran = await play(
       `- { hosts: all, gather_facts: false, tasks: [debug: { msg: "<%= fromJson('${deep}') %>" }] }\n`,
     )
     expect([ran.exitCode, ran.stdout]).toEqual([2, expect.stringContaining('nested deeper than 100 levels')])
   })
 
-  it('in from_json', () => {
+  it('rejects deep nesting in from_json', () => {
     expect(() => jinja('{{ text | from_json }}', { text: deep })).toThrow(/nested deeper than 100 levels/)
   })
 
-  it('but brackets in a text do not count', () => {
+  it('does not count brackets inside strings', () => {
     expect(parseLimitedJson(JSON.stringify([`\\"${'['.repeat(200)}`]))).toHaveLength(1)
   })
 })
 
-it('CR line ends are read, or refused with that cause', () => {
+it('accepts CRLF line endings, and rejects bare CR with a clear message', () => {
   expect(read('# comment\ra: 1\r').messages).toEqual([expect.stringContaining('end with CR alone')])
   expect(load({ hosts: '[a]\rh\r' }, ['hosts']).messages).toEqual([
     expect.stringContaining('end with CR alone'),

@@ -24,7 +24,7 @@ function run(script: string, mode = 0o755) {
 const answer = (value: unknown) => `#!/bin/sh\ncat <<'EOF'\n${JSON.stringify(value)}\nEOF\n`
 
 describe('an inventory program', () => {
-  it('answers --list with _meta', () => {
+  it('is called with --list, and may return _meta', () => {
     const { inventory, value, messages } = run(
       answer({
         server: { hosts: ['s1'], vars: { role: 'server', ansible_group_priority: 2 } },
@@ -39,7 +39,7 @@ describe('an inventory program', () => {
     expect(value('a1', 'text')).toBe('{{ 1 }} <%= 1 %>')
   })
 
-  it('is asked with --host for each host without _meta', () => {
+  it('is called with --host for each host if there is no _meta', () => {
     const script = '#!/bin/sh\nif [ "$1" = --list ]; then echo \'{"g": ["h1", "h2"]}\'\n'
     const { value } = run(`${script}elif [ "$2" = h1 ]; then echo '{"name": "one"}'; fi\n`)
     expect([value('h1', 'name'), value('h2', 'name')]).toEqual(['one', undefined])
@@ -53,17 +53,17 @@ describe('an inventory program', () => {
     [answer({ g: ['../h'] }), 'PATH: "../h" has a character that names cannot have'],
     [answer({ g: { hosts: 'h' } }), 'PATH: hosts of g must be a list of names'],
     [answer({ g: { hosts: ['h'], vars: [] } }), 'PATH: vars of g must be an object'],
-  ])('%j is a mistake', (script, message) => {
+  ])('%j is reported as an error', (script, message) => {
     expect(run(script).messages).toEqual([
       message instanceof RegExp ? expect.stringMatching(message) : message,
     ])
   })
 
-  it('that nobody may execute is a mistake', () => {
+  it('must be executable', () => {
     expect(run('#!/bin/sh\n', 0o644).messages).toEqual(['PATH is not executable'])
   })
 
-  it('is a text with the permission alone read as text', () => {
+  it('is parsed as text if it is executable but has no shebang', () => {
     expect(run('[g]\nh\n').inventory.hostsOf('g')).toEqual(['h'])
   })
 })

@@ -19,7 +19,7 @@ describe('ranges', () => {
     ['[a:g:3]x', ['ax', 'dx', 'gx']],
     ['r[1:2]n[a:b].lan', ['r1na.lan', 'r1nb.lan', 'r2na.lan', 'r2nb.lan']],
     ['10.0.0.[9:11]', ['10.0.0.9', '10.0.0.10', '10.0.0.11']],
-  ])('%s', (pattern, names) => {
+  ])('expands %s', (pattern, names) => {
     expect(expandRanges(pattern)).toEqual(names)
   })
 
@@ -47,11 +47,11 @@ describe('ranges', () => {
       'n[1:1000000]',
       'n[1:999][1:999]',
     ],
-  ])('%s is refused', (pattern) => {
+  ])('rejects %s', (pattern) => {
     expect(() => expandRanges(pattern)).toThrow(RangeSyntaxError)
   })
 
-  it('count from begin to end, padded alike', () => {
+  it('expands any numeric range from begin to end with uniform padding', () => {
     const bounds = fc.tuple(
       fc.nat(300),
       fc.nat(300),
@@ -82,7 +82,7 @@ describe('host keys', () => {
     ['[::1]:2222', { names: ['::1'], port: 2222 }],
     ['[2001:db8::1]', { names: ['2001:db8::1'] }],
     ['10.0.0.1:22', { names: ['10.0.0.1'], port: 22 }],
-  ])('%s', (key, host) => {
+  ])('parses %s', (key, host) => {
     expect(readHostKey(key)).toEqual(host)
   })
 
@@ -103,7 +103,7 @@ describe('host keys', () => {
       '',
     ],
     ...['-rf', '!h', '&h', '~h', '@h', 'h*', 'a;b', 'a$b', "a'b"],
-  ])('%j is refused', (key) => {
+  ])('rejects %j', (key) => {
     expect(() => readHostKey(key)).toThrow(RangeSyntaxError)
   })
 })

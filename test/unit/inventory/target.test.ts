@@ -13,8 +13,8 @@ function target(vars: Readonly<Record<string, unknown>>, options: TargetOptions 
 const set = (vars: Readonly<Record<string, unknown>>): string[] =>
   (target(vars).sshArgs ?? []).map(({ keyword, words }) => [keyword, ...words].join(' '))
 
-describe('targets', () => {
-  it('leave to ~/.ssh/config what nobody says', () => {
+describe('targetOf', () => {
+  it('leaves unset values to ~/.ssh/config', () => {
     expect(target({})).toEqual({
       name: 'h',
       connection: 'ssh',
@@ -31,7 +31,7 @@ describe('targets', () => {
     })
   })
 
-  it('take ssh arguments and a password from options, where no variable gives them', () => {
+  it('uses the ssh arguments and password from the options unless a variable sets them', () => {
     const options: TargetOptions = {
       sshCommonArgs: '-J bastion',
       sshExtraArgs: '-p 2222',
@@ -54,7 +54,7 @@ describe('targets', () => {
     ]).toEqual(['local', 'ssh'])
   })
 
-  it('follow variables', () => {
+  it('reads the connection variables', () => {
     const vars = {
       ansible_host: '10.0.0.1',
       ansible_port: '2222',
@@ -73,7 +73,7 @@ describe('targets', () => {
     expect(target(vars).password?.reveal()).toBe('pw')
   })
 
-  it('hand on what ssh arguments say', () => {
+  it('converts ssh arguments to ssh_config settings', () => {
     const vars = {
       ansible_ssh_common_args:
         "-o UserKnownHostsFile='/tmp/k /tmp/l' -oStrictHostKeyChecking=accept-new -i ~/other -o ControlMaster=auto -C",
@@ -91,12 +91,12 @@ describe('targets', () => {
     expect(target(vars).configFile).toBe('/etc/other')
   })
 
-  it('take an IPv6 address in brackets', () => {
+  it('accepts an IPv6 address in brackets', () => {
     expect(target({ ansible_host: '[fe80::1%eth0]' }).address).toBe('fe80::1%eth0')
     expect(target({ ansible_host: 'node[1]' }).address).toBe('node[1]')
   })
 
-  it('take variables before options, and options before defaults', () => {
+  it('prefers variables to options, and options to defaults', () => {
     const options = { user: 'cli', port: 24, connection: 'ssh', privateKey: '/k', connectTimeoutMs: 1 }
     expect(target({}, options)).toMatchObject({
       user: 'cli',
@@ -111,7 +111,7 @@ describe('targets', () => {
     expect(target({ ansible_user: '' }, options).user).toBe('cli')
   })
 
-  it('let the option of this run decide on host keys, those of jump hosts too', () => {
+  it('lets the host key option override variables, and applies it to jump hosts', () => {
     expect(target({ ansible_host_key_checking: false })).toMatchObject({
       hostKeyPolicy: 'off',
       hopHostKeyPolicy: undefined,
@@ -122,7 +122,7 @@ describe('targets', () => {
     })
   })
 
-  it.each(['localhost', '127.0.0.1', '::1'])('are local for %s', (name) => {
+  it.each(['localhost', '127.0.0.1', '::1'])('defaults to a local connection for %s', (name) => {
     expect(target({}, {}, name).connection).toBe('local')
     expect(target({ ansible_connection: 'ssh' }, {}, name).connection).toBe('ssh')
     expect(target({ ansible_host: '10.0.0.1' }, {}, name).connection).toBe('ssh')
@@ -141,13 +141,13 @@ describe('targets', () => {
     [{ ansible_ssh_extra_args: '-o StrictHostKeyChecking=maybe' }, /takes yes, no, ask or accept-new/],
     [{ ansible_ssh_common_args: "-i 'x" }, /the quote ' is not closed/],
     [{ ansible_ssh_common_args: '-i' }, /-i has no value/],
-  ])('refuse %j', (vars, message) => {
+  ])('rejects %j', (vars, message) => {
     expect(failure(() => target(vars)).message).toMatch(message)
   })
 })
 
 describe('ssh arguments', () => {
-  it('are read in all spellings', () => {
+  it('are parsed in every spelling', () => {
     const text = `-o Port=1 -oUser=u -o "IdentityFile '/a b'" -o 'ConnectTimeout = 5' -i/k -p 2 -l me`
     expect(parseSshArgs(text).lines.map(({ keyword, words }) => [keyword, ...words])).toEqual([
       ['port', '1'],
@@ -160,7 +160,7 @@ describe('ssh arguments', () => {
     ])
   })
 
-  it('are cut as a shell cuts words', () => {
+  it('are split like shell words', () => {
     expect(splitShellWords(`a 'b c' "d \\" e" f\\ g h'i'"j"`)).toEqual(['a', 'b c', 'd " e', 'f g', 'hij'])
   })
 })
@@ -168,25 +168,25 @@ describe('ssh arguments', () => {
 describe('become', () => {
   const become = (vars: object, options = {}) => becomeOf(scopeOf({ ...vars }), options)
 
-  it('is nobody unless asked', () => {
+  it('is off unless enabled', () => {
     expect(become({})).toBeUndefined()
     expect(become({ ansible_become_user: 'x' })).toBeUndefined()
     expect(become({ ansible_become: false }, { become: true })).toBeUndefined()
     expect(become({ ansible_become: 'no' }, { become: true })).toBeUndefined()
   })
 
-  it('is root by sudo', () => {
+  it('defaults to root and sudo', () => {
     expect(become({}, { become: true })).toEqual({ method: 'sudo', user: 'root', password: undefined })
     expect(become({ ansible_become: 'yes' })).toMatchObject({ method: 'sudo', user: 'root' })
   })
 
-  it('takes a password of digits, which YAML reads as a number', () => {
+  it('accepts a password of digits, which YAML parses as a number', () => {
     const found = become({ ansible_become_password: 1234 }, { become: true })
     expect(found?.password?.reveal()).toBe('1234')
     expect(() => become({ ansible_become_password: 1.5 }, { become: true })).toThrow('must be text')
   })
 
-  it('takes variables before keywords', () => {
+  it('prefers variables to keywords', () => {
     const vars = { ansible_become_user: 'u', ansible_become_method: 'su', ansible_become_pass: 'p' }
     const found = become(vars, { become: true, user: 'k', method: 'doas', password: new Secret('q') })
     expect(found).toMatchObject({ method: 'su', user: 'u' })
@@ -200,7 +200,7 @@ describe('become', () => {
     [{ ansible_become_method: 'pbrun' }, /pbrun is not supported/],
     [{ ansible_become_flags: '-H' }, /ansible_become_flags is not supported/],
     [{ ansible_become: 'perhaps' }, /must be true or false/],
-  ])('refuses %j', (vars, message) => {
+  ])('rejects %j', (vars, message) => {
     expect(failure(() => become({ ansible_become: true, ...vars })).message).toMatch(message)
   })
 })

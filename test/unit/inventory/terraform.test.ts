@@ -6,7 +6,7 @@ const state = (resources: unknown[], outputs = {}) => ({ version: 4, lineage: 'a
 const resource = (type: string, ...instances: object[]) => ({ mode: 'managed', type, name: 'it', instances })
 const read = (json: unknown, name = 'hosts.json') => load({ [name]: JSON.stringify(json) }, [name])
 
-describe('the output inventory', () => {
+describe('the Terraform output named inventory', () => {
   const groups = {
     cluster: {
       vars: { token: '{{ 1 }} <%= 1 %>' },
@@ -20,7 +20,7 @@ describe('the output inventory', () => {
   it.each([
     ['hosts.json', output(groups)],
     ['terraform.tfstate', state([], output(groups))],
-  ])('is read from %s, as data', (name, json) => {
+  ])('is read from %s without evaluating templates', (name, json) => {
     const { inventory, messages, value } = read(json, name)
     expect(messages).toEqual([])
     expect(inventory.hostsOf('cluster')).toEqual(['s2', 's1', 'a1', 'a2'])
@@ -28,7 +28,7 @@ describe('the output inventory', () => {
   })
 })
 
-it('reads ansible_host and ansible_group, without deposed instances and other resources', () => {
+it('reads ansible_host and ansible_group resources, skipping deposed instances and other types', () => {
   const host = (name: string, groups: string[] | null) => ({
     attributes: { name, groups, variables: { a: name } },
   })
@@ -63,13 +63,13 @@ it('reads the resources of the provider nbering/ansible', () => {
   expect([messages, value('h1', 'a'), value('h1', 'b')]).toEqual([[], '1', '2'])
 })
 
-it('skips the backup of a state in a directory', () => {
+it('skips the state backup in a directory', () => {
   const text = (host: string) => JSON.stringify(state([], output({ agent: [host] })))
   const files = { 'in/terraform.tfstate': text('new'), 'in/terraform.tfstate.backup': text('old') }
   expect(load(files, ['in']).hosts).toEqual(['new'])
 })
 
-it('leaves an inventory with groups of the same names alone', () => {
+it('does not mistake an inventory with a group named lineage for a state', () => {
   expect(read({ lineage: { hosts: { a: { sensitive: true, type: 'x' } } } }).hosts).toEqual(['a'])
 })
 
@@ -87,7 +87,7 @@ it.each([
   [{ lineage: 'a', encrypted_data: 'a-password' }, /the state is encrypted: use/],
   [{ ...state([]), version: 3 }, /only version 4/],
   [{ format_version: '1.0' }, /`show -json` is not read/],
-])('refuses %j', (json, message) => {
+])('rejects %j', (json, message) => {
   const { messages } = read(json)
   expect(messages).toEqual([expect.stringMatching(message)])
   expect(messages[0]).not.toContain('a-password')

@@ -55,10 +55,10 @@ function view(events: readonly RunEvent[]): string {
     .replace(/(ok|changed|skipped|failed)=\d+( \w+=\d+)*/g, (counts) => counts.split(' ').sort().join(' '))
 }
 
-describe('the events of shards', () => {
+describe('RunMerger', () => {
   beforeAll(() => expect(new Set(hosts.map((host) => shardOf(host, 3))).size).toBe(3))
 
-  it('give the view and the recap of one process, in whatever order they come', async () => {
+  it('produces the output and recap of an unsharded run, in any order of arrival', async () => {
     await record()
     const [whole = []] = recorded
     fc.assert(
@@ -81,7 +81,7 @@ describe('the events of shards', () => {
     )
   })
 
-  it('fail the hosts of a lost shard, and keep what they have counted', async () => {
+  it('fails the hosts of a lost shard, and keeps their counts', async () => {
     await record()
     const { events, merger } = merging()
     const cut = recorded[2]!.findIndex(
@@ -96,14 +96,14 @@ describe('the events of shards', () => {
     expect(view(events)).toContain(`failed ${hostsOf(2).join(' ')}  its pod was evicted`)
   })
 
-  it('keep the recap if a part of a log is missing', async () => {
+  it('produces the correct recap if part of a log is missing', async () => {
     await record()
     const { merger } = merging()
     for (const shard of [1, 2, 3]) merger.handle(shard, recorded[shard]!.toSpliced(1, 9))
     expect(recorded[0]!.at(-1)).toMatchObject(merger.finish())
   })
 
-  it('fail no host of a shard that Ctrl-C has kept from starting', () => {
+  it('does not fail the hosts of a shard that never started because of Ctrl-C', () => {
     const { events, merger } = merging(AbortSignal.abort())
     for (const shard of merger.shards) merger.lose(shard, 'its pod was deleted')
     expect(merger.finish()).toMatchObject({ complete: false, stats: { h1: { failed: 0 } } })
@@ -111,7 +111,7 @@ describe('the events of shards', () => {
   })
 })
 
-it('a packet of the log needs its key, and all of its line', () => {
+it('a log packet cannot be opened with the wrong key or from a truncated line', () => {
   const key = createKey()
   const packet = { number: 3, events: [{ type: 'message', level: 'info', text: 'grüß' }] } as const
   const line = sealPacket(packet, key)

@@ -169,7 +169,7 @@ async function compare(tasks: readonly string[], sent: readonly string[] = []) {
   return { local, pod: await outcomes({ files: disk.files, pod: { checkPlan: disk.loaded } }) }
 }
 
-it('a task that uses a file that was not sent fails, and names --send', async () => {
+it('a task that uses an unsent file fails and suggests --send', async () => {
   const { local, pod } = await compare(unsent)
   expect(local.filter(({ results }) => results[0]?.[0] === 'failed')).toEqual([])
   for (const { task, results, files } of pod) {
@@ -178,12 +178,12 @@ it('a task that uses a file that was not sent fails, and names --send', async ()
   }
 })
 
-it('with --send, the same tasks do what they do locally', async () => {
+it('with --send, tasks have the same results as in a local run', async () => {
   const { local, pod } = await compare(unsent, ['.'])
   expect(pod).toEqual(local)
 })
 
-it('files that were sent, or that the controller lacks too, need no --send', async () => {
+it('files that are sent automatically, or are also missing on the controller, need no --send', async () => {
   const { local, pod } = await compare(sentOrAbsent)
   expect(pod).toEqual(local)
 })

@@ -35,7 +35,7 @@ it.each<[Pod['status'], string, string]>([
 const mounts = (...paths: string[]) =>
   mountPoints(paths.map((path) => ({ path, mode: 0o644, content: Buffer.of() })))
 
-it('volumes cover all files, and hide nothing that the pod needs', () => {
+it('mount points cover all files without hiding directories that the pod needs', () => {
   expect(mounts('/home/a/x/site.yaml', '/home/a/.ssh/config', '/root/p/q', '/tmp/f', '/tmp/d/f')).toEqual([
     '/home/a',
     '/root',

@@ -71,7 +71,7 @@ async function printed(options: Options) {
 }
 
 describe('the Secret', () => {
-  it('has the files of the run, and no other file of the directory', async () => {
+  it('contains only the files that the run uses', async () => {
     const sent = {
       'roles/r/tasks/main.yaml': '- script: run.sh\n',
       'roles/r/files/run.sh': 'true\n',
@@ -98,7 +98,7 @@ describe('the Secret', () => {
       expect(readFileSync(join(pod, dir, name))).toEqual(readFileSync(join(dir, name)))
   })
 
-  it('has no state of Terraform, and no secret or file of variables that nothing names', async () => {
+  it('omits Terraform state, and unreferenced secrets and variable files', async () => {
     const hosts = { web: { hosts: { h3: { ansible_host: '127.0.0.1', ansible_port: 1 } } } }
     const outputs = { inventory: { value: hosts }, password: { value: 'MARKER' } }
     const sent = {
@@ -131,7 +131,7 @@ describe('the Secret', () => {
     expect(stderr).toContain('not files/.env: it looks like a secret')
   })
 
-  it('has what the user types, and the Job has none of it', async () => {
+  it('contains the answers to prompts, which stay out of the Job', async () => {
     const { request, job } = await printed({
       book: site.replace('  tasks', '  vars_prompt: [{ name: pin }]\n  tasks'),
       files: { key: keyOf('typed-passphrase') },
@@ -145,7 +145,7 @@ describe('the Secret', () => {
     expect(JSON.stringify(job)).not.toContain('typed')
   })
 
-  it('has a key of the inventory once the user names it', async () => {
+  it('contains a private key from the inventory only with --send', async () => {
     const files = {
       'inventory.yaml': inventory(`ansible_ssh_private_key_file: ${dir}/other`),
       other: keyOf(),
@@ -155,7 +155,7 @@ describe('the Secret', () => {
   })
 })
 
-describe('before it asks the cluster, it refuses', () => {
+describe('validation before contacting the cluster', () => {
   const task = (text: string) => ({ book: site.replace('ping:', text) })
   it.each<[string, Options]>([
     ['the pods would have no key for h1', { key: false }],
@@ -176,13 +176,13 @@ describe('before it asks the cluster, it refuses', () => {
     ["'run_once' cannot run in shards", task('ping:, run_once: true')],
     ['--resume cannot be used with --on kubernetes', { args: ['--resume'] }],
     ['--shard cannot be used with --on kubernetes', { args: ['--shard=1/2'] }],
-  ])('%s', async (message, options) => {
+  ])('reports: %s', async (message, options) => {
     const ran = await onKubernetes(options)
     expect(ran.stderr).toContain(message)
     expect(ran).toMatchObject({ exitCode: 1, events: [] })
   })
 
-  it('a project that is too large, with the limit', async () => {
+  it('rejects a project that is too large, and prints the limit', async () => {
     writeFileSync(join(dir, 'large'), randomBytes(1_100_000))
     const { stderr } = await onKubernetes({ args: ['--send=large'] })
     expect(stderr).toMatch(
@@ -190,20 +190,20 @@ describe('before it asks the cluster, it refuses', () => {
     )
   })
 
-  it('its options without --on, and --on without them', async () => {
+  it('rejects --shards without --on, and --on without --shards and --image', async () => {
     expect((await play(site, { args: ['--shards=2'] })).stderr).toContain('--shards requires --on kubernetes')
     expect((await play(site, { args: ['--on=kubernetes'] })).stderr).toMatch(
       /requires --shards[\s\S]*requires --image/,
     )
   })
 
-  it('a machine without kubectl', async () => {
+  it('reports that kubectl is missing', async () => {
     vi.stubEnv('PATH', dir)
     expect((await onKubernetes({})).stderr).toContain('the cluster cannot be used: kubectl is not in PATH')
   })
 })
 
-it('a pod fails a task that reads the environment of the controller', async () => {
+it('a task in a pod fails if it reads an environment variable of the controller', async () => {
   vi.stubEnv('TSPLAY_WITHHELD', 'OTHER=OF_CONTROLLER')
   const read = (name: string) =>
     play(site.replace('ping:', `debug: { msg: "{{ lookup('env', '${name}') | default(1) }}" }`))
@@ -218,7 +218,7 @@ describe('with an API server', () => {
     vi.stubEnv('PATH', `${kubernetesTools}/server/bin:${process.env.PATH}`)
   })
 
-  it('the printed manifests are valid, also with the patch of the manual', async () => {
+  it('prints valid manifests with the example patch from the docs applied', async () => {
     const [, patch = ''] = /```yaml\n([^`]*)/.exec(readFileSync('docs/large-fleets.md', 'utf8'))!
     const { text, job } = await printed({ files: { 'patch.yaml': patch }, args: ['--job-patch=patch.yaml'] })
     expect(job.spec).toMatchObject({ completions: 2, parallelism: 10 })
@@ -229,7 +229,7 @@ describe('with an API server', () => {
     expect(String(created)).toMatch(/^secret\/tsplay-\w+ created.*\njob.batch\/tsplay-\w+ created/)
   })
 
-  it('a run keeps its context and namespace, and its Job has a deadline', async () => {
+  it('pins the context and namespace, and keeps extending the deadline of the Job', async () => {
     const own = join(dir, 'kubeconfig')
     writeFileSync(own, readFileSync(process.env.KUBECONFIG!))
     vi.stubEnv('KUBECONFIG', own)
@@ -258,7 +258,7 @@ describe('with an API server', () => {
   it.each([
     ['--job-patch cannot change backoffLimitPerIndex', 'spec: { backoffLimitPerIndex: 3 }'],
     ['the Job cannot be created', 'spec: { parallelism: -1 }'],
-  ])('%s', async (message, patch) => {
+  ])('reports "%s" and leaves nothing behind', async (message, patch) => {
     const ran = await onKubernetes({ files: { 'patch.yaml': patch }, args: ['--job-patch=patch.yaml'] })
     expect([ran.exitCode, ran.stderr]).toEqual([1, expect.stringContaining(message)])
     expect(await server.kubectl('get', 'jobs,secrets', '--output=name')).toBe('')

@@ -23,7 +23,7 @@ describe('the built stand-ins', () => {
       expect(k3s(version, '--version')).toBe(`k3s version ${version} (standin0)\ngo version go1.24.9\n`)
   })
 
-  it('call themselves by the name of their file, as k3s does', () => {
+  it('use their file name as the program name, as k3s does', () => {
     const copy = path.join(directory, '.k3s-download')
     fs.copyFileSync(file(standInVersions[0], 'k3s'), copy)
     expect(execFileSync(process.execPath, [copy, '--version'], { encoding: 'utf8' })).toMatch(
@@ -31,11 +31,11 @@ describe('the built stand-ins', () => {
     )
   })
 
-  it('say what they are', () => {
+  it('identify themselves as stand-ins in --help', () => {
     expect(k3s(standInVersions[0], '--help')).toContain('tsplay lab stand-in for k3s, not the real k3s')
   })
 
-  it('are executables for the lab, with checksums in the format of a release', () => {
+  it('are executable, and have checksum files in the release format', () => {
     for (const version of standInVersions) {
       expect(fs.statSync(file(version, 'k3s')).mode & 0o777).toBe(0o755)
       const content = fs.readFileSync(file(version, 'k3s'))
@@ -47,7 +47,7 @@ describe('the built stand-ins', () => {
     }
   })
 
-  it('are left alone when nothing changed', async () => {
+  it('are not rewritten if nothing changed', async () => {
     const before = fs.statSync(file(standInVersions[1], 'k3s'))
     await buildStandIns(directory)
     const after = fs.statSync(file(standInVersions[1], 'k3s'))

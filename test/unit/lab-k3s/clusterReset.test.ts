@@ -10,7 +10,7 @@ import { clusterReset } from '../../lab/k3s/src/operations/clusterReset.js'
 import { encodeSnapshot } from '../../lab/k3s/src/operations/snapshotFile.js'
 import { emptyKv } from '../../lab/k3s/src/store/kv.js'
 
-it('restores with the right token in the same second in which a wrong one was refused', async () => {
+it('restores with the correct token in the same second as a failed attempt', async () => {
   const data = fs.mkdtempSync(path.join(os.tmpdir(), 'k3s-reset-'))
   vi.useFakeTimers({ toFake: ['Date'] })
   vi.spyOn(process.stderr, 'write').mockReturnValue(true)

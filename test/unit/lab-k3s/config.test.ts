@@ -37,24 +37,24 @@ describe('configuration files', () => {
     expect(merged.list('tls-san')).toEqual(['x', 'y', 'z'])
   })
 
-  it('replaces a list that a later file names without +', () => {
+  it('replaces a list if a later file sets it without +', () => {
     expect(config([{ disable: ['traefik'] }, { disable: ['servicelb'] }]).list('disable')).toEqual([
       'servicelb',
     ])
   })
 
-  it('reads a comma-separated text as a list', () => {
+  it('parses a comma-separated string as a list', () => {
     expect(config([{ disable: 'traefik,servicelb' }]).list('disable')).toEqual(['traefik', 'servicelb'])
   })
 
-  it('takes the last value of a key that stands twice in a file', async () => {
+  it('uses the last value of a duplicate key', async () => {
     const file = path.join(fs.mkdtempSync(path.join(os.tmpdir(), 'k3s-conf-')), 'config.yaml')
     fs.writeFileSync(file, 'node-name: a\nnode-name: b\n')
     expect(await fileArguments(file)).toEqual(['--node-name=b'])
     fs.rmSync(path.dirname(file), { recursive: true })
   })
 
-  it('orders drop-ins by name behind the main file; hidden ones count, other kinds do not', () => {
+  it('reads YAML drop-ins, including hidden ones, in name order after the main file', () => {
     const file = path.join(fs.mkdtempSync(path.join(os.tmpdir(), 'k3s-conf-')), 'config.yaml')
     fs.mkdirSync(`${file}.d`)
     for (const name of ['20-b.YAML', '10-a.yml', 'note.txt', '.hidden.yaml'])
@@ -70,7 +70,7 @@ describe('configuration files', () => {
   })
 })
 
-describe('keys that a command does not know', () => {
+describe('unknown configuration keys', () => {
   it('are skipped by etcd-snapshot, each with a warning on stderr', () => {
     const said = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
     const args = ['--token=secret', '--etcd-snapshot-dir=/backup', '--cluster-init=true']
@@ -83,14 +83,14 @@ describe('keys that a command does not know', () => {
     ])
   })
 
-  it('end an agent', () => {
+  it('are fatal for an agent', () => {
     const args = asArguments(mergeDocuments([{ 'cluster-init': true }]))
     expect(() => buildConfig(agent, args, [], {})).toThrow('flag provided but not defined: -cluster-init')
   })
 })
 
-describe('layers', () => {
-  it('lets flags beat the file, and the file the environment', () => {
+describe('precedence', () => {
+  it('prefers flags to the file, and the file to the environment', () => {
     const files = [{ token: 'file', server: 'https://file:6443' }]
     const env = { K3S_TOKEN: 'env', K3S_URL: 'https://env:6443', K3S_NODE_NAME: 'from-env' }
     const merged = config(files, ['--token=flag'], env)
@@ -101,14 +101,14 @@ describe('layers', () => {
     ])
   })
 
-  it('adds a list of the flags to that of the file', () => {
+  it('appends list values from flags to those from the file', () => {
     const merged = config([{ 'node-label': ['a=1', 'b=2'] }], ['--node-label', 'c=3', '--node-label=d=4'])
     expect(merged.list('node-label')).toEqual(['a=1', 'b=2', 'c=3', 'd=4'])
   })
 })
 
 describe('flags', () => {
-  it('refuses an unknown flag in the words of k3s, with the help', () => {
+  it('rejects an unknown flag with the message and help text of k3s', () => {
     expect(() => parseArguments(agent, ['--foo'])).toThrow('flag provided but not defined: -foo')
     try {
       parseArguments(server, ['--nonsense'])
@@ -129,18 +129,18 @@ describe('flags', () => {
       'etcd-snapshot-compress snapshot-compress',
     ],
     [server, ['--token=a'], ['-t', 'b'], 't token'],
-  ])('refuses two forms of one flag: %#', (command, file, argv, forms) => {
+  ])('rejects two aliases of the same flag: %#', (command, file, argv, forms) => {
     expect(() => buildConfig(command, file, argv, {})).toThrow(
       `Cannot use two forms of the same flag: ${forms}`,
     )
   })
 
-  it('takes the same form twice: the last one counts', () => {
+  it('uses the last value if the same alias is repeated', () => {
     const merged = buildConfig(snapshot, ['--etcd-snapshot-dir=/a'], ['--etcd-snapshot-dir=/b'], {})
     expect(merged.str('dir')).toBe('/b')
   })
 
-  it('reads short names, switches with and without a value, and wants a value otherwise', () => {
+  it('parses short and boolean flags, and rejects missing or invalid values', () => {
     const { values } = parseArguments(server, ['-t', 'secret', '--cluster-init', '--disable-etcd=false'])
     expect(values.get('token')).toEqual(['secret'])
     expect(values.get('cluster-init')).toEqual(['true'])
@@ -154,7 +154,7 @@ describe('flags', () => {
     )
   })
 
-  it('ends flags at the first word that is none', () => {
+  it('stops parsing flags at the first positional argument', () => {
     expect(parseArguments(snapshot, ['--name=a', 'one', '--name=b'])).toEqual({
       values: new Map([['name', ['a']]]),
       rest: ['one', '--name=b'],
@@ -163,7 +163,7 @@ describe('flags', () => {
 })
 
 describe('critical values', () => {
-  it('are the same for equal configurations, whatever else differs', () => {
+  it('ignore settings that may differ between servers', () => {
     const one = criticalValues(config([{ 'node-name': 'a', 'tls-san': ['x'], disable: ['traefik'] }]))
     const other = criticalValues(config([{ 'node-name': 'b', 'agent-token': 'x' }]))
     expect(criticalMismatch(one, other)).toEqual([])
@@ -176,11 +176,11 @@ describe('critical values', () => {
     ['secrets-encryption', { 'secrets-encryption': true }],
     ['embedded-registry', { 'embedded-registry': true }],
     ['supervisor-metrics', { 'supervisor-metrics': true }],
-  ])('name %s when it differs', (field, document) => {
+  ])('report %s when it differs', (field, document) => {
     expect(criticalMismatch(criticalValues(config([])), criticalValues(config([document])))).toEqual([field])
   })
 
-  it('name the byte of a network that differs, as k3s does', () => {
+  it('report the differing byte of a CIDR, as k3s does', () => {
     const other = criticalValues(config([{ 'cluster-cidr': '10.50.0.0/16' }]))
     expect(criticalMismatch(criticalValues(config([])), other)).toEqual([
       'ClusterIPRanges.slice[0].IP.slice[13]',

@@ -16,19 +16,19 @@ import { emptyKv } from '../../lab/k3s/src/store/kv.js'
 const server = { name: 'server', usage: '', flags: serverFlags }
 const config = (...file: string[]) => buildConfig(server, file, [], {})
 
-describe('kubelet and version 1 of control groups', () => {
+describe('the kubelet on cgroup v1', () => {
   it.each([
     ['v1.34.2+k3s1', [], false],
     ['v1.35.0+k3s1', [], true],
     ['v1.35.0+k3s1', ['--kubelet-arg=fail-cgroupv1=false'], false],
     ['v1.34.2+k3s1', ['--kubelet-arg=fail-cgroupv1=true'], true],
-  ])('%s with %j refuses: %s', (release, args, refuses) => {
+  ])('%s with %j refuses to start: %s', (release, args, refuses) => {
     expect(cgroupRefusal(config(...args), release, false) !== undefined).toBe(refuses)
     expect(cgroupRefusal(config(...args), release, true)).toBeUndefined()
   })
 })
 
-describe('the datastore of a newer etcd', () => {
+describe('etcd versions', () => {
   it.each([
     ['v1.33.10+k3s1', 5],
     ['v1.33.11+k3s1', 6],
@@ -39,7 +39,7 @@ describe('the datastore of a newer etcd', () => {
     expect(etcdMinor(release)).toBe(minor)
   })
 
-  it('is refused by an older one', () => {
+  it('an older etcd rejects the data of a newer one', () => {
     const kv = emptyKv()
     kv.data.set(etcdVersionKey, { value: 6, mod: 1, created: 1 })
     expect(() => refuseOlderEtcd(kv, 'v1.34.2+k3s1')).not.toThrow()
@@ -50,7 +50,7 @@ describe('the datastore of a newer etcd', () => {
 describe('packet filter rules', () => {
   const all = { clusterCidr: '10.42.0.0/16', flannel: true, kubeProxy: true, networkPolicy: true }
 
-  it('have three that no chain of k3s tells of, but their comment', () => {
+  it('include three rules that can be identified as k3s rules only by their comment', () => {
     const bare = ruleText(all)
       .split('\n')
       .filter((line) => line.startsWith('-') && !/(-[AIj]) (KUBE|FLANNEL)-/.test(line))
@@ -61,28 +61,28 @@ describe('packet filter rules', () => {
     )
   })
 
-  it('follow the parts that a cluster has', () => {
+  it('omit the rules of disabled components', () => {
     expect(ruleText({ ...all, flannel: false })).not.toContain('FLANNEL')
     expect(ruleText({ ...all, networkPolicy: false })).not.toContain('ROUTER')
     expect(ruleText({ ...all, kubeProxy: false })).not.toContain('KUBE-SERVICES')
   })
 })
 
-describe('a bucket', () => {
-  it('is taken from the configuration, unless that is switched off on the command line', () => {
+describe('the S3 bucket', () => {
+  it('is read from the configuration unless S3 is disabled', () => {
     const file = ['--etcd-s3=true', '--etcd-s3-bucket=b', '--etcd-s3-endpoint=s3.lab:9000']
     expect(bucketOf(config(...file), 'etcd-s3')).toEqual({ bucket: 'b', endpoint: 's3.lab:9000' })
     expect(bucketOf(config(...file, '--etcd-s3=false'), 'etcd-s3')).toBeUndefined()
   })
 
-  it('is always away', () => {
+  it('is always unreachable', () => {
     expect(bucketProblem({ bucket: 'b', endpoint: 's3.lab:9000' })).toBe(
       'failed to test for existence of bucket b: Get "https://s3.lab:9000/b/": dial tcp: lookup s3.lab: no such host',
     )
   })
 })
 
-it('compresses a snapshot so that it can be read again', () => {
+it('zips and unzips a snapshot', () => {
   const content = Buffer.from('snapshot '.repeat(50))
   expect(unzipped(zipped('on-demand-1', content))).toEqual(content)
   expect(() => unzipped(Buffer.from('no archive at all, only a text that is long enough'))).toThrow('zip:')
@@ -94,16 +94,16 @@ it.each([
   [200, '6 months'],
   [20, '2 weeks'],
   [1.5, '1 day'],
-])('says %d days as k3s does: %s', (days, text) => {
+])('formats %d days as k3s does: %s', (days, text) => {
   expect(remaining(days * 86_400_000 * 1e6)).toBe(text)
 })
 
-it('tells of a connection in the words of Go', () => {
+it('formats a connection error as Go does', () => {
   const error = Object.assign(new Error('connect ECONNREFUSED 127.0.0.1:6443'), { code: 'ECONNREFUSED' })
   expect(goReason(error, '127.0.0.1:6443')).toBe('dial tcp 127.0.0.1:6443: connect: connection refused')
 })
 
-it('follows the default route with the least metric, as ChooseHostInterface does', () => {
+it('picks the default route with the lowest metric, as ChooseHostInterface does', () => {
   const line = (...cells: string[]): string => `${cells.join('\t')}\n`
   const routes =
     line('Iface', 'Destination', 'Gateway', 'Flags', 'RefCnt', 'Use', 'Metric', 'Mask') +
@@ -114,7 +114,7 @@ it('follows the default route with the least metric, as ChooseHostInterface does
   expect(defaultInterface(routes.split('\n')[0] ?? '')).toBeUndefined()
 })
 
-it('refuses objects of another namespace than -n names, and takes the others', () => {
+it('rejects objects whose namespace conflicts with -n, and keeps the others', () => {
   const config = (name: string, namespace?: string) => ({
     apiVersion: 'v1',
     kind: 'ConfigMap',

@@ -27,13 +27,13 @@ function write(changes: Change[]): void {
 const wal = (): string => path.join(directory, 'etcd', 'member', 'wal', '0.wal')
 
 describe('the datastore on disk', () => {
-  it('comes back with every change that was appended', () => {
+  it('replays all appended changes on load', () => {
     write([change(1, 'a'), change(2, 'b')])
     const kv = etcdDisk(directory).load()
     expect([kv.rev, kv.data.get('a')?.value, kv.data.get('b')?.value]).toEqual([2, 1, 2])
   })
 
-  it('drops a line that a power cut tore', () => {
+  it('drops a partially written last line', () => {
     write([change(1, 'a'), change(2, 'b')])
     fs.truncateSync(wal(), fs.statSync(wal()).size - 5)
     const kv = etcdDisk(directory).load()

@@ -25,7 +25,7 @@ users:
     client-key-data: LS0tLS1CRUdJTiBDRVJU
 `
 
-it('reads what k3s writes as YAML does', () => {
+it('parses a kubeconfig written by k3s like the YAML library', () => {
   expect(readPlain(written)).toEqual(parse(written))
 })
 
@@ -36,7 +36,7 @@ it.each([
   written.replace('- name: default', '-   name: default\n # a comment'),
   written.replace('  name: other', '   name: other'),
   'clusters: [{ name: a }]\n',
-])('leaves other YAML to its library', async (text) => {
+])('falls back to the YAML library for other syntax', async (text) => {
   expect(readPlain(text)).toBeUndefined()
   await expect(parseKubeconfig(text).catch(() => 'an error')).resolves.toEqual(safely(text))
 })

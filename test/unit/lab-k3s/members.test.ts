@@ -25,34 +25,34 @@ describe('quorum', () => {
   })
 })
 
-describe('adding', () => {
-  it('takes one learner at a time', () => {
+describe('adding a member', () => {
+  it('allows only one learner at a time', () => {
     expect(refuseAdd(three, new Set('abc'), 'd')).toBeUndefined()
     expect(refuseAdd([...three, member('d', true)], new Set('abcd'), 'e')).toBe(
       'etcdserver: too many learner members in cluster',
     )
   })
 
-  it('refuses a second member on the same node', () => {
+  it('rejects a second member on the same node', () => {
     expect(refuseAdd(three, new Set('abc'), 'b')).toContain('duplicate node name found')
   })
 
-  it('refuses without a quorum', () => {
+  it('fails without a quorum', () => {
     expect(refuseAdd(three, new Set('a'), 'd')).toBe('etcdserver: unhealthy cluster')
   })
 })
 
-describe('removing', () => {
-  it('takes out a dead member of three', () => {
+describe('removing a member', () => {
+  it('removes one dead member out of three', () => {
     expect(refuseRemove(three, new Set('ab'), 'c')).toBeUndefined()
   })
 
-  it('refuses what would leave too few live voters', () => {
+  it('fails if too few live voters would remain', () => {
     expect(refuseRemove(three, new Set('ab'), 'a')).toContain('not enough started members')
     expect(refuseRemove([member('a')], new Set('a'), 'a')).toContain('not enough started members')
   })
 
-  it('refuses a stranger', () => {
+  it('rejects an unknown member', () => {
     expect(refuseRemove(three, new Set('abc'), 'x')).toBe('etcdserver: member not found')
   })
 })

@@ -36,11 +36,11 @@ describe('jsonpath', () => {
     ['{.status.conditions[-1].type}', 'EtcdIsVoter'],
     ['{.no.such}', ''],
     ['{.status.addresses[0]}', '{"type":"InternalIP","address":"10.0.0.1"}'],
-  ])('%s', (template, text) => {
+  ])('renders %s', (template, text) => {
     expect(renderJsonPath(template, node)).toBe(text)
   })
 
-  it('repeats a range with text between', () => {
+  it('renders a range with literal text', () => {
     const list = { items: [node, { ...node, metadata: { name: 's2' } }] }
     const template = '{range .items[*]}{.metadata.name}{"\\t"}{.status.nodeInfo.kubeletVersion}{"\\n"}{end}'
     expect(renderJsonPath(template, list)).toBe('s1\tv1.34.2+k3s1\ns2\tv1.34.2+k3s1\n')
@@ -55,7 +55,7 @@ describe('tables', () => {
     )
   })
 
-  it('show a cordoned and a silent node', () => {
+  it('show the status of a cordoned, unresponsive node', () => {
     const silent = {
       ...node,
       spec: { unschedulable: true },
@@ -72,18 +72,18 @@ describe('tables', () => {
     [7200, '120m'],
     [14400, '4h'],
     [200_000, '2d'],
-  ])('shorten an age of %i s', (seconds, text) => {
+  ])('format an age of %i s', (seconds, text) => {
     expect(age(new Date(1_000_000_000_000 - seconds * 1000).toISOString(), 1_000_000_000_000)).toBe(text)
   })
 })
 
-describe('words', () => {
-  it('find kinds by plural, singular, short name and kind', () => {
+describe('argument parsing', () => {
+  it('finds a resource by plural, singular, short name and kind', () => {
     for (const word of ['node', 'nodes', 'no', 'Node']) expect(findResource(word)).toBe(nodes)
     expect((findResource('pdb') as Resource).kind).toBe('PodDisruptionBudget')
   })
 
-  it('read flags in every form', () => {
+  it('parses flags in every form', () => {
     const args = parseArgs(['get', '-n', 'kube-system', '-ojson', '--selector=a=b', '-A', 'pods'])
     expect(args.words).toEqual(['get', 'pods'])
     expect(Object.fromEntries(args.flags)).toEqual({
@@ -95,7 +95,7 @@ describe('words', () => {
     expect(() => parseArgs(['get', '--nope'])).toThrow('unknown flag: --nope')
   })
 
-  it('read durations', () => {
+  it('parses durations', () => {
     expect([durationMs('90'), durationMs('1m30s'), durationMs('250ms'), durationMs('0')]).toEqual([
       90_000, 90_000, 250, 0,
     ])

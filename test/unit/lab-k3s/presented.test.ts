@@ -14,7 +14,7 @@ const cross = issue({ commonName: 'new-root', days: 9, ca: old, isCa: true, key:
 const next = issue({ commonName: 'new-ca', days: 9, ca: root, isCa: true })
 const bundle = text(next, root, cross, old)
 
-it('a server with new authorities and one with the old ones trust each other', async () => {
+it('a server with the new CAs and a server with the old CA trust each other', async () => {
   const leaf = (ca: Pair, all: string): Pair => {
     const pair = issue({ commonName: 'peer', days: 9, ca })
     return { ...pair, cert: pair.cert + all }

@@ -72,7 +72,7 @@ afterEach(() => {
 })
 
 describe('replication', () => {
-  it('writes from any member, guards against lost updates, and survives the leader', async () => {
+  it('accepts writes on any member, detects conflicts, and survives the loss of the leader', async () => {
     const first = leader()?.id ?? ''
     const [second = '', third = ''] = ids.filter((id) => id !== first)
     await runTxn(nodes.get(second) as Raft, { guards: { x: 0 }, set: { x: 1 } })
@@ -88,7 +88,7 @@ describe('replication', () => {
     await until(() => value(first, 'x') === 3)
   })
 
-  it('answers nothing without a majority, and goes on when it is back', async () => {
+  it('is unavailable without a majority, and recovers when the majority is back', async () => {
     const first = leader()?.id ?? ''
     const [second = '', third = ''] = ids.filter((id) => id !== first)
     await runTxn(nodes.get(first) as Raft, { set: { y: 1 } })

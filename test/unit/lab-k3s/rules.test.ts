@@ -33,12 +33,12 @@ function pod(name: string, more: Partial<KubeObject> = {}): KubeObject {
 }
 
 describe('labels and taints on the command line', () => {
-  it('tells changes from names', () => {
+  it('distinguishes label changes from resource names', () => {
     expect(['a=b', 'a-', 'name', 'node/x'].map(isChange)).toEqual([true, true, false, false])
     expect(parseChanges(['a=b=c', 'gone-', 'e='])).toEqual({ set: { a: 'b=c', e: '' }, remove: ['gone'] })
   })
 
-  it('reads every form of a taint', () => {
+  it('parses every form of taint', () => {
     expect(parseTaintWord('k=v:NoSchedule')).toEqual({
       key: 'k',
       value: 'v',
@@ -52,7 +52,7 @@ describe('labels and taints on the command line', () => {
     expect(() => parseTaint('gpu=true:Never')).toThrow('invalid taint')
   })
 
-  it('changes a list of taints, and overwrites only when told', () => {
+  it('adds and removes taints, and overwrites only with --overwrite', () => {
     const old = [{ key: 'a', value: '1', effect: 'NoSchedule' }]
     expect(changeTaints(old, ['b:NoExecute', 'a:NoSchedule-'], false, 'n')).toEqual([
       { key: 'b', effect: 'NoExecute' },
@@ -74,7 +74,7 @@ describe('selectors', () => {
     ['!c', true],
     ['a in (1,2),b notin (3)', true],
     ['b in (3)', false],
-  ])('%s', (selector, expected) => {
+  ])('evaluates %s', (selector, expected) => {
     expect(matchesLabels({ a: '1', b: '2' }, selector)).toBe(expected)
   })
 
@@ -101,11 +101,11 @@ describe('disruption budgets', () => {
     [{ minAvailable: '50%' }, 1],
     [{ maxUnavailable: 0 }, 0],
     [{ maxUnavailable: 1 }, 1],
-  ])('%j', (spec, allowed) => {
+  ])('compute the allowed disruptions for %j', (spec, allowed) => {
     expect(disruptionsAllowed(budget(spec), three)).toBe(allowed)
   })
 
-  it('count a pod that does not run as disrupted already', () => {
+  it('count a pod that is not running as already disrupted', () => {
     const broken = [...three.slice(0, 2), pod('c', { status: { phase: 'Pending' } })]
     expect(disruptionsAllowed(budget({ maxUnavailable: 1 }), broken)).toBe(0)
   })
@@ -118,7 +118,7 @@ describe('drain', () => {
   const daemon = pod('d', owned('DaemonSet'))
   const local = pod('l', { ...owned('ReplicaSet'), spec: { volumes: [{ name: 'v', emptyDir: {} }] } })
 
-  it('refuses what it was not allowed to touch', () => {
+  it('reports the flag required for each pod that it may not evict', () => {
     const { errors } = planDrain([daemon, local, pod('bare')], parseArgs([]))
     expect(errors.map((text) => /use (\S+)/.exec(text)?.[1])).toEqual([
       '--ignore-daemonsets',
@@ -127,7 +127,7 @@ describe('drain', () => {
     ])
   })
 
-  it('evicts all but daemons when allowed', () => {
+  it('evicts all pods except those of DaemonSets when the flags allow it', () => {
     const plan = planDrain(
       [daemon, local, pod('bare')],
       parseArgs(['--ignore-daemonsets', '--delete-emptydir-data', '--force']),
@@ -158,7 +158,7 @@ describe('scheduling', () => {
 })
 
 describe('nodes', () => {
-  it('carry the labels and taints of their configuration, and no secret in their arguments', () => {
+  it('have the configured labels and taints, and mask secrets in their arguments', () => {
     const config = settings({ 'node-label': ['pool=gpu'], 'node-taint': ['gpu=true:NoSchedule'] })
     const node = newNode('n1', config, [], ['agent', '--token', 'secret', '--server=https://a:6443', '-t=x'])
     expect(node.metadata.labels).toMatchObject({
@@ -171,7 +171,7 @@ describe('nodes', () => {
     expect(maskedArgs(['--token=secret', 'x'])).toEqual(['--token=********', 'x'])
   })
 
-  it('keep the transition time of a condition whose status stays', () => {
+  it('keep the transition time of a condition whose status is unchanged', () => {
     const first = setCondition(pod('x'), { type: 'Ready', status: 'False', reason: 'A', message: '' })
     const at = first.status.conditions[0].lastTransitionTime
     const second = setCondition(first, { type: 'Ready', status: 'False', reason: 'B', message: '' })
@@ -190,11 +190,11 @@ describe('cgroup drivers', () => {
     [{ docker: true, 'kubelet-arg': ['cgroup-driver=systemd'] }, systemd, 'systemd'],
     [{ 'container-runtime-endpoint': 'unix:///run/containerd/containerd.sock' }, systemd, 'cgroupfs'],
     [{ 'kubelet-arg': ['cgroup-driver=cgroupfs'] }, systemd, 'cgroupfs'],
-  ])('of the kubelet with %j', (document, env, driver) => {
+  ])('are chosen for the kubelet from %j', (document, env, driver) => {
     expect(kubeletDriver(settings(document), env)).toBe(driver)
   })
 
-  it('are read from the generated configuration, template included', () => {
+  it('are read from the generated configuration, including custom templates', () => {
     const base = '[options]\n  SystemdCgroup = true\n'
     expect(driverInConfig(base)).toBe('systemd')
     expect(driverInConfig(renderTemplate('{{ template "base" . }}\n# mine', base, true))).toBe('systemd')
@@ -204,14 +204,14 @@ describe('cgroup drivers', () => {
   })
 })
 
-describe('small rules', () => {
-  it('compares versions with their build number', () => {
+describe('utilities', () => {
+  it('compares versions, including the k3s build number', () => {
     expect(compareVersions('v1.34.2+k3s1', 'v1.34.2+k3s2')).toBeLessThan(0)
     expect(compareVersions('v1.34.10+k3s1', 'v1.34.9+k3s1')).toBeGreaterThan(0)
     expect(compareVersions('v1.34.2+k3s1', 'v1.34.2+k3s1')).toBe(0)
   })
 
-  it('merges patches and deletes with null', () => {
+  it('applies a merge patch, where null deletes a key', () => {
     expect(mergePatch({ a: { b: 1, c: 2 }, d: [1] }, { a: { b: null }, d: [2] })).toEqual({
       a: { c: 2 },
       d: [2],

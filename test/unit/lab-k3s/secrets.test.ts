@@ -8,7 +8,7 @@ const secret = { kind: 'Secret', data: { password: 'x' } }
 const aescbc = (): Provider[] => [{ aescbc: { keys: [newKey('aescbckey')] } }, { identity: {} }]
 
 describe('a Secret in the datastore', () => {
-  it('is readable with its key alone, although two servers call theirs by the same name', () => {
+  it('cannot be decrypted with another key of the same name', () => {
     const [one, other] = [aescbc(), aescbc()]
     const stored = sealSecret(secret, one)
     expect(stored).toMatch(/^k8s:enc:aescbc:v1:aescbckey:/)
@@ -19,11 +19,11 @@ describe('a Secret in the datastore', () => {
     )
   })
 
-  it('is readable in the clear, whatever the keys', () => {
+  it('is readable with any keys if it is unencrypted', () => {
     expect(openSecret(sealSecret(secret, [{ identity: {} }]), aescbc())).toEqual(secret)
   })
 
-  it('can be encrypted with the other kind of key', () => {
+  it('can be encrypted with secretbox', () => {
     const providers = [{ secretbox: { keys: [newKey('secretboxkey')] } }, ...aescbc()]
     expect(openSecret(sealSecret(secret, providers), providers)).toEqual(secret)
   })
@@ -38,11 +38,11 @@ it.each([
   ['v1.35.0+k3s1', false],
   ['v1.35.1+k3s1', true],
   ['v1.36.0+k3s1', true],
-])('%s gives a running cluster an encryption configuration: %s', (release, can) => {
+])('%s can enable encryption on a running cluster: %s', (release, can) => {
   expect(canEnableLater(release)).toBe(can)
 })
 
-it('shows the status in the layout of k3s', () => {
+it('prints the status in the format of k3s', () => {
   expect(showStatus({ stage: '', activekey: '' })).toBe(
     'Encryption Status: Disabled, no configuration file found\n',
   )

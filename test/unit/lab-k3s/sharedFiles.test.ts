@@ -29,21 +29,21 @@ afterEach(() => {
 })
 
 describe('files that all servers share', () => {
-  it('are written where there are none, with their times', () => {
+  it('are created if missing, with their modification times', () => {
     reconcile(server, shared(now - 60_000), paths)
     expect(fs.readFileSync(file('cred/passwd'), 'utf8')).toBe('cred/passwd, shared')
     expect(fs.statSync(file('cred/passwd')).mtimeMs).toBeCloseTo(now - 60_000, -1)
     expect(fs.statSync(file('tls/server-ca.crt')).mode & 0o777).toBe(0o600)
   })
 
-  it('are replaced by newer ones of the datastore', () => {
+  it('are replaced by newer versions from the datastore', () => {
     reconcile(server, shared(now - 60_000), paths)
     const newer = { ...shared(now - 60_000), 'cred/passwd': { time: now, content: 'rotated' } }
     reconcile(server, newer, paths)
     expect(readShared(server, ['cred/passwd'])['cred/passwd']?.content).toBe('rotated')
   })
 
-  it('stop k3s where they are newer here, as after a restore from before a change of the token', () => {
+  it('stop k3s if the local copy is newer, e.g. after restoring to before a token change', () => {
     reconcile(server, shared(now - 60_000), paths)
     writeUsers(server, 'new-token', undefined)
     expect(() => reconcile(server, shared(now - 60_000), paths)).toThrow(
@@ -53,7 +53,7 @@ describe('files that all servers share', () => {
     expect(() => reconcile(server, shared(now - 60_000), paths)).not.toThrow()
   })
 
-  it('may differ by the clocks of two servers', () => {
+  it('tolerate a small clock skew between servers', () => {
     reconcile(server, shared(now), paths)
     fs.writeFileSync(file('cred/passwd'), 'other')
     fs.utimesSync(file('cred/passwd'), now / 1000 + 2, now / 1000 + 2)
@@ -61,7 +61,7 @@ describe('files that all servers share', () => {
   })
 })
 
-it('writes the users as k3s does, and leaves the file alone when they stay', () => {
+it('writes the passwd file as k3s does, and does not rewrite it if unchanged', () => {
   writeUsers(server, 'secret', 'for,agents')
   expect(fs.readFileSync(file('cred/passwd'), 'utf8')).toBe(
     '"for,agents",node,node,k3s:agent\nsecret,server,server,k3s:server\n',

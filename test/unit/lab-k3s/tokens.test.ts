@@ -7,17 +7,17 @@ import { issue } from '../../lab/k3s/src/pki/issue.js'
 const ca = issue({ commonName: 'ca', days: 10 })
 
 describe('tokens', () => {
-  it('reads the short form', () => {
+  it('parses the short form', () => {
     expect(parseToken('secret')).toEqual({ caHash: '', username: '', password: 'secret' })
   })
 
-  it('reads the secure form that it writes', () => {
+  it('formats and parses the secure form', () => {
     const text = formatToken(ca.cert, 'server', 'se:cret')
     expect(text).toMatch(/^K10[0-9a-f]{64}::server:se:cret$/)
     expect(parseToken(text)).toEqual({ caHash: hashCa(ca.cert), username: 'server', password: 'se:cret' })
   })
 
-  it('reads bootstrap tokens, with and without hash', () => {
+  it('parses bootstrap tokens with and without a CA hash', () => {
     expect(parseToken('abcdef.0123456789abcdef').bootstrap).toBe('abcdef.0123456789abcdef')
     expect(parseToken(`K10${'a'.repeat(64)}::abcdef.0123456789abcdef`)).toMatchObject({
       caHash: 'a'.repeat(64),
@@ -28,11 +28,11 @@ describe('tokens', () => {
     ['', 'token must not be empty'],
     ['K10abc::server:x', 'invalid token CA hash length'],
     ['K10server', 'invalid token format'],
-  ])('refuses %j', (text, message) => {
+  ])('rejects %j', (text, message) => {
     expect(() => parseToken(text)).toThrow(message)
   })
 
-  it('accepts the right CA and no other', () => {
+  it('accepts only the CA that matches the hash', () => {
     const token = parseToken(formatToken(ca.cert, 'node', 'x'))
     expect(() => checkCaHash(token, ca.cert)).not.toThrow()
     const other = issue({ commonName: 'other', days: 10 })
@@ -42,7 +42,7 @@ describe('tokens', () => {
   })
 
   // The expected values match hashCA of pkg/clientaccess for the same certificates.
-  describe('hash of a bundle, as rotate-default-ca-certs.sh of k3s makes it', () => {
+  describe('the hash of a CA bundle from rotate-default-ca-certs.sh', () => {
     const old = issue({ commonName: 'old-root', days: 9 })
     const root = issue({ commonName: 'new-root', days: 9 })
     const cross = issue({ commonName: 'new-root', days: 9, ca: old, isCa: true, key: root.key })
@@ -51,22 +51,22 @@ describe('tokens', () => {
       createHash('sha256').update(new X509Certificate(pair.cert).raw).digest('hex')
     const text = (...pairs: { cert: string }[]): string => pairs.map(({ cert }) => cert).join('')
 
-    it('is of the root that signed the first certificate, wherever it stands', () => {
+    it('uses the root that signed the first certificate, at any position', () => {
       expect(hashCa(text(next, root, cross, old))).toBe(der(root))
       expect(hashCa(text(next, old, cross, root))).toBe(der(root))
     })
 
-    it('is of the root behind a cross-signed one where there is no other', () => {
+    it('uses the old root if the new one is only cross-signed', () => {
       expect(hashCa(text(next, cross, old))).toBe(der(old))
     })
 
-    it('is of the text where the first certificate leads to no root', () => {
+    it('uses the PEM text if the first certificate does not chain to a root', () => {
       const pem = text(root, cross, old)
       expect(hashCa(pem)).toBe(createHash('sha256').update(pem).digest('hex'))
     })
   })
 
-  it('sends the password under the name of the role', () => {
+  it('sends the role as the user name in basic authentication', () => {
     const header = authorization(parseToken('pw'), 'node')
     expect(Buffer.from(header.slice(6), 'base64').toString()).toBe('node:pw')
   })
@@ -95,7 +95,7 @@ describe('certificates', () => {
 })
 
 describe('bootstrap data', () => {
-  it('opens with its own token alone', () => {
+  it('can be decrypted only with the same token', () => {
     const files = { a: { time: 1, content: 'b' } }
     const sealed = seal(files, 'right')
     expect(unseal(sealed, 'right')).toEqual(files)

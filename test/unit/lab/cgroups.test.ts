@@ -9,7 +9,7 @@ it.each([
   ['cpu.shares', 0, '1024'],
   ['cpu.shares', 300, '262144'],
   ['cpu.weight', 3, '300'],
-])('a group with hosts weighs as much as a process for each: %s of %i', (file, hosts, weight) => {
+])('the weight of the cgroup grows with the number of hosts: %s for %i', (file, hosts, weight) => {
   const parent = temporaryFolder({ [file]: '' })
   for (let nth = 0; nth < hosts; nth++) mkdirSync(join(parent, `host-${nth}`))
   writeFileSync(join(parent, 'cgroup.procs'), '')

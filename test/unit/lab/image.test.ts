@@ -4,8 +4,8 @@ import { debianOf, hashOf, systemdRecipe } from '../../lab/image.js'
 import { publicKeyLine } from '../../lab/keys.js'
 import { nspawnCommand } from '../../lab/nspawn.js'
 
-describe('the recipe', () => {
-  it('takes more packages, and names another image then', () => {
+describe('the image recipe', () => {
+  it('includes extra packages, which change its hash', () => {
     const plain = hashOf(systemdRecipe())
     vi.stubEnv('TSPLAY_LAB_PACKAGES', ' python3  firewalld ')
     expect(systemdRecipe().packages.slice(-2)).toEqual(['firewalld', 'python3'])
@@ -15,8 +15,8 @@ describe('the recipe', () => {
   })
 })
 
-describe('the release of Debian', () => {
-  it('is 12 unless told, and one that the lab has', () => {
+describe('the Debian release', () => {
+  it('defaults to 12, and must be a supported release', () => {
     expect([debianOf(), systemdRecipe().suite]).toEqual([12, 'bookworm'])
     expect(systemdRecipe(debianOf('13')).suite).toBe('trixie')
     expect(() => debianOf('10')).toThrow('the lab has Debian 11, 12, 13, not 10')
@@ -24,7 +24,7 @@ describe('the release of Debian', () => {
 })
 
 describe('parseLdd', () => {
-  it("finds libraries and the loader, and not the kernel's page", () => {
+  it('returns the libraries and the loader, but not the vDSO', () => {
     const text =
       '\tlinux-vdso.so.1 (0x1)\n\tlibz.so.1 => /lib/x/libz.so.1 (0x2)\n\t/lib64/ld-linux-x86-64.so.2 (0x3)\n'
     expect(parseLdd(text)).toEqual(['/lib/x/libz.so.1', '/lib64/ld-linux-x86-64.so.2'])
@@ -32,7 +32,7 @@ describe('parseLdd', () => {
 })
 
 describe('publicKeyLine', () => {
-  it('takes the key from what dropbearkey prints', () => {
+  it('extracts the key from the output of dropbearkey', () => {
     const text = 'Public key portion is:\nssh-ed25519 AAAAC3 root@x\nFingerprint: SHA256:abc\n'
     expect(publicKeyLine(text)).toBe('ssh-ed25519 AAAAC3\n')
   })
@@ -48,21 +48,21 @@ describe('nspawnCommand', () => {
     image: '/i',
   } as const
 
-  it('never gives a host the clock', () => {
+  it('does not let a host set the clock', () => {
     expect(nspawnCommand(host, 'tsl1', false)).toContain('--drop-capability=CAP_SYS_TIME')
   })
 
-  it("keeps the machine's log from a real kubelet", () => {
+  it('hides the kernel log from a real kubelet', () => {
     expect(nspawnCommand({ ...host, kubelet: true }, 'tsl1', false)).toContain('--bind=/dev/null:/dev/kmsg')
     expect(nspawnCommand(host, 'tsl1', false).join()).not.toContain('kmsg')
   })
 
-  it('lets the containers of a real kubelet have keyrings', () => {
+  it('allows keyring system calls for a real kubelet', () => {
     const command = nspawnCommand({ ...host, kubelet: true }, 'tsl1', false)
     expect(command).toContain('--system-call-filter=@keyring bpf')
   })
 
-  it('stays in its control group where no systemd could make one', () => {
+  it('passes --keep-unit if the machine does not run systemd', () => {
     expect(nspawnCommand(host, 'tsl1', false)).toContain('--keep-unit')
     expect(nspawnCommand(host, 'tsl1', true)).not.toContain('--keep-unit')
   })

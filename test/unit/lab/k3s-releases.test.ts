@@ -23,10 +23,10 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }))
 
 describe('--k3s', () => {
-  it('takes a version, to be downloaded', () =>
+  it('accepts a version to download', () =>
     expect(parseK3s('v1.34.8+k3s1')).toEqual({ versions: ['v1.34.8+k3s1'] }))
 
-  it('takes a folder of releases, and knows their order', () => {
+  it('accepts a directory of releases, and sorts them by version', () => {
     for (const version of ['v1.35.5+k3s1', 'v1.34.10+k3s1', 'v1.34.8+k3s1']) release(version)
     mkdirSync(join(folder, 'v1.33.0+k3s1'))
     mkdirSync(join(folder, 'sources'))
@@ -36,14 +36,14 @@ describe('--k3s', () => {
     })
   })
 
-  it('refuses what is neither', () => {
+  it('rejects an empty directory and a malformed version', () => {
     expect(() => parseK3s(folder)).toThrow(`no k3s release in ${folder}`)
     expect(() => parseK3s('1.34')).toThrow('--k3s takes a folder of releases, or a version such as')
   })
 })
 
 describe('linkReleases', () => {
-  it('puts releases in the place of stand-ins, and leaves nothing that a stand-in is written through', () => {
+  it('replaces stand-ins with symlinks to releases, and later removes only the symlinks', () => {
     release('v1.34.8+k3s1')
     const into = join(folder, 'lab')
     const place = join(into, 'v1.34.8+k3s1')

@@ -31,24 +31,26 @@ describe('counts', () => {
     [{ nodes: 0, busybox: 2 }, [0, 0, 2]],
     [{ nodes: 7, servers: 5 }, [5, 2, 0]],
     [{ servers: 7 }, [7, 0, 0]],
-  ])('%o', (size, [server, agent, busybox]) => expect(counts(size)).toEqual({ server, agent, busybox }))
+  ])('computes the number of each kind of host for %o', (size, [server, agent, busybox]) =>
+    expect(counts(size)).toEqual({ server, agent, busybox }),
+  )
 
   it.each([
     [{ nodes: 2, servers: 3 }, '--servers 3 is more than --nodes 2'],
     [{ nodes: 0 }, 'a lab of no hosts'],
     [{ busybox: -1 }, '--busybox takes a whole number'],
-  ])('refuses %o', (size, message) => expect(() => counts(size)).toThrow(message))
+  ])('rejects %o', (size, message) => expect(() => counts(size)).toThrow(message))
 })
 
 describe('hostsToMake', () => {
-  it('leaves out the hosts that are there', () => {
+  it('skips existing hosts', () => {
     const names = hostsToMake('/lab', withHosts({ nodes: 4 }), { nodes: 5, busybox: 1 }, IMAGES).map(
       ({ name }) => name,
     )
     expect(names).toEqual(['agent-2', 'box-1'])
   })
 
-  it('makes hosts that the real kubelet can run in only where the real k3s is wanted', () => {
+  it('prepares hosts for a real kubelet only if real k3s is requested', () => {
     const state = { ...EMPTY, k3s: { versions: ['v1.34.8+k3s1'] } }
     const hosts = hostsToMake('/lab', state, { nodes: 1, busybox: 1 }, IMAGES)
     expect(hosts.map(({ kubelet }) => kubelet)).toEqual([true, undefined])
@@ -63,7 +65,7 @@ describe('hostsToMake', () => {
 })
 
 describe('labNames', () => {
-  it('differ from folder to folder, and not from time to time', () => {
+  it('are deterministic and differ between directories', () => {
     expect(labNames('/a')).toEqual(labNames('/a'))
     expect(labNames('/a').bridge).not.toBe(labNames('/b').bridge)
     expect(labNames('/a').bridge).toMatch(/^tsl[0-9a-f]{4}$/)
@@ -74,7 +76,7 @@ describe('labNames', () => {
 describe('labDir', () => {
   afterEach(() => vi.unstubAllEnvs())
 
-  it('is the real path, as the kernel names mounts, whether it exists yet or not', () => {
+  it('resolves symlinks, even if the directory does not exist yet', () => {
     const base = mkdtempSync(join(tmpdir(), 'tsplay-paths-'))
     symlinkSync(base, `${base}-link`)
     vi.stubEnv('TSPLAY_LAB_DIR', `${base}-link/not/yet`)
@@ -82,14 +84,14 @@ describe('labDir', () => {
     for (const path of [`${base}-link`, base]) rmSync(path, { recursive: true })
   })
 
-  it('refuses a path that mount options could not hold', () => {
+  it('rejects a path that is invalid in mount options', () => {
     vi.stubEnv('TSPLAY_LAB_DIR', '/tmp/a,b')
     expect(labDir).toThrow('the lab cannot live in /tmp/a,b: set TSPLAY_LAB_DIR')
   })
 })
 
 describe('renderInventory', () => {
-  it("has the shape of k3s-ansible's inventory", () => {
+  it('uses the inventory layout of k3s-ansible', () => {
     const inventory = parse(renderInventory('/lab', withHosts({ nodes: 2 })))
     expect(inventory).toEqual({
       k3s_cluster: {
@@ -111,7 +113,7 @@ describe('renderInventory', () => {
     })
   })
 
-  it('names the oldest release of the real k3s, which is here or is downloaded', () => {
+  it('selects the oldest real k3s release, and sets airgap_dir only for local releases', () => {
     const [versions, folder] = [['v1.34.8+k3s1', 'v1.35.5+k3s1'], '/releases']
     const varsOf = (k3s: LabState['k3s'], cgroupV1 = false) =>
       parse(renderInventory('/lab', { ...withHosts({ nodes: 1 }), k3s }, cgroupV1)).k3s_cluster.vars
@@ -124,7 +126,7 @@ describe('renderInventory', () => {
     expect(varsOf({ versions }, true).server_config_yaml).toBe('kubelet-arg: [fail-cgroupv1=false]\n')
   })
 
-  it('keeps busybox hosts out of the cluster, as root', () => {
+  it('puts busybox hosts in a separate group that logs in as root', () => {
     const inventory = parse(renderInventory('/lab', withHosts({ nodes: 1, busybox: 1 })))
     expect(inventory.k3s_cluster.children.agent.hosts).toEqual({})
     expect(inventory.busybox.hosts).toEqual({ 'box-1': { ansible_host: '10.213.7.201' } })

@@ -8,17 +8,17 @@ const stat = (name: string): string =>
 
 describe('parseStat', () => {
   it.each(['sh', 'a b', 'evil) R 1 2 3', '((('])(
-    'reads state and start time whatever the name is: %s',
+    'parses the state and start time of a process named %s',
     (name) => {
       expect(parseStat(stat(name))).toEqual({ state: 'S', start: '987654' })
     },
   )
 
-  it('reads nothing from nothing', () => expect(parseStat('')).toBeUndefined())
+  it('returns undefined for empty input', () => expect(parseStat('')).toBeUndefined())
 })
 
 describe('a process reference', () => {
-  it('is alive until its process ends, and only under its own start time and boot', async () => {
+  it('is alive until the process exits, and never matches another start time or boot', async () => {
     const child = spawn('sleep', ['30'])
     await once(child, 'spawn')
     const ref = refOf(child.pid ?? 0)
@@ -34,7 +34,7 @@ describe('a process reference', () => {
     expect(isAlive(ref)).toBe(false)
   })
 
-  it('is not alive when there is none', () => expect(isAlive(undefined)).toBe(false))
+  it('is not alive if it is undefined', () => expect(isAlive(undefined)).toBe(false))
 })
 
 describe('inCgroupOf', () => {

@@ -13,14 +13,14 @@ const state = {
 }
 
 describe('parseState', () => {
-  it('reads what was written', () => expect(parseState(JSON.stringify(state), 's')).toEqual(state))
+  it('parses a valid state', () => expect(parseState(JSON.stringify(state), 's')).toEqual(state))
 
   it.each([
     ['', /^\/lab\/state.json is not JSON .*if the lab is down, delete the file/],
     ['{}', /is not a lab's state \(version: /],
     [JSON.stringify({ ...state, version: 2 }), /\(version: /],
     [JSON.stringify({ ...state, hosts: [{ name: 'x' }] }), /\(hosts\.0\./],
-  ])('refuses %s', (text, message) => expect(() => parseState(text, '/lab/state.json')).toThrow(message))
+  ])('rejects %s', (text, message) => expect(() => parseState(text, '/lab/state.json')).toThrow(message))
 })
 
 const MOUNTINFO = [
@@ -34,7 +34,7 @@ const MOUNTINFO = [
 ].join('\n')
 
 describe('mountinfo', () => {
-  it('yields what is mounted at or below a folder, deepest first', () => {
+  it('lists the mounts at or below a directory, deepest first', () => {
     expect(mountsUnder(MOUNTINFO, '/lab/hosts')).toEqual([
       '/lab/hosts/b c',
       '/lab/hosts/a/merged/mnt',
@@ -44,7 +44,7 @@ describe('mountinfo', () => {
     expect(mountsUnder(MOUNTINFO, '/lab/none')).toEqual([])
   })
 
-  it('yields the control group hierarchies of both versions', () => {
+  it('lists the cgroup v1 and v2 hierarchies', () => {
     expect(cgroupMounts(MOUNTINFO)).toEqual(['/sys/fs/cgroup/unified', '/sys/fs/cgroup/memory'])
   })
 })

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { addressOf, chooseSubnet, overlap, takenRanges } from '../../lab/subnet.js'
 
 describe('takenRanges', () => {
-  it('finds the ranges in what ip prints, and no default route', () => {
+  it('extracts the address ranges from the output of ip, except the default route', () => {
     const text = [
       '1: lo    inet 127.0.0.1/8 scope host lo',
       'default via 192.0.2.1 dev eth0',
@@ -26,24 +26,24 @@ describe('overlap', () => {
 })
 
 describe('chooseSubnet', () => {
-  it('takes the seed when it is free', () => expect(chooseSubnet(7, ['192.0.2.0/24'])).toBe('10.213.7'))
+  it('uses the seed if that subnet is free', () => expect(chooseSubnet(7, ['192.0.2.0/24'])).toBe('10.213.7'))
 
-  it('goes on to the next free one, around the end', () => {
+  it('moves on to the next free subnet, wrapping around', () => {
     expect(chooseSubnet(254, ['10.213.254.0/23', '10.213.0.1'])).toBe('10.213.1')
   })
 
-  it('says so when none is free', () => {
+  it('throws if no subnet is free', () => {
     expect(() => chooseSubnet(7, ['10.0.0.0/8'])).toThrow('no free subnet in 10.213.0.0/16')
   })
 })
 
 describe('addressOf', () => {
-  it('gives every kind its own part of the subnet', () => {
+  it('gives each kind of host a separate address range', () => {
     const first = (['server', 'agent', 'busybox'] as const).map((kind) => addressOf('10.213.7', kind, 1))
     expect(first).toEqual(['10.213.7.11', '10.213.7.51', '10.213.7.201'])
   })
 
-  it('ends before the next kind begins', () => {
+  it('throws if the range of a kind is exhausted', () => {
     expect(addressOf('10.213.7', 'server', 39)).toBe('10.213.7.49')
     expect(() => addressOf('10.213.7', 'server', 40)).toThrow('at most 39 server hosts')
   })

@@ -9,7 +9,7 @@ const written = (language: string) => new RegExp(`\`\`\`${language}\\n([\\s\\S]*
 const example = written('ts')
 const playbook = written('yaml')
 
-test('the example of the page changes what it says, once, and nothing in check mode', async () => {
+test('the example module from the docs is idempotent and supports check mode', async () => {
   const dir = temporaryFolder({ k3s: 'A=1\nOPTIONS="-q"\n', 'library/default_value.ts': example })
   const file = join(dir, 'k3s')
   const run = (...more: string[]) => play(playbook, { dir, args: ['-e', `file=${file}`, ...more] })
@@ -20,7 +20,7 @@ test('the example of the page changes what it says, once, and nothing in check m
   expect((await run()).trace.at(-1)).toBe('More log h1: ok')
 })
 
-test('its arguments are checked before the run, and it has a page', async () => {
+test('a custom module has its arguments validated before the run, and appears in tsplay doc', async () => {
   const dir = temporaryFolder({ 'library/default_value.ts': example })
   const wrong = playbook.replace('key:', 'kye:').replace('<%= file %>', '/x')
   const ran = await play(wrong, { dir })
@@ -32,7 +32,7 @@ test('its arguments are checked before the run, and it has a page', async () => 
   expect(text).toContain('default_value: Keep one value of a file in /etc/default')
 })
 
-test('a module of a role, in JavaScript, with what it shares', async () => {
+test('loads a JavaScript module and its shared helper from a role', async () => {
   const module = `import { twice } from './_shared.js'
 import { defineModule, z } from 'tsplay'
 export const say = defineModule({
@@ -54,7 +54,7 @@ export const say = defineModule({
   expect(ran.messages).toEqual(['h1: aa'])
 })
 
-test('every mistake in every module, before any host is touched', async () => {
+test('reports all errors in all modules before contacting any host', async () => {
   const ran = await play('- hosts: all\n  tasks: []\n', {
     files: {
       'library/copy.js': 'exports.copy = { probe() {} }',
@@ -77,7 +77,7 @@ test('every mistake in every module, before any host is touched', async () => {
     expect(ran.stderr).toContain(text)
 })
 
-test('a mistake of syntax, with its place', async () => {
+test('reports a syntax error with its position', async () => {
   const ran = await play('- hosts: all\n  tasks: []\n', {
     files: { 'library/bad.ts': "export const bad = {\n  name: 'bad',,\n}\n" },
   })

@@ -9,7 +9,7 @@ const printing = (expression: string) =>
   `- hosts: h1\n  gather_facts: false\n  tasks:\n    - debug: { msg: "<%= ${expression} %>" }\n`
 const twice = "import { pure } from 'tsplay'\nexport const twice = pure((n: number) => 2 * n)\n"
 
-it('calls the function of a role in tasks, variables, templates and hosts', async () => {
+it('makes a role function available in tasks, variables, templates and host patterns', async () => {
   const dir = temporaryFolder({ 'roles/r/functions/numbers.ts': twice, 'out.ejs': '<%= twice(3) %>' })
   const ran = await play(
     `- hosts: h<%= twice(0.5) %>
@@ -33,7 +33,7 @@ it('prefers a variable to a function of the same name', async () => {
   expect((await play(printing('twice'), { files, args: ['-e', 'twice=yes'] })).messages).toEqual(['h1: yes'])
 })
 
-it('runs a function that is not declared pure once, in the turn of its task', async () => {
+it('calls an impure function exactly once, when its task runs', async () => {
   const dir = temporaryFolder({ 'roles/r/functions/count.ts': 'let n = 0\nexport const next = () => ++n\n' })
   await play(
     `- hosts: h1
@@ -46,7 +46,7 @@ it('runs a function that is not declared pure once, in the turn of its task', as
   expect(readFileSync(join(dir, 'out'), 'utf8')).toBe('1')
 })
 
-it('gives concurrent runs their own functions', async () => {
+it('keeps the functions of concurrent runs separate', async () => {
   const results = await Promise.all(
     ['one', 'two'].map((name) =>
       run({
@@ -59,7 +59,7 @@ it('gives concurrent runs their own functions', async () => {
   expect(results.map(({ exitCode }) => exitCode)).toEqual([0, 0])
 })
 
-it('refuses names that are taken', async () => {
+it('rejects duplicate function and fact group names', async () => {
   const ran = await play(printing('1'), {
     files: {
       'roles/a/functions/f.ts': 'export const k3sUrl = () => 1, quote = () => 1, both = () => 1',
@@ -89,7 +89,7 @@ it('uses the edited function of a copied role, which imports from other shipped 
   expect((await play(call)).messages).toEqual(['h1: k3s,k3s-agent'])
 })
 
-it('notices a change in lib/ of a copied role', async () => {
+it('picks up a change in lib/ of a copied role', async () => {
   const dir = temporaryFolder()
   cpSync(join(root, 'roles/k3s_cluster'), join(dir, 'roles/k3s_cluster'), { recursive: true })
   const call = () => play(printing("k3sArgs('a  b')"), { dir })
@@ -99,7 +99,7 @@ it('notices a change in lib/ of a copied role', async () => {
   expect((await call()).messages).toEqual(['h1: A B'])
 })
 
-it('runs the examples of the page', async () => {
+it('runs the examples of docs/role-code.md', async () => {
   const page = readFileSync(join(root, 'docs/role-code.md'), 'utf8')
   const examples = [...page.matchAll(/```\w+\n(?:\/\/|#) (\S+)\n(.*?)```/gs)].map(([, path, text]) => [
     path!,

@@ -94,7 +94,7 @@ test.each<[string, object, object]>([
   ['ufw', { rule: 'allow', port: 22 }, { to_port: 23 }],
   ['ufw', { rule: 'allow', port: 22, state: 'enabled' }, { rule: undefined }],
   ['zypper', { state: 'dist-upgrade' }, { name: 'a' }],
-])('%s with %j refuses %o, which would lose an argument', (name, valid, added) => {
+])('%s with %j rejects %o instead of ignoring an argument', (name, valid, added) => {
   expect(refusedFor(findModule(name)!, valid)).toBeUndefined()
   expect(refusedFor(findModule(name)!, { ...valid, ...added })).toEqual(Object.keys(added))
 })

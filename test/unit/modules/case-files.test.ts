@@ -81,7 +81,7 @@ const oneKind: Readonly<Record<string, string>> = {
 
 const casesOf = (name: string) => read.filter(({ module }) => module === name).flatMap(({ cases }) => cases)
 
-test.each(Object.keys(modules))('%s has cases on both kinds of host, or a reason', (name) => {
+test.each(Object.keys(modules))('%s has cases for both kinds of host, or a listed exemption', (name) => {
   const cases = casesOf(name)
   const there = elsewhere[name]
   if (there) {
@@ -97,7 +97,7 @@ test.each(Object.keys(modules))('%s has cases on both kinds of host, or a reason
   expect(onBusybox, 'cases that a busybox host runs').toBe(!(name in oneKind))
 })
 
-test('a reason is for a module', () => {
+test('every exemption and case file refers to an existing module', () => {
   expect([...Object.keys(elsewhere), ...Object.keys(oneKind)].filter((name) => !(name in modules))).toEqual(
     [],
   )
