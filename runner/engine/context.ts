@@ -17,51 +17,50 @@ import type { LiveInventory } from './run-inventory.js'
 import type { Shard } from './shard/split.js'
 import type { Appliers } from './task/applier.js'
 
-/** What the command line says about a run. */
+/** The options of a run, from the command line and the configuration. */
 export interface RunOptions {
-  /** Of tsplay. */
+  /** The tsplay version. */
   readonly version: string
   readonly check: boolean
   readonly diff: boolean
   readonly failOnChange: boolean
-  /** How many hosts work at once. */
+  /** The maximum number of hosts that run in parallel. */
   readonly forks: number
   readonly limit?: string | undefined
-  /** The part of the selected hosts that this process runs on. */
+  /** The subset of the selected hosts that this process runs on. */
   readonly shard?: Shard | undefined
   readonly isInPod?: boolean | undefined
   readonly tags: readonly string[]
   readonly skipTags: readonly string[]
-  /** Handlers that were notified run on hosts that failed, unless the play says otherwise. */
+  /** Whether notified handlers also run on failed hosts. A play can override this. */
   readonly forceHandlers: boolean
-  /** False turns off every shortcut: each task and item reads the host in its own turn. */
+  /** If false, nothing is prefetched or batched: each task and loop item queries the host when it runs. */
   readonly prefetch: boolean
   readonly verbosity: number
   readonly extraVars: ReadonlyMap<string, unknown>
   readonly connection: ConnectionOptions
-  /** The inventories, with absolute paths. */
+  /** Absolute paths of the inventories. */
   readonly inventories?: readonly string[]
-  /** What templates can ask of ansible.cfg: its path, `executable` and `ansible_managed`. */
+  /** The ansible.cfg settings that templates can read: its path, `executable` and `ansible_managed`. */
   readonly settings?:
     | { readonly [Name in 'path' | 'executable' | 'managed']?: string | undefined }
     | undefined
 }
 
-/** What holds where neither the inventory nor a playbook says otherwise. */
+/** Connection defaults. The inventory and the playbook can override them. */
 export interface ConnectionOptions {
   readonly user?: string | undefined
   readonly connection?: string | undefined
-  /** Arguments as ssh takes them, in the place of the variables of these names. */
+  /** Defaults for `ansible_ssh_common_args` and `ansible_ssh_extra_args`, in ssh command-line syntax. */
   readonly sshCommonArgs?: string | undefined
   readonly sshExtraArgs?: string | undefined
-  /** `ssh_args`, `remote_port` and `host_key_checking` of ansible.cfg. */
+  /** `ssh_args`, `remote_port` and `host_key_checking` from ansible.cfg. */
   readonly sshArgs?: string | undefined
   readonly port?: string | undefined
   readonly checksHostKeys?: boolean
   readonly password?: Secret | undefined
   readonly privateKey?: string | undefined
   readonly hostKeyPolicy?: HostKeyPolicy | undefined
-  /** Milliseconds. */
   readonly connectTimeoutMs?: number | undefined
   readonly become: boolean
   readonly becomeUser?: string | undefined
@@ -69,29 +68,29 @@ export interface ConnectionOptions {
   readonly becomePassword?: Secret | undefined
 }
 
-/** While batches are tried at once: see play/unchanged-batches.ts. */
+/** Hooks for a read-only trial of several batches in parallel; see play/unchanged-batches.ts. */
 export interface TrialGuard {
-  /** Ends the trial: something would do more than read. */
+  /** Aborts the trial. Called before any operation that is not read-only. */
   refuse(): never
-  /** The variables of a host were asked through `hostvars`. */
+  /** Records a read of a host's variables through `hostvars`. */
   onLook(host: string, ask: (variables: object) => unknown, answer: unknown): void
 }
 
-/** In a shard: see shard/guard.ts. */
+/** Rejects operations that are unsafe in a sharded run; see shard/guard.ts. */
 export interface ShardGuard {
-  /** For a magic variable that leaves out failed hosts. @throws EvaluationError */
+  /** Rejects a magic variable whose value depends on which hosts have failed. @throws EvaluationError */
   refuseLiveHosts(name: string): never
-  /** For an include that is read during the run. @throws InputError */
+  /** Checks the tasks of an include that is loaded at run time. @throws InputError */
   checkIncluded(nodes: readonly PlanNode[]): void
-  /** For a task that connects to the controller. @throws EvaluationError */
+  /** Checks a task that connects to the controller. @throws EvaluationError */
   checkLocal(): void
-  /** The run in which one host reads the variables of another. */
+  /** Returns the view of the run in which `reader` reads the variables of `other`. */
   lookingAt(run: Run, reader: HostRun, other: HostRun): Run
-  /** In that run: for each name that is asked for. @throws EvaluationError */
+  /** Checks each variable name that is read in a view from `lookingAt`. @throws EvaluationError */
   checkRead?(name: string): void
 }
 
-/** What is shared by everything of one run. */
+/** The state and services shared by a whole run. */
 export interface Run {
   readonly plan: Plan
   readonly options: RunOptions
@@ -102,9 +101,9 @@ export interface Run {
   readonly effects: Effects
   readonly ask: Ask
   readonly hosts: Map<string, HostRun>
-  /** All hosts and groups as they are by now. */
+  /** The current hosts and groups, including changes made during the run. */
   readonly inventory: LiveInventory
-  /** What `set_stats` was told. */
+  /** The data collected by `set_stats`. */
   readonly customStats: CustomStats
   /** The sections of `set_summary`, by title. */
   readonly summaries: Map<string, Summary>
@@ -113,23 +112,23 @@ export interface Run {
   readonly store: RunStore
   readonly appliers: Appliers
   readonly forks: Limit
-  /** `--step`: asks whether a task is to run; absent, all do. */
+  /** The `--step` prompt. If absent, every task runs. */
   readonly gate?: StepGate | undefined
-  /** What an earlier run has done, where this one continues it, and what this one records of itself. */
+  /** Records this run's progress and, on `--resume`, provides the progress of the earlier run. */
   readonly progress?: Progress | undefined
   readonly trial?: TrialGuard | undefined
   readonly shard?: ShardGuard | undefined
-  /** Of what is begun before its turn: see play/prefetch.ts. */
+  /** Called on each variable read while a task is prefetched; see play/prefetch.ts. */
   readonly onVariable?: OnVariable | undefined
-  /** First interrupt: no new task starts but those of `always` sections. */
+  /** Aborted by the first interrupt: only tasks in `always` sections may still start. */
   readonly stop: AbortSignal
-  /** Running scripts are killed, but for those of `always` sections. */
+  /** Kills running scripts, except those in `always` sections. */
   readonly kill: AbortSignal
-  /** Second interrupt: everything is killed. */
+  /** Aborted by the second interrupt: kills everything. */
   readonly abort: AbortSignal
 }
 
-/** One play over one batch of its hosts. */
+/** One play, run on one batch of its hosts. */
 export interface Batch {
   readonly play: Play
   readonly playName: string
@@ -139,7 +138,7 @@ export interface Batch {
   readonly forceHandlers: boolean
   /** Set by `meta: end_play`: no further batch runs. */
   readonly end: { play: boolean }
-  /** The handlers of the roles in Jinja that were included so far. */
+  /** The handlers of the Jinja roles included so far. */
   readonly includedHandlers: Handler[]
   /** The play stops when more than this percentage of the batch has failed. */
   readonly maxFailPercentage: number | undefined

@@ -20,10 +20,10 @@ import { type IncludedVars, readIncludedVars, type VarsRequest } from '../vars/i
 import { createSharedReads } from './host/shared-reads.js'
 import { withTemplateNames } from './variables/template.js'
 
-/** What modules read on the controller; digests, compiled templates and variables are kept until their files change. */
+/** Gives modules access to files on the controller. Caches digests, templates and variables until their files change. */
 export interface ControllerFactory {
   for(task: Task, playbookDir: string, scope: Scope): Controller
-  /** @throws ModuleFailure with the mistakes in the files */
+  /** Reads variable files for `include_vars`. @throws ModuleFailure listing the errors in the files */
   variables(request: VarsRequest, task: Task, playbookDir: string): IncludedVars
 }
 
@@ -36,7 +36,7 @@ export function createControllers(files: Files): ControllerFactory {
       compileFile(path, noted, syntax, isTaskInJinja),
     )
   const encrypted: NonNullable<Controller['encrypted']> = {
-    // At once: the script that it is for leaves with those of other tasks.
+    // Read synchronously, so that the script that needs the content is sent together with those of other tasks.
     readFile: async (path) => readFileSync(path),
     stream: createSharedReads(),
     digest(path) {
@@ -113,7 +113,7 @@ function compileFile(path: string, files: Files, syntax: Syntax, isTaskInJinja: 
   const diagnostics: Diagnostic[] = []
   const found = files.read(path)
   if (!found) throw new ModuleFailure(`no such template: ${path}`)
-  // `compileTemplate` remembers its results by this object: with a copy, it reads the included templates again.
+  // `compileTemplate` caches by object identity. Passing a copy makes it read the included templates again.
   const file = !isJinja(found) && found.text.includes('include') ? { ...found } : found
   files.adopt?.(file)
   const report = (diagnostic: Diagnostic) => void diagnostics.push(diagnostic)
@@ -128,7 +128,7 @@ function compileFile(path: string, files: Files, syntax: Syntax, isTaskInJinja: 
   throw new ModuleFailure(`${at}${first.message}`, {}, first.hint)
 }
 
-/** The content of a file that ansible-vault encrypted: hosts get it in clear (Ansible's rule). */
+/** Decrypts an ansible-vault file, since hosts receive the plain text, as in Ansible. Returns undefined for other files. */
 function decrypted(path: string, files: Files): Buffer | undefined {
   const start = Buffer.alloc(64)
   const file = openSync(path, 'r')

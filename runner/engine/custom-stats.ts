@@ -1,10 +1,10 @@
 import type { CustomData } from '../events.js'
 
-/** What `set_stats` was told, of the run and of single hosts. */
+/** The data collected by `set_stats`, for the whole run and per host. */
 export interface CustomStats {
-  /** @param host of which it is told; absent: of the run */
+  /** @param host the host that the data belongs to, or undefined for the whole run */
   add(host: string | undefined, data: Readonly<Record<string, unknown>>, aggregate: boolean): void
-  /** Nothing where nothing was told. */
+  /** Returns undefined if no data was added. */
   summary(): CustomData | undefined
 }
 
@@ -26,7 +26,7 @@ export function createCustomStats(): CustomStats {
   }
 }
 
-/** Ansible's sum of two values of one kind; of different kinds, the later one holds. */
+/** Aggregates two values of the same type, as Ansible does. If the types differ, the later value wins. */
 function joined(before: unknown, after: unknown): unknown {
   if (typeof before === 'number' && typeof after === 'number') return before + after
   if (typeof before === 'string' && typeof after === 'string') return before + after

@@ -1,2 +1,2 @@
-/** What was read from a host before its turn is not used later than this, whatever held the run up; in milliseconds. */
+/** The maximum age of a prefetched result, in milliseconds. Older results are discarded, whatever delayed the run. */
 export const freshMs = 10_000

@@ -7,7 +7,7 @@ import type { Run } from './context.js'
 import { playScope } from './play/play.js'
 import { firstFalse } from './task/keywords.js'
 
-/** `vars_prompt`: each variable is asked for once a run. */
+/** Prompts for a play's `vars_prompt` variables, at most once per variable and run. */
 export async function askAll(run: Run, play: Play, answers: Map<string, unknown>): Promise<void> {
   for (const prompt of play.prompts) {
     const scope = playScope(run, play)
@@ -21,7 +21,7 @@ export async function askAll(run: Run, play: Play, answers: Map<string, unknown>
   }
 }
 
-/** @throws InputError for a salt that the hash cannot have */
+/** @throws InputError if the salt is invalid for the hash algorithm */
 function hashed({ hashing, span }: Prompt, answer: unknown): unknown {
   try {
     return hashing ? passwordHash(String(answer), hashing.kind, hashing) : answer
@@ -45,14 +45,14 @@ async function askFor(run: Run, prompt: Prompt, text: string, fallback: unknown)
         code: 'option',
         message: `'${prompt.name}' needs an answer, but ${why}: ${text}`,
         span: prompt.span,
-        // The question may name a way of its own.
+        // Omit the hint if the prompt text already mentions `-e`.
         hint: text.includes('-e ') ? undefined : `set it on the command line: -e ${prompt.name}=…`,
       },
     ])
   }
 }
 
-/** With `confirm`, until both answers are the same; a person may try five times. */
+/** Prompts for a value. With `confirm`, it asks twice and allows five attempts for the answers to match. */
 async function askTwice(run: Run, prompt: Prompt, text: string): Promise<string> {
   const options = { private: prompt.private }
   for (let left = 5; left > 0; left--) {
@@ -64,7 +64,7 @@ async function askTwice(run: Run, prompt: Prompt, text: string): Promise<string>
   throw new InputError([{ code: 'option', message, span: prompt.span }])
 }
 
-/** Errors in what is evaluated before any host is touched are bad input. */
+/** Runs `work` and rethrows an `EvaluationError` as an `InputError`. Use it before any host is contacted. */
 export function inputErrors<T>(work: () => T): T {
   try {
     return work()

@@ -2,20 +2,20 @@ import type { BatchedQuery, Query } from '../../modules/kit/batched-query.js'
 import { assignments } from '../../transport/session/script.js'
 import type { Connection, Outcome, RunOptions, Script } from '../../transport/transport.js'
 
-/** Asks hosts queries; those of one kind that come at the same time, in one script. */
+/** Runs a query on a host. May combine concurrent queries of the same kind into one script. */
 export type QueryHost = (connection: Connection, query: Query, options: RunOptions) => Promise<Outcome>
 
-/** Sends each query as a script of its own. */
+/** Sends each query as a separate script. */
 export const queryDirectly: QueryHost = (connection, query, options) => connection.run(query, options)
 
 type Run = (script: Script) => Promise<Outcome>
 
-/** Questions of one kind to one host, by what they ask; equal ones are sent once. */
+/** Pending queries of one kind for one host, keyed by their arguments so that duplicates are sent only once. */
 type Group = Map<string, { readonly query: Script; readonly settle: ((outcome: Promise<Outcome>) => void)[] }>
 
 /**
- * The probes of a loop's items, and those that are sent ahead, come in one go. What each of them would start a program for is
- * done by one program for all: to start it is most of what a probe costs a host.
+ * Batches the queries issued in the same event loop tick, such as prefetched probes or those of a loop's items. A batch starts
+ * its program once instead of once per query, and starting the program is most of the cost of a probe.
  */
 export function createQueryHost(): QueryHost {
   const groups = new Map<string, Group>()
@@ -47,7 +47,7 @@ export function createQueryHost(): QueryHost {
   }
 }
 
-/** A number for each object, so that it can be a part of a key. */
+/** Returns a function that assigns each object a stable ID, for use in string keys. */
 function numbering(): (object: object) => number {
   const numbers = new WeakMap<object, number>()
   let last = 0
@@ -71,7 +71,7 @@ function runGroup(group: Group, batch: BatchedQuery, run: Run): void {
   }
 }
 
-/** Where the one script fails, each query is sent separately: that tells which of them it failed for. */
+/** Runs the queries as one script. If that fails, sends each query separately to find out which one failed. */
 async function outcomesOf(
   queries: readonly Script[],
   batch: BatchedQuery,
@@ -86,7 +86,7 @@ async function outcomesOf(
   if (outcome.kind !== 'exited') return queries.map(() => () => outcome)
   const pieces = outcome.code === 0 && !outcome.truncated ? answers(outcome.stdout) : undefined
   if (!pieces) return separate
-  // Of a task's time, each takes its part.
+  // Split the run time evenly, so that each query uses only its share of the task's timeout.
   const ranMs = (outcome.ranMs ?? 0) / queries.length
   return pieces.map((stdout) => () => ({ ...outcome, stdout, ranMs }))
 }

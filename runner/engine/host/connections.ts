@@ -4,25 +4,25 @@ import { abortable } from '../../transport/abortable.js'
 import { ConnectError, type Connection, type Target, type Transport } from '../../transport/transport.js'
 import { createLimit } from '../limits.js'
 
-/** One connection per host and target, opened when first needed and kept for the run. */
+/** One connection per host and target, opened on first use and reused for the whole run. */
 export interface Connections {
-  /** @throws ConnectError; the same one again for a host that could not be reached */
+  /** Returns the connection to a target. @throws ConnectError, which is cached and thrown again on later calls */
   to(target: Target): Promise<Connection>
-  /** A new connection in place of one that was lost, or of one that could not be opened; the same for all who ask. */
+  /** Replaces a connection that was lost or could not be opened. Concurrent callers share the new connection. */
   again(target: Target, lost: Connection | undefined): Promise<Connection>
-  /** Waits for a host whose connection was lost, for half a minute at most. @throws ConnectError */
+  /** Retries for up to 30 seconds to reconnect to a host whose connection was lost. @throws ConnectError */
   back(target: Target): Promise<Connection>
-  /** Close what is open to a host; the next use opens it anew. */
+  /** Closes all connections to a host. The next use reconnects. */
   closeHost(name: string): Promise<void>
-  /** Leaves everything to the next run or closes it, within a few seconds. Nothing can be opened afterwards. */
+  /** Closes each connection or keeps it for the next run, within a few seconds. No connection can be opened afterwards. */
   close(): Promise<void>
 }
 
-/** How many handshakes go on at once: each costs the controller some milliseconds of CPU. */
+/** The maximum number of concurrent handshakes. Each one costs the controller a few milliseconds of CPU time. */
 const maxHandshakes = 32
-/** A host that does not answer any more must not hold up the end of a run. */
+/** The timeout for closing a connection, so that an unresponsive host cannot delay the end of a run. */
 const closeMs = 2500
-/** A host that is lost is back by then, if all that it did was to restart its sshd or to lose a packet or two. */
+/** The timeout for reconnecting. It is long enough for an sshd restart or brief packet loss. */
 const backMs = 30_000
 const backPauseMs = 1000
 
@@ -36,9 +36,9 @@ export function createConnections(transport: Transport, abort: AbortSignal): Con
   const closed = new AbortController()
   const signal = AbortSignal.any([abort, closed.signal])
   setMaxListeners(0, signal)
-  /** By target: those that are in use. */
+  /** The connections in use, keyed by target. */
   const current = new Map<string, Entry>()
-  /** All that are not closed yet, those that were replaced included. */
+  /** Every connection that is not closed yet, including replaced ones. */
   const owned = new Set<Entry>()
   const limit = createLimit(maxHandshakes)
 
@@ -53,7 +53,7 @@ export function createConnections(transport: Transport, abort: AbortSignal): Con
     return entry
   }
 
-  /** @param leaves it may stay open for the next run */
+  /** @param leaves whether the connection may stay open for the next run */
   const close = async (entry: Entry, leaves = false): Promise<void> => {
     owned.delete(entry)
     const opened = await entry.connection.catch((error: unknown) => {
@@ -75,7 +75,7 @@ export function createConnections(transport: Transport, abort: AbortSignal): Con
       const key = keyOf(target)
       const entry = current.get(key)
       const isLost = entry && (await entry.connection.catch(() => lost)) === lost
-      // Whoever lost the same connection may have replaced it meanwhile.
+      // Another caller that lost the same connection may already have replaced it.
       if (isLost && current.get(key) === entry) current.delete(key)
       return this.to(target)
     },

@@ -13,47 +13,47 @@ export interface PlannedChange {
   readonly provides: readonly Resource[]
 }
 
-/** Where a host stands in the run. A failed or unreachable one takes no further part. */
+/** The status of a host in the run. Failed and unreachable hosts run no further tasks. */
 export type HostState = 'active' | 'finished' | 'failed' | 'unreachable'
 
-/** Everything that the run knows of one host. The fields that variables depend on change only through the functions below. */
+/** The run-time state of one host. Change the fields that variables depend on only through the functions below. */
 export interface HostRun {
   readonly name: string
   readonly state: HostState
-  /** What `setup` found. */
+  /** The facts gathered by `setup`. */
   readonly facts?: Readonly<Record<string, unknown>> | undefined
-  /** Which groups of facts those are. */
+  /** The fact groups gathered so far. */
   readonly factGroups: Set<string>
-  /** Results of `register` and variables of `set_fact`, by name: set by `setVariable`, since scopes keep what they saw. */
+  /** Variables from `register` and `set_fact`. `setVariable` replaces the map, because existing scopes keep the old one. */
   readonly variables: Layer['vars']
-  /** Variables of `include_vars`, by name: set by `includeVariables`. */
+  /** Variables from `include_vars`. Update them with `includeVariables`. */
   readonly included: Layer['vars']
-  /** Values of variables that were computed for it, wherever they stand. */
+  /** The cache of variable values computed for this host, from any layer. */
   readonly computed: Memory
-  /** Variables of roles that were included with `public: true`, to the end of the play. */
+  /** Variables of roles included with `public: true`. They stay visible until the play ends. */
   readonly exposed: ReadonlySet<Layer>
-  /** Roles of this play, by the keys of their asks: of which a task was not skipped, and which were gone through. */
+  /** Role keys in this play: `begun` once a task of the role has run, `done` once the role has finished. */
   readonly roles: { readonly begun: Set<string>; readonly done: Set<string> }
-  /** Handlers that a change has called for. */
+  /** The handlers that were notified and have not run yet. */
   readonly notified: Set<Task>
   /** The names and topics that were notified since the last flush. */
   readonly notifications: Set<string>
   readonly planned: PlannedChange[]
-  /** Homes of users, as far as a path began with one: `~user/`. */
+  /** The cache of home directories, for expanding `~user/` paths. */
   readonly homes: Map<string, Promise<string>>
   readonly stats: HostStats
-  /** The run or the play ends early: nothing is rescued any more, `always` sections still run. */
+  /** True if the run or play is ending early: `rescue` sections are skipped, but `always` sections still run. */
   stopping?: boolean
-  /** Its connection was lost within a block: the `always` sections around it are still tried. */
+  /** True if the connection was lost and the host may reconnect to run the enclosing `always` sections. */
   returning?: boolean
-  /** What failed last in a block with a rescue; told there and afterwards, as Ansible does. */
+  /** The last failure in a block with a `rescue`. As in Ansible, it stays visible after the rescue. */
   readonly failure?: Failure | undefined
 }
 
-/** What `ansible_failed_task` and `ansible_failed_result` tell of. */
+/** The data behind `ansible_failed_task` and `ansible_failed_result`. */
 export interface Failure {
   readonly task: string
-  /** The module of the task, where it has one. */
+  /** The task's module, if it has one. */
   readonly action?: string | undefined
   readonly result: unknown
 }
@@ -91,23 +91,23 @@ export function setState(host: HostRun, state: HostState): void {
   Object.assign(host, { state })
 }
 
-/** For changes that may affect any variable. */
+/** Updates a host and invalidates all cached variables. Use it for changes that may affect any variable. */
 export function updateHost(host: HostRun, changes: Partial<HostRun>): void {
   Object.assign(host, changes)
   noteChange()
 }
 
-/** The host takes no further part in the run. */
+/** Whether the host has dropped out of the run. */
 export function isGone({ state }: Pick<HostRun, 'state'>): boolean {
   return state === 'failed' || state === 'unreachable'
 }
 
-/** A role has begun on a host with its first task that was neither left out nor without a connection. */
+/** Marks a role as begun on a host, unless the task was skipped or the host was unreachable or locked. */
 export function beginRole(host: HostRun, role: RoleInfo | undefined, status: TaskStatus): void {
   if (role?.ask && status !== 'skipped' && !isLost(status)) host.roles.begun.add(role.ask.key)
 }
 
-/** Nothing more can be done there: it could not be reached, or another run holds it. */
+/** Whether the host was unreachable or locked by another run. */
 export function isLost(status: TaskStatus): boolean {
   return status === 'unreachable' || status === 'locked'
 }

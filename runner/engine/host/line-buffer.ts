@@ -1,9 +1,9 @@
 import { StringDecoder } from 'node:string_decoder'
 
-/** Longer unfinished lines are passed on as they are: memory is bounded. */
+/** An incomplete line is flushed at this length, to bound memory use. */
 const maxLength = 64 * 1024
 
-/** Passes output on line by line: a character or a secret that is split over two chunks is whole in what is passed. */
+/** Buffers output into whole lines, so that a character or secret split across two chunks is emitted in one piece. */
 export interface Lines {
   push(chunk: Buffer): void
   end(): void

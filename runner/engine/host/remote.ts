@@ -6,38 +6,38 @@ import type { Become, Connection, Outcome, RunOptions, Script } from '../../tran
 import type { QueryHost } from './batched-queries.js'
 import { byLine } from './line-buffer.js'
 
-/** How a task's scripts run on a host. */
+/** Options for running a task's scripts on a host. */
 export interface RemoteOptions {
   readonly name: string
   readonly user: string
   readonly become?: Become | undefined
-  /** The host whose task it is, if that was delegated and may overlap with those of other hosts. */
+  /** The delegating host, if the task was delegated and may overlap with the tasks of other hosts. */
   readonly taskOf?: string | undefined
   readonly environment: Readonly<Record<string, string>>
-  /** Where scripts start, if not where the connection began. */
+  /** The working directory of the scripts. Defaults to the connection's initial directory. */
   readonly directory?: string | undefined
-  /** Milliseconds for all scripts and uploads together; of a module's own limit and this one, the shorter holds. */
+  /** The total timeout for all scripts and uploads. If a module sets its own timeout, the shorter one applies. */
   readonly timeoutMs?: number | undefined
   readonly signal: AbortSignal
-  /** Once it is aborted, scripts no longer wait for the lock of another run. */
+  /** When aborted, scripts stop waiting for a host lock held by another run. */
   readonly stop?: AbortSignal | undefined
-  /** What it runs, but for queries, changes the host: only where no other run does. */
+  /** Whether scripts and uploads change the host and so need the host lock. Queries never take it. */
   readonly exclusive?: boolean
-  /** Opens a connection in place of one that was lost, or a first one; within so many ms. @throws ConnectError */
+  /** Opens the first connection, or replaces a lost one, within `withinMs`. @throws ConnectError */
   readonly connect: (lost: Connection | undefined, withinMs: number | undefined) => Promise<Connection>
   readonly store?: ApplyHost['store']
   readonly ask: QueryHost
-  /** Whole lines of output, as they come. */
+  /** Receives output as it arrives, in whole lines. */
   readonly onOutput?: ((stream: 'stdout' | 'stderr', text: string) => void) | undefined
 }
 
-/** To remove a temporary file takes no longer, unless the host no longer answers. */
+/** The timeout for removing a temporary file. Only an unresponsive host takes this long. */
 const cleanUpMs = 5000
 
 /**
- * A host as a module sees it; without a connection one is opened for the first script. One that was lost is opened
- * once more where that is safe: for a script that never left, and for one that only reads. What may have run is never
- * sent again.
+ * Creates the host interface that modules use. If `first` is undefined, it connects on the first script.
+ * After a lost connection it reconnects and retries once, but only if the script was never sent or is read-only.
+ * A script that may have changed the host is never sent twice.
  */
 export function createRemote(first: Connection | undefined, options: RemoteOptions): ApplyHost {
   let connection = first
@@ -65,7 +65,7 @@ export function createRemote(first: Connection | undefined, options: RemoteOptio
     async query(script) {
       const result = await run({ ...script, repeatable: true })
       if (result.code === 0 && !result.truncated) return result
-      // A part would pass for the whole: what was cut off, for absent.
+      // Truncated output would look complete, and the missing entries would be treated as absent.
       if (result.truncated)
         throw new ModuleFailure(
           `the check printed too much (${result.stdout.length} bytes), so the state of the host is unknown`,
@@ -77,7 +77,7 @@ export function createRemote(first: Connection | undefined, options: RemoteOptio
       })
     },
     async cleanUp(script) {
-      // Neither the task's time nor an interruption counts: what a task leaves behind would stay for good.
+      // Ignore the task's timeout and interrupts, or the temporary files would never be removed.
       const order = { ...script, environment: options.environment, timeoutMs: cleanUpMs }
       const done = connection?.run(order, { become: options.become }).catch(() => undefined)
       await Promise.race([done, sleep(cleanUpMs, undefined, { ref: false })])
@@ -85,7 +85,7 @@ export function createRemote(first: Connection | undefined, options: RemoteOptio
     async upload(content: Readable | Buffer, path: string) {
       const leftMs = left.ms()
       connection ??= await options.connect(undefined, leftMs)
-      // Another run would take what is uploaded meanwhile for something left behind. To wait costs the task no time.
+      // Lock first, or another run could remove the upload as a stale file. The wait does not count toward the timeout.
       const locked = options.exclusive ? await connection.lock?.(runOptions) : undefined
       if (locked) completed(locked)
       const limit = leftMs === undefined ? undefined : AbortSignal.timeout(Math.ceil(leftMs))
@@ -107,13 +107,13 @@ export function createRemote(first: Connection | undefined, options: RemoteOptio
 }
 
 /**
- * What is left of a task's time. What its scripts took counts, not that they waited for others: the probes of a loop are
- * sent ahead of their turn.
+ * Tracks the remaining timeout of a task. Only the run time of its scripts counts, not the time they spend queued,
+ * because the probes of a loop are sent in advance.
  */
 function budget(limitMs: number | undefined) {
   let spent = 0
   return {
-    /** @throws HostError when nothing is left */
+    /** Returns the remaining time. @throws HostError if the timeout is used up */
     ms(): number | undefined {
       if (limitMs === undefined) return undefined
       if (spent >= limitMs) throw timedOut(limitMs)
@@ -122,7 +122,7 @@ function budget(limitMs: number | undefined) {
     took(ms: number): void {
       spent += ms
     },
-    /** Counts it; a script that was cut off by the task's limit is told to have had all of that. */
+    /** Deducts a script's run time. If the task's timeout stopped the script, the outcome reports that full timeout. */
     spend(outcome: Outcome, script: Script): Outcome {
       if (outcome.kind === 'exited') spent += outcome.ranMs ?? 0
       if (outcome.kind !== 'timedOut' || limitMs === undefined) return outcome
@@ -135,7 +135,7 @@ function timedOut(afterMs: number): HostError {
   return new HostError('timedOut', `timed out after ${afterMs / 1000} s`)
 }
 
-/** Runs with output passed on line by line; what has no line's end yet is passed at the end. */
+/** Runs a script and streams its output line by line. An unterminated last line is flushed at the end. */
 async function live(
   onOutput: RemoteOptions['onOutput'],
   options: RunOptions,
@@ -164,7 +164,7 @@ function shorter(a: number | undefined, b: number | undefined): number | undefin
   return a !== undefined && b !== undefined ? Math.min(a, b) : (a ?? b)
 }
 
-/** @throws HostError when there is no exit code */
+/** @throws HostError if the script ended without an exit code */
 function completed(outcome: Outcome): Completed {
   switch (outcome.kind) {
     case 'exited':

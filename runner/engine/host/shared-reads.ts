@@ -2,12 +2,12 @@ import type { FileHandle } from 'node:fs/promises'
 import { Readable } from 'node:stream'
 import { open } from '../../disk.js'
 
-/** Larger than a stream's default: an upload is half as fast again. */
+/** The chunk size. Uploads are about 50% faster with it than with the default size of a stream. */
 const pieceBytes = 256 * 1024
-/** How many pieces of a file are kept for those that are behind: 8 MiB. */
+/** The number of chunks cached per file for slower readers (8 MiB). */
 const maxPieces = 32
 
-/** A file that is being read, by one or by many. */
+/** An open file, shared by one or more readers. */
 interface SharedFile {
   readonly handle: Promise<FileHandle>
   readonly pieces: Map<number, Promise<Buffer>>
@@ -15,8 +15,8 @@ interface SharedFile {
 }
 
 /**
- * Streams of files in which those who read the same file at about the same time share its pieces: an upload to a hundred
- * hosts reads the disk once, and holds one piece, not a hundred. Who falls far behind reads for itself.
+ * Returns a function that streams files. Concurrent readers of a file share its chunks, so an upload to 100 hosts reads
+ * the disk once and keeps one copy of each chunk in memory. A reader that falls too far behind reads the disk again.
  */
 export function createSharedReads(): (path: string) => Readable {
   const files = new Map<string, SharedFile>()
@@ -52,7 +52,7 @@ function pieceAt({ handle, pieces }: SharedFile, index: number): Promise<Buffer>
   return piece
 }
 
-/** As many bytes as there are; fewer than a whole piece at the end of the file only. */
+/** Reads a full chunk. The result is shorter only at the end of the file. */
 async function readPiece(file: FileHandle, from: number): Promise<Buffer> {
   const buffer = Buffer.allocUnsafeSlow(pieceBytes)
   let length = 0

@@ -15,8 +15,8 @@ export function emptyStats(): HostStats {
 }
 
 /**
- * Ansible's counting: `ok` counts changed ones too, an ignored failure is ok and ignored (and changed, where it changed
- * something), a rescued one is rescued and not failed.
+ * Counts a result as Ansible does. `ok` includes changed tasks. An ignored failure counts as `ok` and `ignored`, and also as
+ * `changed` if it changed something. A rescued failure counts as `rescued`, not as `failed`.
  */
 export function countResult(stats: HostStats, result: HostTaskResult, rescued: boolean): void {
   const failing = result.status === 'failed' || result.status === 'unreachable'

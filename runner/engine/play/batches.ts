@@ -2,8 +2,8 @@ import type { Compiled, Scope } from '../../expression/compiled.js'
 import { EvaluationError } from '../../expression/compiled.js'
 
 /**
- * Cuts a play's hosts into batches (`serial`): a number, a percentage of all hosts (rounded down, at least one), or a
- * list of them whose last one repeats; zero or nothing means all at once.
+ * Splits a play's hosts into `serial` batches of the given sizes. The last size repeats.
+ * A size of zero, or an empty list, puts all remaining hosts in one batch.
  */
 export function cutBatches<T>(hosts: readonly T[], sizes: readonly number[]): T[][] {
   const batches: T[][] = []
@@ -16,7 +16,10 @@ export function cutBatches<T>(hosts: readonly T[], sizes: readonly number[]): T[
   return batches
 }
 
-/** The sizes that `serial` asks for. @throws EvaluationError when it is neither a number nor a percentage */
+/**
+ * Evaluates `serial` into batch sizes. A percentage of `total` is rounded down, to at least one host.
+ * @throws EvaluationError if a value is neither a number nor a percentage
+ */
 export function batchSizes(serial: readonly Compiled[], total: number, scope: Scope): number[] {
   return serial.flatMap((compiled) => {
     const value = compiled.evaluate(scope)

@@ -2,43 +2,43 @@ import type { Effects } from '../../expression/compiled.js'
 import type { Task } from '../../plan/plays.js'
 import { allNames } from '../../vars/scope.js'
 
-/** How much had happened when something was read. */
+/** A snapshot of the change counters, taken when a result is prefetched. */
 export interface Moment {
   readonly changes: number
   readonly variables: number
   readonly files: number
 }
 
-/** What an answer depends on. */
+/** The inputs that a prefetched result depends on. */
 export interface Dependencies {
-  /** Variables. */
+  /** The names of the variables that were read. */
   readonly names: ReadonlySet<string>
-  /** Another variable, which was not set yet. */
+  /** A variable that was needed but not set yet. */
   readonly blockedBy?: string
-  /** The names of files; undefined where it may be anything on a host. */
+  /** The files that were read, or undefined if the result may depend on any host state. */
   readonly files?: readonly string[] | undefined
 }
 
-/** What has happened in a batch, for telling whether what was read before still holds. */
+/** Tracks the changes in a batch, to decide whether a prefetched result is still valid. */
 export interface History {
   readonly moment: Moment
-  /** Anything on a host may be another now. */
+  /** Records an arbitrary change, which invalidates all earlier results. */
   changed(): void
   variablesSet(names: readonly string[]): void
-  /** A task has written these files, and nothing else. @returns whether an earlier task had written one of them */
+  /** Records that a task wrote only these files. @returns whether an earlier task had written any of them */
   filesWritten(task: Task, names: readonly string[]): boolean
-  /** Whether a file that the answer depends on was written since. */
+  /** Whether a file that the result depends on was written after the snapshot. */
   isOverwritten(since: Moment, dependencies: Dependencies): boolean
   holds(since: Moment, dependencies: Dependencies): boolean
 }
 
-/** @param effects each call with effects, such as a `pipe` lookup, counts as a change */
+/** @param effects counts calls with side effects, such as a `pipe` lookup; each one is treated as a change */
 export function createHistory(effects: Effects): History {
   let changes = 0
-  /** When each variable was set last, as the value that `variables` had then. */
+  /** The value of the `variables` counter when each variable was last set. */
   const setAt = new Map<string, number>()
   let variables = 0
-  /** When each file was written last, and by which task. */
+  /** When each file was last written, and by which task. */
   const writtenAt = new Map<string, { readonly task: Task; readonly at: number }>()
   let files = 0
 

@@ -19,12 +19,12 @@ import { layerOf } from '../variables/layers.js'
 import { taskScope } from '../variables/scope.js'
 import type { Iteration, Step, StepResult } from './walk.js'
 
-/** Ansible's stack ends before this. */
+/** The maximum include depth. Ansible overflows its stack before it reaches this depth. */
 const maxDepth = 500
 
 /**
- * `when` and `loop` of an include, evaluated once: what is run in each round, and its variables.
- * @param isLeftOut its conditions are known to leave it out
+ * Evaluates an include's `when` and `loop` once, and returns the tasks and variables of each iteration.
+ * @param isLeftOut true if the conditions are already known to be false
  */
 export function performInclude(
   run: Run,
@@ -72,7 +72,7 @@ export function performInclude(
   return { failed: status === 'failed', iterations }
 }
 
-/** In a shard, tasks that are read only now are checked now. */
+/** In a sharded run, wraps a dynamic include so that its tasks are checked when they are loaded. */
 function checked({ shard }: Run, include: Include): Include {
   const { load } = include
   if (!shard || !load) return include
@@ -84,7 +84,7 @@ function checked({ shard }: Run, include: Include): Include {
   return { ...include, load: { ...load, read } }
 }
 
-/** What `register` keeps of an include, by Ansible's names: it says whether it was left out. */
+/** Returns the value that `register` stores for an include, with Ansible's field names. */
 function registeredOf(
   { task }: Include,
   status: HostTaskResult['status'],
@@ -94,7 +94,7 @@ function registeredOf(
   return task.loop ? { ...flags, results: iterations.map(() => ({ changed: false })) } : flags
 }
 
-/** Masks the values that variables have in one round of an include. */
+/** Masks the values of the named variables in one iteration of an include. */
 type HideSecrets = (names: readonly string[], layers: readonly Layer[]) => void
 
 function roundsOf(hide: HideSecrets, include: Include, scope: HostScope, host: HostRun): Iteration[] {
@@ -131,8 +131,8 @@ function expose(host: HostRun, { exposes }: Included): void {
 }
 
 /**
- * Ansible's rules for the iterations of all hosts at an include: hosts share a round only if file and item are the same, and the
- * handlers and public variables of a role hold for the whole batch. Unlike in Ansible, each host keeps the order of its items.
+ * Applies Ansible's rules across all hosts at an include. Hosts share an iteration only if the file and the item match.
+ * A role's handlers and public variables apply to the whole batch. Unlike in Ansible, each host keeps its own item order.
  */
 export function shareRounds(run: Run, batch: Batch, step: Step, ofHosts: (readonly Iteration[])[]): void {
   const rounds: Iteration[] = []
@@ -154,7 +154,7 @@ export function shareRounds(run: Run, batch: Batch, step: Step, ofHosts: (readon
   }
 }
 
-/** What is included where its name is only known now. @throws ModuleFailure with the mistakes in it */
+/** Loads an include whose name is only known at run time. @throws ModuleFailure listing the errors in the file */
 function loaded({ names, read }: NonNullable<Include['load']>, scope: HostScope): Included {
   const values = Object.fromEntries(names.map(([key, name]) => [key, String(name.evaluate(scope))]))
   try {

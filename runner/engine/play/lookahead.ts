@@ -13,8 +13,8 @@ import type { Lookahead, Watch } from './prefetch.js'
 import type { UpcomingTask } from './walk.js'
 
 /**
- * What can be told of the tasks after one that a host is at.
- * @param contextOf how a task would be run on the host
+ * Creates a `Lookahead` that evaluates the tasks after `current` on one host.
+ * @param contextOf returns the context that an upcoming task would run in
  */
 export function createLookahead(
   run: Run,
@@ -25,7 +25,7 @@ export function createLookahead(
 ): Lookahead {
   const scopeOf = ({ role, layers }: Pick<Task, 'role' | 'layers'>, more: readonly Layer[], watch: Watch) =>
     taskScope({ ...run, ...watch }, batch, host, { role, layers, ofIncludes: more })
-  /** The condition that leaves a task out, if one does. */
+  /** Returns the first false `when` condition of a task, if any. */
   const conditionAgainst = (task: Task, layers: readonly Layer[], watch: Watch) => {
     const { when } = task.keywords
     return when.length > 0 && firstFalse(when, scopeOf(task, layers, watch), 'when')
@@ -47,7 +47,7 @@ export function createLookahead(
       const { run_once, delegate_to, throttle } = task.keywords
       if (throttle || (run_once && run_once.constant?.value !== true)) return 'unknown'
       if (run_once && host !== batch.hosts.find(({ state }) => state === 'active')) return 'another'
-      // Others are not connected to before their turn.
+      // Never open a new connection just to prefetch.
       const place = delegate_to?.evaluate(scopeOf(task, layers, watch)) ?? host.name
       if (place === 'localhost') return 'host'
       const isConnected = batch.hosts.some(({ name, state }) => name === place && state === 'active')
@@ -60,7 +60,7 @@ export function createLookahead(
   }
 }
 
-/** Another login or user would need a session of its own, which a host may not allow beside one that is at work. */
+/** A different login or become user needs a second session, which the host may refuse while the first one is busy. */
 function usesSameSession({ keywords: a }: Task, { keywords: b }: Task): boolean {
   const same = (one: Compiled | undefined, other: Compiled | undefined): boolean =>
     one === other || (one?.constant !== undefined && one.constant.value === other?.constant?.value)

@@ -17,7 +17,7 @@ import { createResumableStepper } from './resume.js'
 import { type RunBatch, runBatches } from './rolling.js'
 import { runStrategy, type StrategyResult } from './strategy.js'
 
-/** The hosts that a play runs on, in the order it asks for. The controller may be one that no inventory names. */
+/** Returns the hosts of a play, sorted by its `order`. They may include the controller even if no inventory lists it. */
 export function playHosts(run: Run, play: Play, onAbsent: Report = () => undefined): readonly string[] {
   const names = resolvePattern(run.inventory.current, patternOf(run, play), {
     limit: run.options.limit,
@@ -27,7 +27,7 @@ export function playHosts(run: Run, play: Play, onAbsent: Report = () => undefin
   return inOrder(names, play.order)
 }
 
-/** What a play's `hosts` says. */
+/** Evaluates a play's `hosts` into a pattern string. */
 export function patternOf(run: Run, play: Play): string {
   const hosts = play.hosts.evaluate(playScope(run, play))
   return Array.isArray(hosts) ? hosts.join(',') : String(hosts)
@@ -51,12 +51,12 @@ function inOrder(hosts: readonly string[], order: HostOrder): readonly string[] 
   }
 }
 
-/** What can be named before any host is in sight: the play's own variables, `-e`, the groups. */
+/** Returns the host-independent scope of a play: its variables, the extra variables and the groups. */
 export function playScope(run: Run, play: Play): Scope {
   return taskScope(run, batchOf(play), createHostRun('localhost'))
 }
 
-/** A play's batch without hosts. */
+/** Returns an empty batch for a play. */
 export function batchOf(play: Play): Batch {
   return {
     play,
@@ -71,17 +71,17 @@ export function batchOf(play: Play): Batch {
   }
 }
 
-/** What is known of a play's batches before any host is in sight. */
+/** The batch settings that do not depend on any host. */
 export type PlayLimits = Pick<Batch, 'forceHandlers' | 'maxFailPercentage'>
 
-/** The hosts of a play that this process still runs on. */
+/** Returns the named hosts that are still active and belong to this shard. */
 export function activeHosts({ options, hosts }: Run, names: readonly string[]): HostRun[] {
   return hostsIn(options.shard, names)
     .map((name) => hosts.get(name)!)
     .filter(({ state }) => state === 'active')
 }
 
-/** Runs a play over all of its batches. Stops after a batch in which every host failed (Ansible's rule). */
+/** Runs all batches of a play. As in Ansible, it stops after a batch in which every host failed. */
 export async function runPlay(
   run: Run,
   play: Play,
@@ -92,7 +92,7 @@ export async function runPlay(
   const started = performance.now()
   const playName = titleOf(play.name, [playScope(run, play)]) ?? patternOf(run, play)
   const active = activeHosts(run, names)
-  // Ansible's lists of the hosts of a play do not follow `order`.
+  // In Ansible, the variables that list a play's hosts ignore `order`.
   const isReordered = play.order !== 'inventory' && isJinja(play.span.file)
   const allHosts = isReordered ? playHosts(run, { ...play, order: 'inventory' }) : names
   const scope = taskScope(run, { ...batchOf(play), allHosts, hosts: active }, createHostRun('localhost'))
@@ -116,7 +116,7 @@ export async function runPlay(
   return { aborted }
 }
 
-/** Nothing where `serial` cannot be told: then every host has failed. */
+/** Splits the hosts into batches. If `serial` cannot be evaluated, fails all hosts and returns undefined. */
 function batchesOf(
   run: Run,
   play: Play,
@@ -132,7 +132,7 @@ function batchesOf(
   }
 }
 
-/** Reports an error that keeps a play from starting. */
+/** Reports an error that prevents a play from starting, and marks the hosts as failed. */
 export function failHosts(run: Run, hosts: readonly HostRun[], error: unknown): void {
   run.emit({ type: 'message', level: 'error', text: failedItem(undefined, error).message ?? '' })
   for (const host of hosts) {
@@ -146,7 +146,7 @@ export function limitsOf(run: Run, play: Play): PlayLimits {
   const scope = playScope(run, play)
   const { forceHandlers, maxFailPercentage } = play
   return {
-    // The play's own word wins over the command line's.
+    // The play's setting overrides the command line.
     forceHandlers: forceHandlers
       ? asFlag(forceHandlers.evaluate(scope), 'force_handlers', forceHandlers)
       : run.options.forceHandlers,
@@ -154,7 +154,7 @@ export function limitsOf(run: Run, play: Play): PlayLimits {
   }
 }
 
-/** @throws EvaluationError where it is no number: nothing would be limited */
+/** @throws EvaluationError if the value is not a number, which would otherwise disable the limit silently */
 function percentageOf(compiled: Compiled | undefined, scope: Scope): number | undefined {
   const value = compiled?.evaluate(scope)
   if (value === undefined || value === null) return undefined
@@ -176,11 +176,11 @@ async function runBatch(run: Run, given: Batch, controllers: ControllerFactory):
     host.notifications.clear()
   }
   const noneLeft = batch.hosts.every(isGone)
-  // Other shards may have hosts left.
+  // Other shards may still have active hosts.
   return result.aborted || (noneLeft && !run.shard)
 }
 
-/** The task that gathers facts first: on hosts whose facts this run does not know yet, or on all if asked to. */
+/** Returns the implicit fact-gathering task, or undefined if gathering is off or, in `smart` mode, not needed. */
 function gathering(run: Run, batch: Batch): Task | undefined {
   const { play } = batch
   const wanted = play.gatherFacts
@@ -201,7 +201,7 @@ function gathering(run: Run, batch: Batch): Task | undefined {
   }
 }
 
-/** Whether a host has told all groups of facts that the play wants. What cannot be told now, the task itself tells. */
+/** Whether a host has all the fact groups that the play needs. Returns false on errors, which the gathering task reports. */
 function knows(run: Run, batch: Batch, host: HostRun): boolean {
   if (!host.facts) return false
   try {
@@ -217,7 +217,7 @@ function knows(run: Run, batch: Batch, host: HostRun): boolean {
   }
 }
 
-/** Hosts that the plan names, so that each has a place before the first play. */
+/** Creates the initial state of each named host, before the first play. */
 export function createHosts(names: Iterable<string>): Map<string, HostRun> {
   return new Map([...names].map((name) => [name, createHostRun(name)]))
 }

@@ -11,90 +11,92 @@ import type { Attempt, ItemOutcome } from '../task/task-run.js'
 import { createHistory, type Moment } from './history.js'
 import { type RemainingNodes, type Step, tasksAfter, type UpcomingTask } from './walk.js'
 
-/** Tasks that were begun before their turn. Never more than a few a host, and nothing of them is told or applied. */
+/** Starts the read-only part of a few upcoming tasks per host. Prefetching never reports or applies anything. */
 export interface Prefetcher {
-  /** What was read for this step, unless anything may have changed since. */
+  /** Returns the prefetched attempt for this step, unless it may be stale. */
   take(step: Step, task: Task, host: HostRun): Promise<Attempt> | undefined
-  /** The result of a step that its conditions leave out, if that was found out and nothing that they depend on has changed since. */
+  /** Returns the result of a step that was found to be skipped, unless the inputs of its conditions have changed. */
   takeLeftOut(step: Step, what: Task | Include, host: HostRun): ItemOutcome | undefined
-  /** Begins the tasks after this one, which is under way itself, as far as they only read. */
+  /** Prefetches the tasks that follow the running task, up to the first one that is not read-only. */
   start(step: Step, task: Task, host: HostRun, lookahead: Lookahead): void
-  /** A task is over on a host. */
+  /** Records that a task has finished on a host. */
   finished(task: Task, outcome: Pick<TaskOutcome, 'result' | 'applied' | 'wrote'>): void
-  /** Variables of some host have new values. */
+  /** Records that these variables were set on some host. */
   variablesSet(names: readonly string[]): void
-  /** Something else was done, such as a meta action. */
+  /** Discards all prefetched results, for example after a meta action. */
   invalidate(): void
 }
 
-/** Observes an evaluation before its turn: records the variables that it reads, and forbids impure calls. */
+/** Observes a speculative evaluation: records the variables that it reads, and forbids impure calls. */
 export interface Watch {
   readonly onVariable: OnVariable
   readonly effects: Effects
 }
 
-/** Evaluates parts of tasks before their turn. */
+/** Evaluates parts of upcoming tasks in advance. */
 export interface Lookahead {
-  /** What an include will bring in, or its result where its conditions leave it out; undefined where there is no telling. */
+  /** Returns the nodes of an include, its result if it is skipped, or undefined if that is not known in advance. */
   included(
     include: Include,
     layers: readonly Layer[],
     watch: Watch,
   ): readonly PlanNode[] | ItemOutcome | undefined
-  /** The result of a task that its conditions leave out. @throws EvaluationError where they cannot be told */
+  /** Returns the result of a task if it is skipped. @throws EvaluationError if its conditions cannot be evaluated */
   leftOut(upcoming: UpcomingTask, watch: Watch): ItemOutcome | undefined
-  /** Whether its loop has no items. @throws EvaluationError where they cannot be told */
+  /** Whether the task's loop has no items. @throws EvaluationError if the loop cannot be evaluated */
   isEmpty(upcoming: UpcomingTask, watch: Watch): boolean
-  /** Who does it: this host, another one for all, or one that is not to be asked before its turn. */
+  /** Returns who runs the task: this host, `another` host (`run_once`), or `unknown`, which prevents prefetching. */
   doneBy(upcoming: UpcomingTask, watch: Watch): 'host' | 'another' | 'unknown'
   begin(upcoming: UpcomingTask, watch: Watch): Promise<Attempt>
 }
 
-/** A task that was begun, and what its result depends on. */
+/** A prefetched task and the inputs that its result depends on. */
 interface Begun {
   readonly layers: readonly Layer[]
   readonly at: number
   readonly since: Moment
-  /** The names of the files that it depends on: none of what only looks at variables. Undefined where that may be anything on a host. */
+  /** The files that it depends on. Empty if it only reads variables, undefined if it may depend on any host state. */
   files: readonly string[] | undefined
   readonly names: Set<string>
-  /** It asked for a variable that a task before it sets. */
+  /** A variable that the task needs and that an earlier, unfinished task sets. */
   blockedBy?: string
   readonly effects: ForbiddenEffects
   isTaken?: true
-  /** Its conditions leave it out: the host is not asked. */
+  /** The result of a skipped task, which needs no query to the host. */
   leftOut?: ItemOutcome
   attempt?: Promise<Attempt>
-  /** Of an include: what it will bring in. */
+  /** The nodes that an include expands to. */
   children?: readonly PlanNode[] | undefined
 }
 
-/** What was begun on one host. */
+/** The prefetch state of one host. */
 interface HostAhead {
   readonly changes: number
-  /** How many tasks may wait for the host at once, with the one whose turn it is. */
+  /** The maximum number of tasks in flight on the host, including the current one. */
   readonly width: number
   readonly begun: Map<Task | Include, Begun>
 }
 
-/** A first guess at how many tasks in a row find nothing to do. */
+/** The initial prefetch window: a guess at how many consecutive tasks change nothing. */
 const firstWidth = 4
-/** So many tasks found nothing to do on a host, and none has changed it: it will go on like this. */
+/** A host that has run this many tasks without any change starts with the largest window. */
 const steadyAfter = 4
-/** A bound on what waits in a session, and on what one change makes worthless. */
+/** The largest window. It bounds both the queue of a session and the work that one change can waste. */
 const maxBatch = 16
-/** A bound on what waits in memory, for all hosts of a batch: some KiB each. */
+/** The maximum number of prefetched attempts across all hosts of a batch. Each one uses a few KiB of memory. */
 const maxAttempts = 2000
-/** How far ahead tasks are looked at: most are left out. */
+/** The maximum number of upcoming tasks to inspect. It exceeds the window because most of them are skipped. */
 const maxSeen = 100
 
 /**
- * Probes only read, so those of the tasks to come are sent ahead while nothing changes: a row of tasks that find nothing to do
- * costs one round trip, not one each. What was read counts only if since then every task, on every host of the batch,
- * changed nothing but other files, failed nowhere and set no variable that it was asked with; otherwise it is read again in its
- * turn. So a task never acts on another state, keywords or arguments than those that it would have had in its turn.
- * Where a condition depends on what is not known yet, the task or include is taken to be left out.
- * @param hosts how many the batch has
+ * Sends the read-only probes of upcoming tasks in advance, so that a series of unchanged tasks costs one round trip in total.
+ *
+ * A prefetched result is used only if, since it was read, no task on any host of the batch has failed, set a variable that the
+ * result depends on, or changed anything except unrelated files. Otherwise the probe runs again. A task therefore sees the same
+ * state, keywords and arguments as it would without prefetching.
+ *
+ * A task or include whose condition depends on a value that is not known yet is assumed to be skipped.
+ * @param hosts the number of hosts in the batch
  */
 export function createPrefetcher(
   hosts: number,
@@ -104,7 +106,7 @@ export function createPrefetcher(
   const maxPerHost = Math.min(maxBatch, Math.floor(maxAttempts / hosts))
   const ahead = new Map<HostRun, HostAhead>()
   const history = createHistory(effects)
-  /** How often a change made what was read worthless, or would have: the next one is likely to do so, too. */
+  /** Counts the changes that invalidated prefetched results, or could have. After one, the window shrinks. */
   let changes = 0
 
   const isFresh = (begun: Begun): boolean =>
@@ -159,14 +161,14 @@ export function createPrefetcher(
   }
 }
 
-/** One instance: it is thrown often, and its stack is never read. Because it has a span, evaluation does not wrap it in another error. */
+/** A shared instance, because it is thrown often and its stack is unused. The span keeps the evaluator from wrapping it. */
 const notYetSet = new EvaluationError('an earlier task sets the variable', {
   file: { path: '', text: '' },
   start: 0,
   end: 0,
 })
 
-/** Begins what comes after a task, until so many wait for the host. */
+/** Prefetches the tasks after `task` until `width` tasks are in flight. */
 function beginAfter(
   remaining: RemainingNodes,
   task: Task,
@@ -175,7 +177,7 @@ function beginAfter(
   lookahead: Lookahead,
   newBegun: (layers: readonly Layer[]) => Begun,
 ): void {
-  /** Variables that tasks will have set, by the first one that does. */
+  /** The variables that unfinished tasks will set, each with the position of the first such task. */
   const unsettled = new Map<string, number>()
   let place = 0
   const settle = (passed: Task, isLeftOut = false): void => {
@@ -188,7 +190,7 @@ function beginAfter(
       each.names.add(name)
       const isSet = name === allNames ? unsettled.values().next().value : unsettled.get(name)
       if (isSet === undefined || isSet > own) return
-      // A slow attempt may read its variables after it was taken. Its scope is outdated, so it must fail and begin again.
+      // A slow attempt may read variables after `take` returned it. Its scope is stale, so it must fail and restart.
       if (each.isTaken) each.effects.before('volatile')
       each.blockedBy ??= name
       throw notYetSet
@@ -223,7 +225,7 @@ function beginAfter(
       else if (way === 'begin') {
         each.files = undefined
         each.attempt = lookahead.begin(upcoming, watch)
-        // The task fails with it later, if it still applies then.
+        // Ignore a rejection here. The task handles it when it takes the attempt.
         each.attempt.then(
           (attempt) => noteFiles(each, attempt),
           () => undefined,
@@ -236,7 +238,7 @@ function beginAfter(
   }
 }
 
-/** Notes the names of the files that a task depends on; of a loop, once all items are known. */
+/** Records the files that a task depends on. For a loop, it waits until all items have been probed. */
 function noteFiles(begun: Begun, { reads, items }: Attempt): void {
   begun.files = reads
   if (!items) return
@@ -247,12 +249,12 @@ function noteFiles(begun: Begun, { reads, items }: Attempt): void {
   Promise.all(items).then(note, () => undefined)
 }
 
-/** What is to be done with a task before its turn; the result of one that is left out. */
+/** The prefetch decision for a task, or its result if it is skipped. */
 type Way = ItemOutcome | 'begin' | 'nothing' | 'stop'
 
 function wayOf(upcoming: UpcomingTask, lookahead: Lookahead, watch: Watch): Way {
   const { task } = upcoming
-  // What only looks at variables is quickly done in its turn.
+  // A task that only reads variables is too cheap to be worth prefetching.
   if (isControl(task) && variablesSetBy(task).length === 0) return 'nothing'
   const leftOut = task.loop ? undefined : lookahead.leftOut(upcoming, watch)
   if (leftOut) return leftOut
@@ -262,7 +264,7 @@ function wayOf(upcoming: UpcomingTask, lookahead: Lookahead, watch: Watch): Way 
   return by === 'host' ? 'begin' : by === 'another' ? 'nothing' : 'stop'
 }
 
-/** Errors, and values that are not known yet, are left to the task's own turn. */
+/** Returns `other` if `ask` throws. The task evaluates the same expression again when it runs, and reports any error. */
 function orElse<T>(other: T, ask: () => T): T {
   try {
     return ask()
@@ -276,27 +278,27 @@ function widthAfter(before: HostAhead | undefined, changes: number, { stats }: H
   return before.changes === changes ? Math.min(maxBatch, before.width * 2) : 1
 }
 
-/** It does nothing to hosts but to set variables: its turn comes and goes. */
+/** Whether the task runs on the controller and has no effect other than setting variables. */
 function isControl({ action }: Task): boolean {
   return factsSetBy(action) !== undefined
 }
 
-/** The variables that a task sets if it runs, or where it is left out. */
+/** Returns the variables that a task sets. A skipped task sets only its `register` variable. */
 function variablesSetBy({ action, register }: Task, isLeftOut = false): readonly string[] {
   const names = isLeftOut ? [] : (factsSetBy(action) ?? [])
   return register ? [...names, register] : names
 }
 
-/** What a module on the controller sets; undefined for one that does more. */
+/** Returns the variables that a control module sets, or undefined if they are unknown or it has other effects. */
 function factsSetBy(action: Task['action']): readonly string[] | undefined {
   if (action.kind !== 'control') return undefined
   const { readOnly, sets = readOnly && [] } = action.module
   const names = sets === 'arguments' ? action.argumentNames : sets
-  // In Jinja, the name itself may be a template.
+  // In Jinja files, a variable name can itself be a template.
   return names?.some((name) => name.includes('{{')) ? undefined : names
 }
 
-/** All that it does where it finds nothing to do is to read. */
+/** Whether the task is read-only when the host is already in the desired state. */
 function onlyReads({ action, until, retries, async: background }: Task): boolean {
   const reads = action.kind === 'module' && canPrefetch(action.module)
   return reads && !until && !retries && !background

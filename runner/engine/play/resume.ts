@@ -13,7 +13,7 @@ import { handlersOf } from '../task/handlers.js'
 import { createStepper, type HostStep, type StepOutcome, type Stepper } from './step.js'
 import type { Step } from './walk.js'
 
-/** A stepper that records what its tasks leave behind, and does not run again what an earlier run has done. */
+/** Creates a stepper that records each task's results and skips the tasks that the resumed run already completed. */
 export function createResumableStepper(run: Run, batch: Batch, controllers: ControllerFactory): Stepper {
   const stepper = createStepper(run, batch, controllers)
   const { progress } = run
@@ -23,7 +23,7 @@ export function createResumableStepper(run: Run, batch: Batch, controllers: Cont
   const record = (step: Step, task: Task, host: HostRun, values: SetValues, done: StepOutcome) =>
     progress.done(host.name, step.path, recordOf(run, step, task, print(task), host, values, done))
 
-  /** What the earlier run left waiting is called as soon as the host comes to a play that has such a handler. */
+  /** Notifies the handlers that the earlier run left pending, once the host reaches a play that defines them. */
   const callPending = (host: HostRun): void => {
     const handlers = new Map(
       handlersOf(batch)
@@ -40,7 +40,7 @@ export function createResumableStepper(run: Run, batch: Batch, controllers: Cont
       const { what } = step
       if (what.kind !== 'task' || isFactTask(what)) return stepper.perform(step, host, info)
       if (host.state !== 'active' || host.stopping || host.returning) {
-        // The run or the play has ended for it: only what always runs is still done.
+        // The run or the play has ended for this host, so only `always` sections still run.
         if (step.failedBlock) progress.returnTo(host.name, step.failedBlock)
         return stepper.perform(step, host, info)
       }
@@ -103,7 +103,7 @@ function endingOf(
 /** Facts are gathered again, because the host may have changed. */
 const isFactTask = ({ action }: Task): boolean => factModules.has(action.module.name)
 
-/** Handlers are known by their names, so that they are found in a file that was edited. */
+/** Identifies a handler by name, so that it is still found after its file was edited. */
 function keyOf({ role, name, listen }: Task): string {
   const title = name?.constant ? String(name.constant.value) : String(name?.written ?? '')
   return [role?.name ?? '', title, ...listen].join(' : ')
@@ -133,7 +133,7 @@ async function recallOne(
   return restore(batch, what, past, host)
 }
 
-/** What works on the controller alone is done again, and told only if it fails now. */
+/** Repeats a controller-only step, and reports it only if it fails this time. */
 async function performQuietly(
   run: Run,
   batch: Batch,
@@ -169,7 +169,7 @@ function restore(batch: Batch, task: Task, past: StepRecord, host: HostRun): Ste
   }
 }
 
-/** A value that the journal does not have. `-e` overrides it. */
+/** A placeholder for a value that the journal does not store. It throws when read, unless `-e` overrides it. */
 function missingValue(name: string): Compiled {
   return {
     names: new Set(),
@@ -185,7 +185,7 @@ function missingValue(name: string): Compiled {
 
 type SetValues = Pick<StepRecord, 'vars' | 'hidden'>
 
-/** The variables that a task has set on a host. */
+/** Returns the variables that a task has set on a host. */
 function valuesSet(run: Run, task: Task, host: HostRun, before: HostRun['variables']): SetValues {
   if (host.variables === before) return {}
   const set = [...host.variables].filter(([name, variable]) => before.get(name) !== variable)

@@ -1,15 +1,15 @@
 import type { Batch, Run } from '../context.js'
 import { finishUnchanged } from './unchanged-batches.js'
 
-/** Runs the play's tasks on one batch. True where the run ends with it: a fatal failure, or no host is left. */
+/** Runs the play's tasks on one batch. Returns true if the run must end, after a fatal failure or with no hosts left. */
 export type RunBatch = (run: Run, batch: Batch) => Promise<boolean>
 
-/** How many batches are tried at once: each has its own view of all hosts. */
+/** The maximum number of batches in one trial. Each batch needs a separate view of all hosts. */
 const maxAtOnce = 50
-/** Where one batch after the other has something to change, to ask the others first gains nothing. */
+/** Trials stop after this many in a row finish no batch: they gain nothing when every batch has changes. */
 const maxVainTrials = 2
 
-/** Runs the batches of a play one after the other, but all those at once that have nothing to change. True where the run ends. */
+/** Runs the batches of a play in order, but checks unchanged batches in parallel. Returns true if the run must end. */
 export async function runBatches(run: Run, batches: readonly Batch[], runBatch: RunBatch): Promise<boolean> {
   const runOne = (view: Run, batch: Batch, index: number): Promise<boolean> => {
     const hosts = batch.hosts.map((host) => host.name)

@@ -1,10 +1,10 @@
 import { InputError } from '../../errors.js'
 import type { Ask } from '../../transport/transport.js'
 
-/** `--step`: whether the task of this name is to run. */
+/** The `--step` prompt. Resolves to true if the named task should run. */
 export type StepGate = (title: string) => Promise<boolean>
 
-/** Asks before each task, in Ansible's words, until the answer is to continue. @throws InputError without a terminal */
+/** Shows Ansible's prompt before each task, until the user answers "continue". @throws InputError without a terminal */
 export function createStepGate(ask: Ask): StepGate {
   let isAsking = true
   return async (title) => {

@@ -8,7 +8,7 @@ import { titleOf } from '../task/keywords.js'
 import { scopeOf } from './step-keywords.js'
 import type { Step } from './walk.js'
 
-/** The task as reporters show it, for the hosts that are at it. */
+/** Describes a step for the reporters, given the hosts that are about to run it. */
 export function describeStep(run: Run, batch: Batch, step: Step, hosts: readonly HostRun[]): TaskInfo {
   const task =
     step.what.kind === 'meta' ? undefined : step.what.kind === 'include' ? step.what.task : step.what
@@ -28,7 +28,7 @@ export function describeStep(run: Run, batch: Batch, step: Step, hosts: readonly
   }
 }
 
-/** The first and the last host tell whether a name differs between them. */
+/** Renders a task name. Only the first and last host are sampled to detect a name that differs between hosts. */
 export function titleFor(
   run: Run,
   batch: Batch,

@@ -10,7 +10,7 @@ import { asCount, asFlag } from '../task/keywords.js'
 import { taskScope } from '../variables/scope.js'
 import type { Step } from './walk.js'
 
-/** What a step can name: its own variables, and those of the includes around it. */
+/** Returns the scope of a step, with its own variables and those of the enclosing includes. */
 export function scopeOf(
   run: Run,
   batch: Batch,
@@ -21,14 +21,14 @@ export function scopeOf(
   return taskScope(run, batch, host, { role, layers, ofIncludes: step.layers })
 }
 
-/** What of a task or meta action says whether its failure ends the run. */
+/** The fields of a task or meta action that are needed to evaluate `any_errors_fatal`. */
 interface Guarded {
   readonly keywords: Pick<Keywords, 'any_errors_fatal'>
   readonly role?: RoleInfo | undefined
   readonly layers: readonly Layer[]
 }
 
-/** `any_errors_fatal` where the other keywords were not reached before the failure. */
+/** Evaluates `any_errors_fatal` for a step that failed before its keywords were evaluated. */
 export function fatalOf(run: Run, batch: Batch, step: Step, guarded: Guarded, host: HostRun): boolean {
   const value = guarded.keywords.any_errors_fatal
   if (!value) return false
@@ -39,11 +39,11 @@ export function fatalOf(run: Run, batch: Batch, step: Step, guarded: Guarded, ho
   }
 }
 
-/** Whether one host does the step for all. */
+/** Whether one host runs the step on behalf of all hosts. */
 export function runsOnce(run: Run, batch: Batch, step: Step, host: HostRun): boolean {
   if (step.what.kind === 'meta') {
     const { action, span } = step.what
-    // Ansible asks only the first host whether the play ends.
+    // Ansible evaluates `end_play` and `end_batch` on the first host only.
     const endsAll = action === 'end_play' || action === 'end_batch'
     return action === 'refresh_inventory' || (endsAll && span !== undefined && isJinja(span.file))
   }
@@ -55,12 +55,12 @@ export function runsOnce(run: Run, batch: Batch, step: Step, host: HostRun): boo
   try {
     return asFlag(value.evaluate(scopeOf(run, batch, step, task, host)), 'run_once', value)
   } catch {
-    // Each host's own task evaluates it again, and says what is wrong.
+    // The task evaluates `run_once` again on each host and reports the error there.
     return false
   }
 }
 
-/** How many hosts may be at a task at once: `throttle`, one limit for each task. */
+/** Returns the concurrency limit for a task's `throttle`. All hosts share one limit per task. */
 export function throttleOf(
   run: Run,
   batch: Batch,
@@ -79,7 +79,7 @@ export function throttleOf(
   return limit
 }
 
-/** A `throttle` that is no number limits nothing: the task itself then fails, and says so. */
+/** Returns undefined for an invalid `throttle`. The task itself reports that error when it runs. */
 function throttleCount(run: Run, batch: Batch, step: Step, task: Task, host: HostRun): number | undefined {
   const scope = scopeOf(run, batch, step, task, host)
   try {

@@ -27,18 +27,18 @@ import { describeStep, titleFor } from './step-info.js'
 import { fatalOf, runsOnce, scopeOf, throttleOf } from './step-keywords.js'
 import type { Step, StepResult } from './walk.js'
 
-/** What the strategy learns of a step on one host. */
+/** The outcome of a step on one host, as reported to the strategy. */
 export interface StepOutcome {
   readonly result: StepResult
-  /** Of a task. */
+  /** Set only if the step is a task. */
   readonly status?: TaskStatus | undefined
-  /** The variables that it set; their names may be computed. */
+  /** The names of the variables that the step set, including computed names. */
   readonly factNames?: readonly string[] | undefined
-  /** The host takes no further part. */
+  /** True if the host was removed from the play. */
   readonly removed: boolean
-  /** That is since it could not be reached. */
+  /** True if the host was removed because it was unreachable. */
   readonly unreachable?: boolean
-  /** `any_errors_fatal` holds, and it failed: what ends for all hosts. A block with a `rescue` is rescued on all of them. */
+  /** The scope that a fatal failure ends for all hosts. With `block`, all hosts go on to the block's `rescue`. */
   readonly fatal?: 'play' | 'block' | undefined
 }
 
@@ -46,23 +46,23 @@ export interface Stepper {
   info(step: Step, hosts: readonly HostRun[]): TaskInfo
   runsOnce(step: Step, host: HostRun): boolean
   perform(step: Step, host: HostRun, info: TaskInfo): Promise<StepOutcome>
-  /** Waits until fewer hosts than `throttle` says are at this task. */
+  /** Runs `work` once fewer than `throttle` hosts are running this task. */
   throttled<T>(step: Step, host: HostRun, work: () => Promise<T>): Promise<T>
-  /** Give the result of a `run_once` task to the other hosts. */
+  /** Copies the result of a `run_once` task to the other hosts. */
   share(step: Step, from: HostRun, to: readonly HostRun[], done: StepOutcome): void
-  /** Something was done without this stepper: what was read before its turn counts no more. */
+  /** Discards the prefetched results. Call it after a step was handled outside this stepper. */
   invalidate(): void
-  /** What an earlier run did of the step that these hosts are at, which is then not done again. */
+  /** Returns the outcomes of the hosts that completed this step in the resumed run. They do not run it again. */
   recall?<T extends HostStep>(group: readonly T[]): Promise<Map<T, StepOutcome>>
 }
 
-/** A host, and the step that it is at. */
+/** A host and its current step. */
 export interface HostStep {
   readonly host: HostRun
   readonly step: Step
 }
 
-/** What failed, of a loop its first item, with the results of all items. */
+/** Returns the result of a failed task. For a loop, that is the first failed item plus the `results` of all items. */
 function failedResult({ items }: HostTaskResult, isLoop: boolean): unknown {
   const first = items.find(({ status }) => status === 'failed')?.result
   const results = items.map(({ status, result }) => ({
@@ -73,7 +73,7 @@ function failedResult({ items }: HostTaskResult, isLoop: boolean): unknown {
   return isLoop ? { ...first, results } : first
 }
 
-/** Performs steps of one batch: tasks, includes and meta actions on a host. */
+/** Creates the stepper that runs the tasks, includes and meta actions of one batch. */
 export function createStepper(run: Run, batch: Batch, controllers: ControllerFactory): Stepper {
   const prefetcher = createPrefetcher(batch.hosts.length, run.effects)
   const contextOf = (
@@ -94,7 +94,7 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
       leftOut,
       title: info.name,
       mayHaveChanged: run.progress?.isDoubtful(host.name, fingerprintOf(task, batch.play)) ?? false,
-      // What must always run is ended by the second interrupt alone.
+      // Only a second interrupt stops `always` tasks.
       stop: always ? run.abort : run.stop,
       kill: always ? run.abort : run.kill,
       controllerFor: (scope) => controllers.for(task, batch.play.playbookDir, scope),
@@ -186,7 +186,7 @@ function concludeTask(
   if (task.action.kind === 'module') showWarnings(run, task, shown)
   run.emit({ type: 'host_finished', task: info, result: shown })
   const failed = result.status === 'failed' && !result.ignored
-  // Where another run holds a host, this one goes no further anywhere.
+  // If another run has locked any host, this run stops on all hosts.
   const locked = result.status === 'locked'
   const unreachable = isLost(result.status) && !result.ignored
   if (failed && step.rescuable)
@@ -198,7 +198,7 @@ function concludeTask(
       },
     })
   if (failed && !step.rescuable) setState(host, 'failed')
-  // One that was there a moment ago may be back for what always runs.
+  // A host that was reachable earlier may reconnect for `always` tasks.
   if (unreachable) {
     host.returning = !locked && !host.returning && host.stats.ok > 0
     setState(host, 'unreachable')
@@ -221,12 +221,12 @@ function showWarnings({ emit }: Run, { action }: Task, { host, items }: HostTask
       emit({ type: 'message', level: 'warning', text: `${host}: ${action.module.name}: ${text}` })
 }
 
-/** What a fatal failure ends for all hosts. */
+/** Returns the scope that a fatal failure ends for all hosts. */
 function endOf({ rescuable }: Step): 'play' | 'block' {
   return rescuable ? 'block' : 'play'
 }
 
-/** A change calls its handlers; a task that calls one that is nowhere fails (Ansible stops the whole run). */
+/** Notifies the handlers of a changed task. An unknown handler fails the task, whereas Ansible aborts the whole run. */
 function notified(
   run: Run,
   batch: Batch,
@@ -249,7 +249,7 @@ function notified(
   }
 }
 
-/** A meta action that fails has no result line: it is told as a message, and counts as a failed task. */
+/** Runs a meta action. It has no result line, so a failure is reported as a message and counted as a failed task. */
 async function concludeMeta(
   run: Run,
   batch: Batch,

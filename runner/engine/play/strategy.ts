@@ -6,7 +6,7 @@ import { shareRounds } from './include.js'
 import type { StepOutcome, Stepper } from './step.js'
 import { comparePaths, type Step, type StepResult, type Walk, walkPlay } from './walk.js'
 
-/** A host on its way through the play, with the step it is at. */
+/** A host's current position in the play. */
 interface HostCursor {
   readonly host: HostRun
   readonly walk: Walk
@@ -14,11 +14,11 @@ interface HostCursor {
 }
 
 export interface StrategyResult {
-  /** The play and the run stop: `any_errors_fatal`, or too many failures. */
+  /** True if `any_errors_fatal` or `max_fail_percentage` stopped the play and the run. */
   readonly aborted: boolean
 }
 
-/** Walks the hosts of a batch through the play. */
+/** Runs the hosts of a batch through the play, using the play's strategy. */
 export async function runStrategy(run: Run, batch: Batch, stepper: Stepper): Promise<StrategyResult> {
   const active = batch.hosts.filter((host) => host.state === 'active')
   const begin = (host: HostRun) =>
@@ -29,7 +29,7 @@ export async function runStrategy(run: Run, batch: Batch, stepper: Stepper): Pro
   return result
 }
 
-/** Hosts that did not fail stop as well, and nothing else that is shown says why. */
+/** Reports why the healthy hosts stop too, which the rest of the output does not show. */
 function explainEnd({ emit }: Run, batch: Batch): void {
   const failed = batch.hosts.filter(isGone)
   if (failed.length === 0 || failed.length === batch.hosts.length) return
@@ -49,8 +49,8 @@ function enter(hosts: readonly HostRun[], begin: (host: HostRun) => Walk): HostC
 }
 
 /**
- * Lock-step: the earliest step that any host is at is done on all hosts that are at it; then the next. Where the play or the
- * run ends early, only `always` sections and forced handlers are still run.
+ * Runs the hosts in lockstep: picks the earliest pending step, runs it on every host that has reached it, and repeats.
+ * If the play or the run ends early, only `always` sections and forced handlers still run.
  */
 async function walkLinear(
   run: Run,
@@ -84,19 +84,19 @@ async function walkLinear(
   return { aborted }
 }
 
-/** A place among the forks. */
+/** Runs `work` once a fork is free. */
 type Slot = (work: () => Promise<StepOutcome | undefined>) => Promise<StepOutcome | undefined>
 
-/** A step that the user at the terminal does not want. */
+/** The outcome of a step that the user declined at the `--step` prompt. */
 const skipped: StepOutcome = { result: { failed: false }, removed: false }
 
-/** What a `run_once` task means for the others: if its host was unreachable, they fail. They get none of what it includes. */
+/** Returns the `run_once` outcome for the other hosts. They fail if its host was unreachable, and run no included tasks. */
 function shared(done: StepOutcome): StepOutcome {
   if (done.removed && done.unreachable) return { ...done, removed: false, result: { failed: true } }
   return done.result.iterations ? { ...done, result: { failed: done.result.failed } } : done
 }
 
-/** Performs the step that a group of hosts is at, except where an earlier run did so that this one continues. */
+/** Runs the current step of a group of hosts, except on hosts that completed it in the resumed run. */
 async function performGroup(
   run: Run,
   batch: Batch,
@@ -116,7 +116,7 @@ async function performGroup(
   return all
 }
 
-/** Those that were interrupted before they began have no outcome. */
+/** Runs a step on a group of hosts. Hosts that were interrupted before they started have no outcome. */
 async function performNow(
   run: Run,
   stepper: Stepper,
@@ -165,12 +165,12 @@ async function performNow(
   )
 }
 
-/** A host may have waited for its place among the forks while the run was interrupted. */
+/** Whether the step may still start. The run may have been interrupted while the host waited for a fork. */
 function mayBegin(run: Run, { step }: HostCursor): boolean {
   return !run.abort.aborted && (step.always || !run.stop.aborted)
 }
 
-/** Each host goes on as soon as it can; after a fatal failure all others only run their `always` sections. */
+/** Runs each host independently. After a fatal failure, the other hosts run only their `always` sections. */
 async function walkFree(
   run: Run,
   batch: Batch,
@@ -196,10 +196,10 @@ async function walkFree(
   return { aborted }
 }
 
-/** Tells the walk how its step went; false when the host has come to the end of the play. */
+/** Passes the step's result to the walk and moves to the next step. Returns false if the host has finished the play. */
 function advance(cursor: HostCursor, removed: boolean, result: StepResult): boolean {
   if (removed && cursor.host.returning) {
-    // What looks first can be done again. A command may have run: an `always` section goes on behind it.
+    // Modules that probe first are safe to retry. A command may already have run, so the `always` section skips it.
     if (cursor.step.always && !isCommand(cursor.step)) return true
     return advance(cursor, false, { failed: !cursor.step.always })
   }
@@ -214,7 +214,7 @@ function isCommand({ what }: Step): boolean {
   return what.kind === 'task' && what.action.kind === 'module' && what.action.module.freeForm !== undefined
 }
 
-/** Leaves out everything up to the next task of an `always` section, or forced handler; false where there is none. */
+/** Skips ahead to the next `always` task or forced handler. Returns false if there is none. */
 function skipToEnding(run: Run, cursor: HostCursor): boolean {
   cursor.host.stopping = true
   const forces = !run.stop.aborted && !cursor.host.returning
@@ -224,8 +224,8 @@ function skipToEnding(run: Run, cursor: HostCursor): boolean {
 }
 
 /**
- * `any_errors_fatal` in a block with a `rescue`: the block ends for all hosts, and all of them run the rescue (Ansible's rule).
- * A host that is elsewhere, without a rescue, has failed.
+ * Fails a healthy host for `any_errors_fatal` in a block with a `rescue`. As in Ansible, the block ends for all hosts and they
+ * all run the rescue. A host whose current step has no rescue is marked as failed.
  */
 function failWithOthers(cursor: HostCursor, failure: HostRun['failure']): boolean {
   const { host, step } = cursor
@@ -237,12 +237,12 @@ function failWithOthers(cursor: HostCursor, failure: HostRun['failure']): boolea
   return advance(cursor, false, { failed: true })
 }
 
-/** A failed host still runs the `always` sections around its failure: its walk says when it is over. */
+/** Whether the host can still run steps. A failed host can, because it must run the enclosing `always` sections. */
 function isActive({ host }: HostCursor): boolean {
   return host.state === 'active' || host.state === 'failed' || host.returning === true
 }
 
-/** More than `max_fail_percentage` of the batch failed; an unreachable host counts as failed (docs/come-from-ansible.md). */
+/** Whether failures exceed `max_fail_percentage`. Unreachable hosts count as failed (see docs/come-from-ansible.md). */
 function tooManyFailed(batch: Batch): boolean {
   const limit = batch.maxFailPercentage
   if (limit === undefined) return false

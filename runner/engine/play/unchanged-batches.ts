@@ -7,10 +7,10 @@ import { type HostRun, updateHost } from '../host/host.js'
 import type { Progress } from '../resume/progress.js'
 import { taskScope } from '../variables/scope.js'
 
-/** Ends a trial: the batch would do more than read. */
+/** Aborts a trial when the batch attempts something that is not read-only. */
 class NotReadOnly extends Error {}
 
-/** What a trial has asked the variables of a host of another batch. */
+/** A trial's read of a variable from a host in another batch. */
 interface Look {
   readonly host: string
   readonly ask: (variables: object) => unknown
@@ -19,7 +19,7 @@ interface Look {
 
 interface Trial {
   readonly batch: Batch
-  /** The batch's hosts, as the trial leaves them. */
+  /** Copies of the batch's hosts, which the trial is free to modify. */
   readonly copies: readonly HostRun[]
   readonly events: RunEvent[]
   readonly progress: ((progress: Progress) => void)[]
@@ -28,9 +28,9 @@ interface Trial {
 }
 
 /**
- * Runs the batches of a rolling play at the same time, as long as they only read. Those that have nothing to change, from the
- * first batch on, are then done, and are reported in their order. The others leave nothing behind, and must run in their turn.
- * @returns how many batches are done
+ * Runs the batches of a rolling play in parallel, as read-only trials. The leading batches that need no change are committed
+ * and reported in order. The other trials are discarded, and those batches must then run normally.
+ * @returns the number of completed batches
  */
 export async function finishUnchanged(
   run: Run,
@@ -66,7 +66,7 @@ export async function finishUnchanged(
   return done
 }
 
-/** An earlier run is continued on these hosts: each has a place of its own. */
+/** Whether any host of the batch still has progress or pending handlers to restore from the resumed run. */
 function isResumed({ progress }: Run, { hosts }: Batch): boolean {
   if (!progress) return false
   let isPending = false
@@ -93,7 +93,7 @@ function startOf(batch: Batch): Trial {
   return { batch, copies, events: [], progress: [], looks: [], isUnchanged: true }
 }
 
-/** The run as a trial sees it: other batches stand where they were, and nothing but reading is possible. */
+/** Returns a read-only view of the run for a trial. The hosts of other batches keep their state from before the trial. */
 function readOnlyRun(run: Run, trial: Trial, refuse: () => never, isOver: () => boolean): Run {
   const { copies, events, looks } = trial
   const own = new Set(copies.map(({ name }) => name))
@@ -101,7 +101,7 @@ function readOnlyRun(run: Run, trial: Trial, refuse: () => never, isOver: () => 
     ...run,
     hosts: new Map([...run.hosts, ...copies.map((copy) => [copy.name, copy] as const)]),
     emit(event) {
-      // Output arrives in a callback of the connection, which an exception would close.
+      // Never throw for output: it arrives in a connection callback, where an exception would close the connection.
       if (event.type !== 'host_output' && (isOver() || isMoreThanReading(event))) refuse()
       events.push(event)
     },
@@ -117,14 +117,14 @@ function readOnlyRun(run: Run, trial: Trial, refuse: () => never, isOver: () => 
   }
 }
 
-/** A task that waits, failed or changed something may leave another state to the batches after it. */
+/** Whether an event shows a retry, a failure or a change, any of which may affect the state that later batches see. */
 function isMoreThanReading(event: RunEvent): boolean {
   if (event.type === 'retrying') return true
   if (event.type === 'message') return event.level === 'error'
   return event.type === 'host_finished' && event.result.status !== 'ok' && event.result.status !== 'skipped'
 }
 
-/** Keeps what is to be recorded until it counts. */
+/** Buffers the progress records of a trial until it is committed. */
 function recordingProgress(progress: Progress, calls: Trial['progress']): Progress {
   return {
     isBehind: () => false,
@@ -138,7 +138,7 @@ function recordingProgress(progress: Progress, calls: Trial['progress']): Progre
   }
 }
 
-/** An earlier batch may have set what a later one had read before. */
+/** Whether the trial's `hostvars` reads are still valid. An earlier batch may have changed those variables since. */
 function isStillSo(run: Run, { batch, looks }: Trial): boolean {
   const hostvars = taskScope(run, batch, batch.hosts[0]!).lookup(hostVarsName)!.value as Readonly<
     Record<string, object>
@@ -154,7 +154,7 @@ function isSame(a: unknown, b: unknown): boolean {
   return Object.is(a, b) || (!isLazy(a) && !isLazy(b) && isDeepStrictEqual(a, b))
 }
 
-/** What the trial did counts: it is as if the batch had run in its turn. */
+/** Commits a trial, as if the batch had run normally. */
 function keep(run: Run, { batch, copies, events, progress }: Trial): void {
   for (const [index, host] of batch.hosts.entries()) updateHost(host, copies[index]!)
   for (const record of progress) record(run.progress!)

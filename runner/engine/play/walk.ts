@@ -14,27 +14,27 @@ import type { Layer } from '../../vars/layers.js'
 import type { HostRun } from '../host/host.js'
 import { takeNotified } from '../task/handlers.js'
 
-/** What a host wants to do next. The strategy does it and answers with a result. */
+/** The next step of a host. The strategy runs it and passes a `StepResult` back to the walk. */
 export interface Step {
   readonly what: Task | Include | Meta
-  /** Position in the play: strategies that keep hosts in step go by it. */
+  /** The position in the play. The linear strategy uses it to keep hosts in lockstep. */
   readonly path: readonly number[]
-  /** Variables of the includes around it. */
+  /** The variables of the enclosing includes. */
   readonly layers: readonly Layer[]
-  /** A rescue waits for its failure. */
+  /** Whether an enclosing block has a `rescue` that would catch a failure. */
   readonly rescuable: boolean
-  /** It belongs to an `always` section: nothing but a second interrupt keeps it from running. */
+  /** Whether the step is in an `always` section. Only a second interrupt stops such a step. */
   readonly always: boolean
-  /** `force_handlers` runs it on hosts that failed, too; an interrupt ends it. */
+  /** Whether `force_handlers` runs the step on failed hosts too. An interrupt still stops it. */
   readonly forced: boolean
   readonly handler: boolean
-  /** The block that failed, in whose `rescue` or `always` it stands: there a resumed run begins again. */
+  /** The path of the failed block whose `rescue` or `always` contains the step. A resumed run restarts there. */
   readonly failedBlock?: readonly number[] | undefined
-  /** What stands after it in the play; handlers have no such thing. */
+  /** The nodes that follow the step in the play. Undefined for handlers. */
   readonly remaining?: RemainingNodes | undefined
 }
 
-/** The nodes from an index on, with the variables of the includes around them, and what stands after them where they end. */
+/** The nodes from index `from` on, and the variables of the enclosing includes. `outer` continues in the parent list. */
 export interface RemainingNodes {
   readonly nodes: readonly PlanNode[]
   readonly from: number
@@ -43,7 +43,7 @@ export interface RemainingNodes {
   readonly outer?: RemainingNodes | undefined
 }
 
-/** One round of an include: what is run, with which variables. */
+/** One iteration of an include: its tasks and its variables. */
 export interface Iteration {
   readonly layers: readonly Layer[]
   readonly included: Included
@@ -51,14 +51,14 @@ export interface Iteration {
   round: number
 }
 
-/** The answer to a step: how it went, and for an include the variables of each of its iterations. */
+/** The result of a step. For an include, it also lists the iterations. */
 export interface StepResult {
   readonly failed: boolean
   readonly skipped?: boolean
   readonly iterations?: readonly Iteration[]
 }
 
-/** A host's way through a play: yields steps, takes verdicts, returns whether it failed in the end. */
+/** A host's traversal of a play. It yields steps, receives their results, and returns true if the host failed. */
 export type Walk = Generator<Step, boolean, StepResult>
 
 interface WalkContext {
@@ -71,13 +71,13 @@ interface WalkContext {
   readonly forced: boolean
   readonly failedBlock?: readonly number[] | undefined
   readonly remaining?: RemainingNodes | undefined
-  /** Roles that `meta: end_role` has ended for this host: nothing more of them is run. */
+  /** The roles that `meta: end_role` has ended on this host. Their remaining tasks are skipped. */
   readonly ended: Set<RoleInfo>
 }
 
 /**
- * The way of one host through a play's nodes; handlers run where it flushes, in the order they are defined. Under
- * `force_handlers` a host that fails goes on to the flush that ends its section (pre_tasks, tasks or post_tasks), and then ends.
+ * Walks one host through a play's nodes. Notified handlers run at each flush, in definition order. With `force_handlers`,
+ * a failed host skips to the flush at the end of its section (pre_tasks, tasks or post_tasks) and stops after it.
  */
 export function* walkPlay(
   nodes: readonly PlanNode[],
@@ -119,17 +119,17 @@ function* walkAll(nodes: readonly PlanNode[], context: WalkContext): Walk {
   return false
 }
 
-/** A task that comes later: whether an `always` section holds it, and the variables of the includes around it. */
+/** A later task, with the variables of its enclosing includes and whether it is in an `always` section. */
 export interface UpcomingTask {
   readonly task: Task
   readonly always: boolean
   readonly layers: readonly Layer[]
 }
 
-/** What an include will bring in, with the variables of those around it: nothing where it is left out, undefined where there is no telling. */
+/** Predicts the nodes of an include. Returns an empty list if it is skipped, or undefined if they are not known yet. */
 export type Foresee = (include: Include, layers: readonly Layer[]) => readonly PlanNode[] | undefined
 
-/** The tasks that come next if none fails and every role and block is gone through, as far as that can be told. */
+/** Yields the upcoming tasks, assuming that none fails and no role is skipped. Stops at a node that it cannot predict. */
 export function* tasksAfter(remaining: RemainingNodes, foresee: Foresee): Generator<UpcomingTask> {
   for (let current: RemainingNodes | undefined = remaining; current; ) {
     const { nodes, always, layers }: RemainingNodes = current
@@ -166,7 +166,7 @@ function* walkNode(node: PlanNode, context: WalkContext): Walk {
   }
 }
 
-/** A block is looked into: it may hold tasks of several roles. */
+/** Whether the node belongs to an ended role. Always false for a block, which may contain tasks of several roles. */
 function hasEnded(node: PlanNode, ended: ReadonlySet<RoleInfo>): boolean {
   const role = roleOf(node)
   return role !== undefined && [role, ...role.parents].some((each) => ended.has(each))
@@ -183,7 +183,7 @@ function stepOf(what: Task | Include | Meta, context: WalkContext, path = [what.
   return { what, path: place, layers, rescuable, always, forced, handler: false, failedBlock, remaining }
 }
 
-/** A role that this host has gone through is left out, unless none of its tasks ran or it may run again. */
+/** Skips a role that already finished on this host, unless all its tasks were skipped or it allows duplicates. */
 function* walkRole(node: Block, ask: RoleAsk, context: WalkContext): Walk {
   const { begun, done } = context.host.roles
   if (!ask.again && done.has(ask.key)) return false
@@ -216,7 +216,7 @@ function* walkInclude(node: Include, context: WalkContext, path = [node.order], 
       ended: new Set<RoleInfo>(),
     }
     if (yield* walkAll(included.children, inner)) return true
-    // A role that is included again starts anew; one that includes only its own tasks has ended.
+    // A role that is included again starts afresh, but `end_role` in a role's own included tasks ends that role.
     for (const role of inner.ended)
       if (node.task.role && [node.task.role, ...node.task.role.parents].includes(role))
         context.ended.add(role)
@@ -245,7 +245,7 @@ function* walkFlush(path: readonly number[], outer: WalkContext): Walk {
   return false
 }
 
-/** Order of two places in a play, item by item. */
+/** Compares two step paths lexicographically. */
 export function comparePaths(a: readonly number[], b: readonly number[]): number {
   for (let i = 0; i < Math.min(a.length, b.length); i++) {
     const difference = a[i]! - b[i]!

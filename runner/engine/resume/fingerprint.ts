@@ -7,7 +7,7 @@ import type { Layer } from '../../vars/layers.js'
 const tasks = new WeakMap<Task, WeakMap<Play, string>>()
 const layers = new WeakMap<Layer['vars'], string>()
 
-/** A task with all that it takes over from what stands around it, and its variables, in a few characters. */
+/** Returns a short hash of a task's source, its inherited keywords and its variables. */
 export function fingerprintOf(task: Task, play: Play): string {
   const known = tasks.get(task) ?? new WeakMap<Play, string>()
   tasks.set(task, known)
@@ -17,7 +17,7 @@ export function fingerprintOf(task: Task, play: Play): string {
   return found
 }
 
-/** All hosts, groups and their variables in a few characters. */
+/** Returns a short hash of all hosts, groups and their variables. */
 export function inventoryDigest(inventory: Inventory): string {
   const groups = [...inventory.groups.keys()].map((name) => `${name}: ${inventory.hostsOf(name).join()}`)
   const hosts = [...inventory.hosts.keys()].flatMap((name) => [
@@ -55,7 +55,7 @@ function textOfLayers(all: readonly Layer[]): string {
   return known
 }
 
-/** Encrypted values stay as they stand in the file. */
+/** Hashes the source text of a layer's variables, so encrypted values are never decrypted. */
 function textOfLayer({ vars }: Layer): string {
   const known = layers.get(vars)
   if (known !== undefined) return known

@@ -1,31 +1,31 @@
 import { emptyRecord, type HostRecord, type ProgressLine, type StepRecord, takeBack } from './records.js'
 
-/** How far a run is on each host: what an earlier run did there, and what this one adds to the record. */
+/** Tracks the progress of each host: replays the record of the earlier run, and appends the progress of this run. */
 export interface Progress {
-  /** The earlier run did more on this host than this one has come to. */
+  /** Whether the earlier run completed more tasks on this host than this run has reached. */
   isBehind(host: string): boolean
-  /** What the earlier run did of this task, whose turn it is. If it did another one, the host continues here by itself. */
+  /** Returns the earlier run's next record if it matches this task. Otherwise, discards the host's remaining records. */
   next(host: string, task: string): StepRecord | undefined
-  /** The host is past that task: what it left is there again. */
+  /** Advances the host past a recorded task whose results were restored. */
   pass(host: string, path: readonly number[]): void
-  /** The task may change the host from now on. */
+  /** Records that the task has started and may change the host. */
   begin(host: string, task: string): void
   done(host: string, path: readonly number[], step: StepRecord): void
-  /** The host begins at this place when the run is resumed: what it did from there on does not count. */
+  /** Discards the host's progress from `path` on, so that a resumed run restarts there. */
   returnTo(host: string, path: readonly number[]): void
-  /** An earlier run may have made the change of this task, and ended before anything followed it up. */
+  /** Whether an earlier run may have applied this task's change and ended before acting on it. */
   isDoubtful(host: string, task: string): boolean
-  /** Handlers that the earlier run left waiting; told once. */
+  /** Removes and returns the known handlers that the earlier run left pending. */
   takePending(host: string, isKnown: (handler: string) => boolean): readonly string[]
 }
 
-/** @param write adds a line to the record of this run, which begins with all lines of the earlier one */
+/** @param write appends a line to this run's record, which starts with all lines of the earlier run */
 export function createProgress(
   past: ReadonlyMap<string, HostRecord>,
   comparePaths: (a: readonly number[], b: readonly number[]) => number,
   write: (line: ProgressLine) => void,
 ): Progress {
-  /** Where the tasks of each host stood, which the record holds. */
+  /** The step paths of each host's recorded tasks. */
   const paths = new Map<string, (readonly number[])[]>()
   const pathsOf = (host: string): (readonly number[])[] => {
     const found = paths.get(host) ?? []

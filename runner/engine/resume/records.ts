@@ -1,42 +1,42 @@
 import type { TaskStatus } from '../../events.js'
 import type { Failure } from '../host/host.js'
 
-/** What a task left behind on its host, besides what it changed there. */
+/** The controller-side results of a task on one host, as needed to resume after it. */
 export interface StepRecord {
-  /** The fingerprint of the task: one that was edited since is another task. */
+  /** The task's fingerprint. An edited task has a different one and so runs again. */
   readonly task: string
   readonly status: TaskStatus
-  /** It failed, and a `rescue` took over. */
+  /** True if the task failed and a `rescue` took over. */
   readonly failed?: boolean | undefined
-  /** Its failure ended the block for all hosts. */
+  /** True if the failure ended the block for all hosts. */
   readonly endsBlock?: boolean | undefined
   readonly failure?: Failure | undefined
-  /** Variables that it set, by name. */
+  /** The variables that the task set. */
   readonly vars?: Readonly<Record<string, unknown>> | undefined
-  /** Names of variables that it set and whose values are not recorded: they are secret, or no plain data. */
+  /** The names of variables that the task set but whose values are not recorded, because they are secret or not plain data. */
   readonly hidden?: readonly string[] | undefined
-  /** All handlers that were waiting after it, by their keys. */
+  /** The keys of all handlers that were pending after the task. */
   readonly notified?: readonly string[] | undefined
-  /** It was this handler. */
+  /** The handler's key, if the task is a handler. */
   readonly handler?: string | undefined
 }
 
-/** A line of the record of a run, from which `--resume` continues it. */
+/** A line in the record of a run. `--resume` continues the run from these lines. */
 export type ProgressLine =
-  /** The task may change the host from now on. */
+  /** The task has started and may change the host. */
   | { readonly type: 'begun'; readonly host: string; readonly task: string }
-  /** With `sameVars`, the step has the `vars` of the last line that has any: all hosts share the result of `run_once`. */
+  /** The task has finished. `sameVars` reuses the most recent `vars`, which stores a `run_once` result only once. */
   | { readonly type: 'done'; readonly host: string; readonly step: StepRecord; readonly sameVars?: true }
-  /** The host continues after its first `keep` tasks: those behind them are to be run again. */
+  /** Only the host's first `keep` tasks count as done. The later ones must run again. */
   | { readonly type: 'back'; readonly host: string; readonly keep: number }
 
-/** How far a run came on one host. */
+/** The progress of a run on one host. */
 export interface HostRecord {
-  /** In the order in which they ran. */
+  /** The completed tasks, in execution order. */
   done: StepRecord[]
-  /** Tasks that have changed the host or may have, and whose change nothing has followed up: by fingerprint. */
+  /** Fingerprints of the tasks that may have changed the host without the run acting on that change. */
   readonly doubtful: Set<string>
-  /** Handlers that were waiting when the tasks that called them were taken back. */
+  /** Handlers that were still pending when the records of their notifying tasks were discarded. */
   readonly pending: Set<string>
 }
 
@@ -44,7 +44,7 @@ export function emptyRecord(): HostRecord {
   return { done: [], doubtful: new Set(), pending: new Set() }
 }
 
-/** Where each host stands after these lines. */
+/** Replays the lines and returns the progress of each host. */
 export function readRecords(lines: readonly ProgressLine[]): Map<string, HostRecord> {
   const hosts = new Map<string, HostRecord>()
   let vars: StepRecord['vars']
@@ -63,7 +63,7 @@ export function readRecords(lines: readonly ProgressLine[]): Map<string, HostRec
   return hosts
 }
 
-/** Forgets all but the first tasks. What they changed, and the handlers that they called, are not forgotten. */
+/** Discards all but the first `keep` tasks, but remembers which ones changed the host and which handlers they notified. */
 export function takeBack(record: HostRecord, keep: number): void {
   const dropped = record.done.slice(keep)
   for (const handler of waiting(record.done)) record.pending.add(handler)
@@ -72,7 +72,7 @@ export function takeBack(record: HostRecord, keep: number): void {
   for (const { task, status } of dropped) if (status === 'changed') record.doubtful.add(task)
 }
 
-/** The handlers that are still to run after these tasks. */
+/** Returns the handlers that are still pending after these tasks. */
 function waiting(done: readonly StepRecord[]): ReadonlySet<string> {
   const handlers = new Set<string>()
   for (const { handler, notified = [] } of done) {
