@@ -11,11 +11,11 @@ const lookups = new Map(
   Object.entries({ ...listLookups, ...variableLookups, ...fileLookups, ...effectLookups }),
 )
 
-/** With `plugins`, a name that tsplay lacks starts Python. */
+/** Whether a lookup exists. If `plugins` is given, checking a name that is not built in starts Python. */
 export const hasLookup = (name: string, plugins?: JinjaPlugins): boolean =>
   lookups.has(name) || (plugins?.has('lookup', name) ?? false)
 
-/** The lookup of this name; nothing where tsplay has none. */
+/** Returns the built-in lookup with this name, or undefined if there is none. */
 export function lookupOf(name: string, context: LookupContext): Lookup | undefined {
   const found = lookups.get(name)
   return found && { options: found.options, run: (terms, options) => found.run(terms, options, context) }

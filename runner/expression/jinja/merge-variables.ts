@@ -12,8 +12,8 @@ const patternTypes: Readonly<Record<string, Matches>> = {
 }
 
 /**
- * `community.general.merge_variables`: all variables whose names match as one list or mapping, in the order of their names; with
- * `groups`, those of the hosts in them. Two values of one key are an error unless `override` says otherwise.
+ * Implements `community.general.merge_variables`: merges the matching variables, sorted by name, into one list or mapping.
+ * With `groups`, reads them from the hosts in those groups. Conflicting values are an error unless `override` allows them.
  */
 export function mergeVariables(
   term: unknown,

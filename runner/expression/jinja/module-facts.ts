@@ -1,12 +1,12 @@
 /**
- * The `ansible_facts` of Python modules are kept as variables of the host with this prefix. No playbook can write such a name, so
- * a host cannot replace a variable: Jinja looks here only for a name that nothing but a role's default defines.
+ * The `ansible_facts` of Python modules are stored as host variables with this prefix. No playbook can define such a name, so
+ * a host cannot override a variable. Jinja uses these facts only for names that are undefined or come from a role default.
  */
 const prefix = 'fact:'
 
 export const moduleFactName = (name: string): string => prefix + name
 
-/** The members that these facts add to `ansible_facts`. */
+/** Returns the entries that Python modules add to `ansible_facts`. */
 export function moduleFacts(
   names: Iterable<string>,
   read: (name: string) => unknown,

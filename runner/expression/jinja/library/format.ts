@@ -1,7 +1,7 @@
 import { numberText, representation, toText } from '../values/text.js'
 import { Float, fail, isMapping, numberOf, toNumber } from '../values/values.js'
 
-/** Wider than anything that is printed. */
+/** The maximum field width, far above any real use. */
 const maxWidth = 100_000
 
 const directive = /%(?:\((\w+)\))?([-+ #0]*)(\*|\d*)(?:\.(\d+))?([sdiufFeEgGxXorca%])/g

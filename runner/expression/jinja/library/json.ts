@@ -5,11 +5,11 @@ export interface JsonOptions {
   readonly indent?: string | undefined
   readonly keepsUnicode?: boolean
   readonly sortKeys?: boolean
-  /** Between items, and between a key and its value. */
+  /** The item separator and the key-value separator. */
   readonly separators?: readonly [string, string]
 }
 
-/** Python's `json.dumps`: a blank behind commas and colons, and characters beyond ASCII escaped. */
+/** Python's `json.dumps`. By default it adds a space after commas and colons and escapes non-ASCII characters. */
 export function dumpJson(value: unknown, options: JsonOptions = {}, level = ''): string {
   const quoted = options.keepsUnicode ? JSON.stringify : asciiString
   if (typeof value === 'string') return quoted(value)

@@ -18,7 +18,7 @@ const count = (value: unknown, fallback: number): number =>
   typeof value === 'number' ? value : value instanceof Float ? value.value : fallback
 const anyOf = (parts: unknown): string[] => [parts].flat().map(toText)
 
-/** Methods of Python's text, lists and mappings that templates call. */
+/** The Python string methods that templates can call. */
 const ofText: Readonly<Record<string, Method<string>>> = {
   capitalize: (self) => capitalize(self),
   center: (self, [width, fill]) => {
@@ -82,13 +82,13 @@ const ofText: Readonly<Record<string, Method<string>>> = {
 const partition = (self: string, part: string, at: number): string[] =>
   at < 0 ? [self, '', ''] : [self.slice(0, at), part, self.slice(at + part.length)]
 
-/** What a method returns that only changes its list. */
+/** Discards a result: Python's mutating list methods return None. */
 const nothing = (_: unknown): null => null
 
 const placeOf = (index: number, wanted: unknown): number =>
   index >= 0 ? index : fail(`${toText(wanted)} is not in the list`)
 
-/** A list that the template made itself may be changed; variables are frozen. */
+/** Throws if the value is frozen. A template may mutate the collections that it creates, but not variables. */
 function changeable<T extends object>(value: T): T {
   if (Object.isFrozen(value)) fail('a variable cannot be changed in place: write a + [b], or a | combine(b)')
   return value
@@ -150,7 +150,7 @@ const ofMapping: Readonly<Record<string, Method<Record<string, unknown>>>> = {
   values: (self) => Object.values(self),
 }
 
-/** The methods that take up to one, two and three arguments. All others take none, except `format`. */
+/** Method names grouped by their maximum argument count: one, two, three. Other methods, except `format`, accept none. */
 const argumentCounts = [
   'append count endswith extend index join lstrip partition remove removeprefix removesuffix rfind rpartition rstrip splitlines startswith strip update zfill',
   'center find get insert ljust pop rjust rsplit setdefault split',
@@ -163,7 +163,7 @@ const namedArguments: Readonly<Record<string, readonly string[]>> = {
   splitlines: ['keepends'],
 }
 
-/** The method of a value by its name, ready to be called. */
+/** Returns the named method bound to the value, or undefined if there is no such method. */
 export function methodOf(self: unknown, name: string): Callable | undefined {
   const table =
     typeof self === 'string' ? ofText : Array.isArray(self) ? ofList : isMapping(self) ? ofMapping : {}

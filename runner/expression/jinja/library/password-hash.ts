@@ -1,16 +1,16 @@
 import { fail } from '../values/values.js'
 import { randomSalt, type ShaCryptKind, shaCrypt } from './sha-crypt.js'
 
-/** Rounds that passlib takes, which Ansible hashes with: another number would be another hash. */
+/** The default rounds of passlib, which Ansible uses. They must match to produce the same hash. */
 const usualRounds: Readonly<Record<ShaCryptKind, number>> = { sha256: 535_000, sha512: 656_000 }
 
-/** Each takes a second: a template may ask for one again and again. */
+/** Cache of hashes. Each takes about a second to compute, and a template may request the same one repeatedly. */
 const known = new Map<string, string>()
 
-/** Call it at the end of a run: the keys of the cache contain passwords. */
+/** Clears the cache. Call it at the end of a run, because the keys contain passwords. */
 export const forgetPasswordHashes = (): void => known.clear()
 
-/** Ansible's names for the kinds, and those of passlib. */
+/** The algorithm names that Ansible and passlib accept. */
 const kinds: Readonly<Record<string, ShaCryptKind>> = {
   sha256: 'sha256',
   sha256_crypt: 'sha256',
@@ -26,7 +26,7 @@ interface HashOptions {
   readonly rounds?: number | undefined
 }
 
-/** `password_hash`: what /etc/shadow holds. Without a salt, it is another one each time. */
+/** Implements `password_hash`, returning a hash in /etc/shadow format. Uses a random salt if none is given. */
 export function passwordHash(
   password: string,
   name: string,

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
 
 /**
- * Python's generator of random numbers: `random(seed=inventory_hostname)` must give the minute that Ansible gave, or a cron
- * job moves with the first run of tsplay. (MT19937, seeded and read as CPython's `random.Random` does.)
+ * CPython's `random.Random` (MT19937). `random(seed=inventory_hostname)` must return the same value as in Ansible, or a
+ * cron job scheduled with it would move on the first run of tsplay.
  */
 export class PythonRandom {
   private readonly state = new Uint32Array(624)
@@ -12,7 +12,7 @@ export class PythonRandom {
     this.initialize(wordsOf(seed))
   }
 
-  /** A whole number below `limit`. */
+  /** Returns a non-negative integer below `limit`. */
   below(limit: number): number {
     const bits = 32 - Math.clz32(limit)
     for (;;) {
@@ -63,7 +63,7 @@ export class PythonRandom {
   }
 }
 
-/** The seed as 32-bit words, the lowest first; a text counts with its SHA-512. */
+/** Converts the seed to 32-bit words, least significant first. A string seed is first concatenated with its SHA-512. */
 function wordsOf(seed: string | number): number[] {
   const text = Buffer.from(String(seed))
   let value =

@@ -1,12 +1,12 @@
 import { createHash, randomInt } from 'node:crypto'
 
-/** Digits of crypt(3), and the characters of a salt. */
+/** The base64 alphabet of crypt(3), also used for salts. */
 const digits = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
 
-/** Rounds of a hash that names none. */
+/** The number of rounds implied by a hash without `rounds=`. */
 const unnamedRounds = 5000
 
-/** The bytes of a digest are written three at a time: the first three, and how much further the next ones are. */
+/** Digest bytes are encoded in triples. `first` has the indices of the first triple; `step` is the offset to the next. */
 const kinds = {
   sha256: { mark: '5', size: 32, first: [0, 10, 20], step: 21, last: [31, 30] },
   sha512: { mark: '6', size: 64, first: [0, 21, 42], step: 22, last: [63] },
@@ -18,7 +18,7 @@ export function randomSalt(length = 16): string {
   return Array.from({ length }, () => digits[randomInt(digits.length)]).join('')
 }
 
-/** The hash of a password as /etc/shadow has it: SHA-crypt (Ulrich Drepper's, `$5$` and `$6$`). */
+/** Hashes a password with Ulrich Drepper's SHA-crypt (`$5$` and `$6$`), as used in /etc/shadow. */
 export function shaCrypt(kind: ShaCryptKind, password: string, salt: string, rounds: number): string {
   const { mark, size } = kinds[kind]
   const key = Buffer.from(password)
@@ -45,7 +45,7 @@ export function shaCrypt(kind: ShaCryptKind, password: string, salt: string, rou
   return `$${mark}$${named}${salt}$${encoded(digest, kind)}`
 }
 
-/** The bytes at these places of a digest, in the digits of crypt(3): one digit more than there are bytes. */
+/** Encodes the digest bytes at the given indices in the crypt(3) alphabet. n bytes produce n + 1 characters. */
 export function cryptText(digest: Buffer, places: readonly number[]): string {
   let value = places.reduce((all, at) => (all << 8) | digest[at]!, 0)
   let text = ''

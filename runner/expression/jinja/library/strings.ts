@@ -1,4 +1,4 @@
-/** Text as Python's methods of the same names change it. */
+/** Python's `str.capitalize`. */
 
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1).toLowerCase()
 
@@ -26,7 +26,7 @@ export function strip(text: string, signs: string | undefined, side: 'start' | '
   return text.slice(from, to)
 }
 
-/** Without a separator, at white space, and without empty parts. */
+/** Python's `str.split`. Without a separator, splits on whitespace and drops empty parts. */
 export function splitText(text: string, by: string | undefined, most = -1): string[] {
   if (by !== undefined) {
     const parts = text.split(by)
@@ -41,7 +41,7 @@ export function splitText(text: string, by: string | undefined, most = -1): stri
   return [...words.slice(0, most), trimmed.replace(new RegExp(`^(?:\\S+\\s+){${most}}`), '')]
 }
 
-/** `rsplit`: the splits that count are the last ones. */
+/** Python's `str.rsplit`: like `splitText`, but the limit counts splits from the end. */
 export function splitAtEnd(text: string, by: string | undefined, most = -1): string[] {
   const parts = splitText(text, by)
   if (most < 0 || parts.length <= most + 1) return parts

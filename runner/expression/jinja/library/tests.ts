@@ -16,7 +16,7 @@ import { type Definition, define, type Given, type Run } from './define.js'
 import { filters } from './filters.js'
 import { isVersion, versionOrders } from './versions.js'
 
-/** A test of what a task registered. */
+/** Defines a test on a registered task result. */
 const ofResult = (name: string, isTrue: (result: Mapping) => boolean): Definition =>
   define('', (value) =>
     isMapping(value)

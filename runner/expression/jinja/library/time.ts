@@ -3,7 +3,7 @@ const months = 'January February March April May June July August September Octo
   ' ',
 )
 
-/** Python's `strftime`, in English. */
+/** Python's `strftime`, with English day and month names. */
 export function formatTime(date: Date, format: string, isUtc: boolean): string {
   const local = isUtc ? date : new Date(date.getTime() - date.getTimezoneOffset() * 60_000)
   const offset = isUtc ? 0 : -date.getTimezoneOffset()

@@ -15,7 +15,7 @@ const words: Readonly<Record<string, string>> = {
   ...{ lt: '<', le: '<=', gt: '>', ge: '>=' },
 }
 
-/** By `version_type`; the first is the default. */
+/** The comparator for each `version_type`. The first is the default. */
 export const versionOrders: Readonly<Record<string, (a: string, b: string) => number>> = {
   loose: looseOrder,
   strict(a, b) {
@@ -27,7 +27,7 @@ export const versionOrders: Readonly<Record<string, (a: string, b: string) => nu
   pep440: (a, b) => pep440Order(a, b) ?? fail(`version: '${a}' or '${b}' is not a PEP 440 version`),
 }
 
-/** The test `version`. */
+/** Implements the `version` test. */
 export function isVersion(a: unknown, b: unknown, operator: string, kind: string): boolean {
   const compare = operators[words[operator] ?? operator]
   if (!compare) return fail(`version: unknown operator ${operator}`)

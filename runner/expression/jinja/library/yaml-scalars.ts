@@ -1,4 +1,4 @@
-/** Texts that YAML 1.1 reads as another type: true and false, null, numbers, times. */
+/** Patterns of plain scalars that YAML 1.1 parses as non-strings: booleans, null, numbers and timestamps. */
 const otherTypes = [
   /^(?:yes|Yes|YES|no|No|NO|true|True|TRUE|false|False|FALSE|on|On|ON|off|Off|OFF)$/,
   /^(?:~|null|Null|NULL||<<|=)$/,
@@ -11,7 +11,7 @@ const otherTypes = [
 
 export const isOtherType = (text: string): boolean => otherTypes.some((pattern) => pattern.test(text))
 
-/** Which styles a text can be written in, by PyYAML's rules. */
+/** Returns the scalar styles that PyYAML's rules allow for a string. */
 export function analyseScalar(text: string, inFlow: boolean): { isPlain: boolean; isSingleQuoted: boolean } {
   if (text === '') return { isPlain: !inFlow, isSingleQuoted: true }
   const hasSpecial = /[^\n\x20-\x7e\x85\xa0-\ufefe\uff00-\ufffd]/.test(
@@ -22,7 +22,7 @@ export function analyseScalar(text: string, inFlow: boolean): { isPlain: boolean
   return { isPlain, isSingleQuoted }
 }
 
-/** Whether a character would mean something else than itself. */
+/** Whether the text contains a YAML indicator that would change the meaning of a plain scalar. */
 function hasIndicator(text: string, inFlow: boolean): boolean {
   if (/^(?:---|\.\.\.|[#,[\]{}&*!|>'"%@`]|[?:-](?:\s|$))/.test(text)) return true
   if (/:(?:\s|$)|\s#/.test(text)) return true

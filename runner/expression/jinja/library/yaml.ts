@@ -6,24 +6,22 @@ export interface YamlOptions {
   readonly indent: number
   readonly width: number
   readonly sortKeys: boolean
-  /** `null`: collections that hold no other collection are written in one line. */
+  /** Whether to use flow style. `null` uses it only for collections that contain no other collection. */
   readonly isFlow: boolean | null
   readonly start: boolean
   readonly end: boolean
 }
 
-/** Where a value is written. */
+/** The context in which a node is written. */
 interface Place {
-  /** The indentation of the collection around it; -1 at the top. */
+  /** The indentation of the enclosing collection, or -1 at the top level. */
   readonly indent: number
   readonly inFlow: boolean
   readonly isKey?: boolean
   readonly isMappingValue?: boolean
 }
 
-/**
- * Writes YAML as PyYAML does, to the byte: a file that Ansible wrote must not change when tsplay writes it.
- */
+/** Serializes YAML byte for byte as PyYAML does, so that tsplay does not change a file that Ansible wrote. */
 export function dumpYaml(value: unknown, options: YamlOptions): string {
   return new YamlWriter(options).write(value)
 }
@@ -31,9 +29,9 @@ export function dumpYaml(value: unknown, options: YamlOptions): string {
 class YamlWriter {
   private output = ''
   private column = 0
-  /** Whether the last character separates words. */
+  /** Whether the last character was a separator, so that the next token needs no space. */
   private isSeparated = true
-  /** Whether the line holds nothing but indentation and dashes. */
+  /** Whether the current line contains only indentation and dashes. */
   private isIndentation = true
   private readonly indent: number
   private readonly width: number
@@ -64,7 +62,7 @@ class YamlWriter {
     this.isIndentation = true
   }
 
-  /** Goes to this column, on a new line unless there is only indentation before it. */
+  /** Indents to the column, starting a new line unless the current one contains only indentation. */
   private goTo(column: number): void {
     const isFree =
       this.isIndentation && (this.column < column || (this.column === column && this.isSeparated))
@@ -125,7 +123,7 @@ class YamlWriter {
   }
 
   private sequence(items: readonly unknown[], place: Place): void {
-    // The dashes of a list under a key stand below the key.
+    // A list that is a mapping value is not indented: its dashes align with the key.
     const isIndentless = place.isMappingValue && !this.isIndentation
     const indent = isIndentless ? place.indent : this.deeper(place.indent, false)
     for (const item of items) {
@@ -187,7 +185,7 @@ class YamlWriter {
     this.isIndentation = false
   }
 
-  /** Every character that is no plain text is escaped; a long text is broken in the place of a blank (libyaml's way). */
+  /** Writes a double-quoted scalar. Escapes special characters and folds long lines at spaces, as libyaml does. */
   private doubleQuoted(text: string, indent: number, mayBreak: boolean): void {
     this.sign('"', { needsBlank: true })
     const signs = [...text]

@@ -6,16 +6,16 @@ import type { Context } from '../run/frame.js'
 import { toText } from '../values/text.js'
 import { type Mapping, truth } from '../values/values.js'
 
-/** Where a lookup runs. */
+/** The environment in which a lookup runs. */
 export interface LookupContext {
   readonly scope: Scope
   readonly context: Context
-  /** Directories that relative paths start from: the role's, that of the file, the playbook's. */
+  /** The base directories for relative paths: those of the role, the current file and the playbook. */
   readonly folders: readonly string[]
-  /** In a `with_…` loop: the subdirectories to search, in order. */
+  /** The subdirectories to search, in order. Set only in a `with_…` loop. */
   readonly subfolders?: readonly string[]
   readonly keyring: Keyring
-  /** The same context with more variables. */
+  /** Returns a context with additional variables. */
   withVariables(values: Mapping): Context
 }
 
@@ -26,13 +26,13 @@ export interface LookupDefinition {
 
 export type Lookups = Readonly<Record<string, LookupDefinition>>
 
-/** @param options the names of all options, separated by blanks; any other is refused */
+/** @param options the space-separated option names; any other option is an error */
 export const lookup = (options: string, run: LookupDefinition['run']): LookupDefinition => ({
   options: options.split(' ').filter(Boolean),
   run,
 })
 
-/** A lookup whose terms may end in options: `'user section=db'`. These override the named options. */
+/** Defines a lookup whose terms may have inline options, as in `'user section=db'`. They override keyword options. */
 export function lookupWithWords(
   options: string,
   run: (term: string, options: Mapping, at: LookupContext) => readonly unknown[],
@@ -53,5 +53,5 @@ export function lookupWithWords(
   )
 }
 
-/** A boolean option, which may be written as text: `skip=no`. */
+/** Parses a boolean option, which may be a string, as in `skip=no`. */
 export const flag = (value: unknown): boolean => value !== undefined && (booleanOf(value) ?? truth(value))

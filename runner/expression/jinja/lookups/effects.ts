@@ -8,7 +8,7 @@ import { flag, type Lookups, lookup, lookupWithWords } from './define.js'
 
 const lines = (text: string): string[] => (text === '' ? [] : text.replace(/\r?\n$/, '').split(/\r?\n/))
 
-/** Lookups that have an effect, or another result each time. */
+/** Lookups that have side effects or nondeterministic results. */
 export const effectLookups: Lookups = {
   lines: lookup('', (terms, _, { folders }) =>
     terms.flatMap((command) => lines(outputOf(toText(command), folders.at(-1)))),
@@ -40,7 +40,7 @@ export const effectLookups: Lookups = {
   ),
 }
 
-/** Never uses a proxy, and sends credentials with the first request. */
+/** Downloads a URL. Never uses a proxy, and sends credentials with the first request. */
 function download(url: string, options: Mapping): string {
   const {
     username,

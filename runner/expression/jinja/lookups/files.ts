@@ -23,7 +23,7 @@ function stripped(text: string, { lstrip, rstrip = true }: Mapping): string {
 
 const syntaxOptions = Object.keys(ansibleDelimiters).filter((name) => name !== 'hasEscapes')
 
-/** Lookups that read files of the controller. */
+/** Lookups that read files on the controller. */
 export const fileLookups: Lookups = {
   file: lookup('lstrip rstrip', (terms, options, at) =>
     terms.map((name) => stripped(read(at, 'files', name), options)),
@@ -39,7 +39,7 @@ export const fileLookups: Lookups = {
     const type = options.output_type === undefined ? undefined : toText(options.output_type)
     return terms.map((name) => stripped(readSopsText(locate(at, 'files', name), at.keyring, type), options))
   }),
-  // convert_data and jinja2_native do nothing in ansible-core 2.19 either.
+  // convert_data and jinja2_native are accepted but ignored, as in ansible-core 2.19.
   template: lookup(
     `template_vars convert_data jinja2_native ${syntaxOptions.join(' ')}`,
     (terms, options, at) => terms.map((name) => rendered(toText(name), options, at)),
@@ -62,7 +62,7 @@ function rendered(name: string, options: Mapping, at: LookupContext): string {
   }
 }
 
-/** The matches in the first directory that has any. As in Ansible, only the last part of the path is a pattern. */
+/** Returns the matches in the first directory that has any. As in Ansible, only the last path component is a glob. */
 function matchingFiles(pattern: string, { folders, subfolders = ['files'] }: LookupContext): string[] {
   for (const folder of candidates(folders, subfolders, dirname(pattern))) {
     const found = globIn(folder, basename(pattern)).filter((path) => controller.kindOf(path) === 'file')
@@ -71,7 +71,7 @@ function matchingFiles(pattern: string, { folders, subfolders = ['files'] }: Loo
   return []
 }
 
-/** Each term is a name or `{ files, paths, skip }`. */
+/** Implements `first_found`. Each term is a file name or `{ files, paths, skip }`. */
 function firstFound(terms: readonly unknown[], given: Mapping, at: LookupContext): string[] {
   const { folders, subfolders = ['vars', 'templates', 'files', 'tasks'] } = at
   const all = terms.flat(Number.POSITIVE_INFINITY)

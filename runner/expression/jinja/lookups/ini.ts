@@ -6,13 +6,13 @@ import { flag } from './define.js'
 export const iniOptions =
   'section file default type re case_sensitive allow_no_value allow_none interpolation'
 
-/** A key without a value has null. */
+/** A key without a value maps to null. */
 type Section = Map<string, string | null>
 
 const keyOf = (name: string, options: Mapping): string =>
   flag(options.case_sensitive) ? name : name.toLowerCase()
 
-/** `lookup('ini', 'key', section='s')`; of a file without sections with `type='properties'`. */
+/** Implements `lookup('ini', 'key', section='s')`. With `type='properties'`, reads a file without sections. */
 export function iniValues(text: string, key: string, options: Mapping): unknown[] {
   const { section = 'global', default: fallback = '', type = 'ini' } = options
   if (type !== 'ini' && type !== 'properties') fail('lookup: type must be ini or properties')
@@ -35,7 +35,7 @@ export function iniValues(text: string, key: string, options: Mapping): unknown[
   })
 }
 
-/** As Python's configparser: a line that is indented more than its key continues the value. */
+/** Parses INI text as Python's configparser does: a line indented more than its key continues the value. */
 function readSections(text: string, options: Mapping): Map<string, Section> {
   const sections = new Map<string, Section>()
   let section: Section = new Map()

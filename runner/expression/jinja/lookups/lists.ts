@@ -5,7 +5,7 @@ import { fail, isMapping, toMapping } from '../values/values.js'
 import { flag, type Lookups, lookup } from './define.js'
 import { sequenceItems, sequenceOptions } from './sequence.js'
 
-/** Opens one level of lists within a list; any other value is a list of one. */
+/** Flattens a list by one level, and wraps any other value in a list. */
 const flat = (value: unknown): unknown[] => (Array.isArray(value) ? value.flat(1) : [value])
 const asList = (value: unknown): unknown[] => (isMapping(value) ? Object.keys(value) : [value].flat(1))
 
@@ -33,10 +33,10 @@ export const listLookups: Lookups = {
     if (path === undefined || rest.length > 0)
       fail('subelements takes a list, a key, and optionally { skip_missing: true }')
     const options = toMapping(flags)
-    // Ansible ignores other keys beside it.
+    // Ansible ignores unknown keys if skip_missing is present.
     if (!('skip_missing' in options)) checkOptions('subelements', options, ['skip_missing'])
     return flat(isMapping(list) ? Object.values(list) : list).flatMap((item) => {
-      // The result of a skipped item has no such list.
+      // The result of a skipped loop item has no subelements.
       if (isMapping(item) && item.skipped === true) return []
       const inner = attributeOf(item, path)
       if (Array.isArray(inner)) return inner.map((element: unknown) => [item, element])

@@ -10,7 +10,7 @@ import { decrypted, openVault } from '../../vault.js'
 import { controller } from '../controller.js'
 import { fail, ValueError } from '../values/values.js'
 
-/** All places where a relative path is searched, in order. */
+/** Returns the absolute paths to try for a relative path, in search order. */
 export function candidates(
   folders: readonly string[],
   subfolders: readonly string[],
@@ -27,7 +27,7 @@ export const findFile = (
   name: string,
 ): string | undefined => candidates(folders, subfolders, name).find((path) => existsSync(path))
 
-/** The text of a file within the usual limits, decrypted if it is a vault. @throws ValueError */
+/** Reads a text file with the usual input limits, and decrypts it if it is a vault. @throws ValueError */
 export function readClearText(path: string, keyring: Keyring): string {
   return inTemplate(() => {
     const text = readStored(path)
@@ -53,7 +53,7 @@ function revealed(path: string, content: Buffer, keyring: Keyring): string {
   return text
 }
 
-/** A file that cannot be read fails the task, not the run. */
+/** Converts an `InputError` to a `ValueError`, so that an unreadable file fails the task instead of the whole run. */
 function inTemplate(read: () => string): string {
   try {
     return read()

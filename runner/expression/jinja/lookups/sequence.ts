@@ -6,7 +6,7 @@ import { fail, isMapping, type Mapping, ValueError } from '../values/values.js'
 export const sequenceOptions = ['start', 'end', 'count', 'stride', 'format']
 
 /**
- * The texts that Ansible's `sequence` counts: `start=1 end=9 stride=2 format=host%02d`, `count=4`, `1-9/2:host%02d`, or a mapping.
+ * Implements Ansible's `sequence`. Accepts `start=1 end=9 stride=2 format=host%02d`, `count=4`, `1-9/2:host%02d` or a mapping.
  * @throws ValueError
  */
 export function sequenceItems(asked: unknown, options: Mapping): string[] {

@@ -38,7 +38,7 @@ export const variableLookups: Lookups = {
   ),
 }
 
-/** `a*:&b:!c`, over the groups that a template sees. */
+/** Matches a host pattern such as `a*:&b:!c` against the `groups` variable. */
 function matchingHosts(pattern: string, groups: Mapping): readonly string[] {
   if (/\[-?\d+(?:[:-]\d*)?\](?:$|[:,])/.test(pattern))
     fail(`inventory_hostnames: the index in '${pattern}' is not supported: index the result instead`)

@@ -1,4 +1,4 @@
-/** How a template is written: its marks, and what happens to the white space around them. Names are Jinja's own. */
+/** The template syntax: delimiters and whitespace control. The option names are Jinja's. */
 export interface Delimiters {
   readonly trim_blocks: boolean
   readonly lstrip_blocks: boolean
@@ -8,15 +8,15 @@ export interface Delimiters {
   readonly block_end_string: string
   readonly comment_start_string: string
   readonly comment_end_string: string
-  /** A line that begins with it is a statement; '' for none. */
+  /** A line with this prefix is a statement. '' disables line statements. */
   readonly line_statement_prefix: string
   readonly line_comment_prefix: string
   readonly newline_sequence: string
-  /** Whether `\n` in a string is a line break: in template files and conditions, but not in strings of YAML. */
+  /** Whether string literals process escapes such as `\n`. True in template files and conditions, false in YAML strings. */
   readonly hasEscapes: boolean
 }
 
-/** What Ansible gives its templates. */
+/** Ansible's default template syntax. */
 export const ansibleDelimiters: Delimiters = {
   trim_blocks: true,
   lstrip_blocks: false,
@@ -32,7 +32,7 @@ export const ansibleDelimiters: Delimiters = {
   hasEscapes: true,
 }
 
-/** A text that is no Jinja; `at` is an offset into it. */
+/** A Jinja syntax error. `at` is the offset in the source. */
 export class JinjaSyntaxError extends Error {
   constructor(
     message: string,
@@ -42,7 +42,7 @@ export class JinjaSyntaxError extends Error {
   }
 }
 
-/** `#jinja2: lstrip_blocks: True, trim_blocks: False` as a template's first line. */
+/** Applies a first-line header such as `#jinja2: lstrip_blocks: True`, and returns the offset after it. */
 export function delimitersOf(source: string, given: Delimiters): { delimiters: Delimiters; start: number } {
   const header = /^#jinja2:([^\n]*)\n/.exec(source)
   if (!header) return { delimiters: given, start: 0 }

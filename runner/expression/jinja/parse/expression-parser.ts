@@ -5,16 +5,16 @@ import { type Arguments, type Comparison, type Expression, noArguments } from '.
 import { unquote } from './strings.js'
 
 const comparisons = new Set(['==', '!=', '<', '>', '<=', '>='])
-/** Weakest first; Jinja's order, in which `~` binds tighter than `+`. */
+/** Binary operators from lowest to highest precedence. In Jinja, `~` binds tighter than `+`. */
 const binaryLevels = [['+', '-'], ['~'], ['*', '/', '//', '%']]
-/** Words that end a test without arguments: `x is defined and y`. */
+/** Keywords that cannot be a test's argument, such as `and` in `x is defined and y`. */
 const notAnArgument = /^(?:and|or|else|is|if|in|not|recursive)$/
-/** Deeper than people write; the parser calls itself for each level. */
+/** The nesting limit, which prevents a stack overflow in this recursive parser. */
 const maxDepth = 200
-/** Operators, filters and members in one expression: what is evaluated may be nested as deep. */
+/** The limit on operators, filters and member accesses per expression. Each can add a level to the syntax tree. */
 const maxOperators = 1000
 
-/** Reads expressions from tokens, by precedence. */
+/** A recursive-descent parser for expressions. */
 export class ExpressionParser {
   protected index = 0
   private depth = 0
@@ -48,7 +48,7 @@ export class ExpressionParser {
     return token
   }
 
-  /** An expression, or several with commas: a list. */
+  /** Parses one expression, or several comma-separated ones as a list. */
   tuple(hasCondition = true): Expression {
     const item = () => (hasCondition ? this.expression() : this.nested(() => this.or()))
     const first = item()
@@ -61,7 +61,7 @@ export class ExpressionParser {
     return { kind: 'list', items, at: first.at }
   }
 
-  /** `a if test else b`, or anything that binds tighter. */
+  /** Parses `a if test else b`, or any expression with higher precedence. */
   expression(): Expression {
     return this.nested(() => {
       let value = this.or()
@@ -74,7 +74,7 @@ export class ExpressionParser {
     })
   }
 
-  /** An expression has its own count of operators. */
+  /** Parses a nested expression. Enforces the depth limit and gives the expression a separate operator count. */
   private nested(read: () => Expression): Expression {
     if (++this.depth > maxDepth)
       throw new JinjaSyntaxError(`this is nested deeper than ${maxDepth} levels`, this.token.at)
@@ -86,7 +86,7 @@ export class ExpressionParser {
     return value
   }
 
-  /** Takes an operator, which puts what stands beside it one level deeper. */
+  /** Consumes an operator and counts it towards the operator limit. */
   private takeOperator(value: string): boolean {
     if (!this.take(value)) return false
     this.countOperator()
@@ -183,7 +183,7 @@ export class ExpressionParser {
     throw new JinjaSyntaxError(`a value is missing before ${shown(this.token)}`, at)
   }
 
-  /** Literals beside each other are one string. */
+  /** Concatenates adjacent string literals. */
   private string(first: string): string {
     let text = unquote(first, this.hasEscapes)
     while (this.token.type === 'string') text += unquote(this.tokens[this.index++]!.value, this.hasEscapes)
@@ -234,7 +234,7 @@ export class ExpressionParser {
       throw new JinjaSyntaxError('the name of a member is missing after the dot', at)
     this.index++
     if (type === 'name') return { kind: 'attribute', object, key: value, at: object.at }
-    // `list.0.1` reaches the parser with `0.1` as one number.
+    // In `list.0.1`, the lexer reads `0.1` as a single number.
     return value.split('.').reduce<Expression>(
       (inner, digits) => ({
         kind: 'item',
@@ -283,14 +283,14 @@ export class ExpressionParser {
     return { positional, named, spread, spreadNamed }
   }
 
-  /** `ansible.builtin.combine` */
+  /** Parses a name such as `ansible.builtin.combine`. */
   protected dottedName(): string {
     let name = this.expect('name').value
     while (this.take('.')) name += `.${this.expect('name').value}`
     return name
   }
 
-  /** `| filter` and `is test`, any number of them. */
+  /** Parses a chain of `| filter` and `is test` suffixes. */
   protected filters(start: Expression): Expression {
     let value = start
     for (;;) {
@@ -317,7 +317,7 @@ export class ExpressionParser {
     return isNegated ? { kind: 'unary', operator: 'not', operand: test, at } : test
   }
 
-  /** `is divisibleby 3`: a single argument needs no parentheses. */
+  /** Parses a test's arguments. A single argument needs no parentheses: `is divisibleby 3`. */
   private testArgs(): Arguments {
     if (this.is('(')) return this.args()
     const { type, value } = this.token
@@ -343,7 +343,7 @@ const described: Readonly<Record<Token['type'], string>> = {
 const shown = ({ type, value }: Token): string =>
   type === 'close' || type === 'end' || type === 'text' ? described[type] : value
 
-/** `true`, `True` and their like are constants; `TRUE` is a name. */
+/** Recognizes `true`, `false` and `none`, in lowercase or capitalized. `TRUE` is an ordinary name. */
 function namedConstant(word: string, at: number): Expression | undefined {
   if (/^[Tt]rue$/.test(word)) return { kind: 'constant', value: true, at }
   if (/^[Ff]alse$/.test(word)) return { kind: 'constant', value: false, at }

@@ -1,6 +1,6 @@
 import { type Delimiters, delimitersOf, JinjaSyntaxError } from './delimiters.js'
 
-/** A piece of a template: text outside of tags, a tag's delimiter, or a word inside of a tag. */
+/** A token: literal text, a tag delimiter, or a name, literal or operator inside a tag. */
 export interface Token {
   readonly type: 'text' | 'print' | 'statement' | 'close' | 'name' | 'string' | 'number' | 'operator' | 'end'
   readonly value: string
@@ -10,25 +10,25 @@ export interface Token {
 const word =
   /\s+|[\p{L}_][\p{L}\p{N}_]*|\d[\d_]*(?:\.\d[\d_]*)?(?:[eE][+-]?\d+)?|"(?:\\[\s\S]|[^"\\])*"|'(?:\\[\s\S]|[^'\\])*'|\*\*|\/\/|==|!=|<=|>=|[-+*/%~|.,:()[\]{}<>=]/uy
 
-/** A line statement may end with a colon. It takes the empty lines after it. */
+/** The end of a line statement, including an optional colon and any blank lines that follow. */
 const lineEnd = /:?\s*(?:\n|$)/y
 
 interface Opening {
   readonly kind: 'comment' | 'statement' | 'print'
   readonly mark: string
-  /** Finds a mark whose tag ends with its line. */
+  /** Matches the prefix of a line statement or line comment. Unset for ordinary tags. */
   readonly ofLine?: RegExp
-  /** The next position of each mark, if known. Searching again after each tag would take quadratic time. */
+  /** The cached position of the next occurrence. Searching again after each tag would take quadratic time. */
   next: number
 }
 
-/** Splits a template into tokens. White space control (`-`, `+`, `trim_blocks`, `lstrip_blocks`) is applied here. */
+/** Splits a template into tokens and applies whitespace control (`-`, `+`, `trim_blocks`, `lstrip_blocks`). */
 class Lexer {
   private readonly tokens: Token[] = []
   private readonly openings: readonly Opening[]
-  /** Where the next text begins. */
+  /** The offset of the next literal text. */
   private at: number
-  /** Whether the tag before it ended with `-`. */
+  /** Whether the previous tag ended with `-`. */
   private strips = false
 
   constructor(
@@ -122,7 +122,7 @@ class Lexer {
       this.tokens.push({ type: 'text', value: ending === '\n' ? text : text.replaceAll('\n', ending), at })
   }
 
-  /** The text without the blanks in front of a tag that is the first on its line. */
+  /** Strips the indentation before a tag that starts its line. */
   private withoutIndentation(value: string): string {
     const line = value.lastIndexOf('\n') + 1
     const beginsLine = line > 0 || this.at === this.start || this.source[this.at - 1] === '\n'
@@ -137,7 +137,7 @@ class Lexer {
     this.endTag('comment', end + close.length, sign)
   }
 
-  /** `{% raw %}`: everything up to `{% endraw %}` is text, a line break behind it included. */
+  /** Reads a `{% raw %}` block as text, including a newline after the opening tag. Returns false for any other tag. */
   private readRaw(inside: number, at: number): boolean {
     const open = this.delimiters.block_start_string
     const close = this.delimiters.block_end_string
@@ -168,7 +168,7 @@ class Lexer {
     this.endTag(kind, end + sign.length + close.length, sign)
   }
 
-  /** Reads up to the first end outside of brackets, and returns its position. */
+  /** Reads tokens up to the first closing delimiter outside of brackets, and returns its position. */
   private readWords(from: number, isEnd: (cursor: number) => boolean): number {
     let cursor = from
     for (let depth = 0; ; ) {
@@ -198,7 +198,7 @@ class Lexer {
   }
 }
 
-/** The tokens of a template; a `#jinja2:` header sets its delimiters and is no part of it. */
+/** Tokenizes a template. A `#jinja2:` header overrides the delimiters and produces no tokens. */
 export function tokenize(source: string, given: Delimiters): { tokens: Token[]; delimiters: Delimiters } {
   const { delimiters, start } = delimitersOf(source, given)
   return { tokens: new Lexer(source, delimiters, start).read(), delimiters }

@@ -3,10 +3,10 @@ import { toText } from '../../values/text.js'
 import { fail, numberOf, toNumber } from '../../values/values.js'
 import { type Definition, define, type Given } from '../define.js'
 
-/** An address with its network. */
+/** An address with a prefix length. */
 interface Block extends Address {
   readonly prefix: number
-  /** Whether the prefix was written. */
+  /** Whether the input had an explicit prefix. */
   readonly hasPrefix: boolean
 }
 
@@ -25,14 +25,14 @@ function readBlock(value: unknown): Block | undefined {
   return isPrefix ? { ...address, prefix, hasPrefix: mask !== undefined } : undefined
 }
 
-/** `24`, or `255.255.255.0`. */
+/** Parses a prefix length (`24`) or a netmask (`255.255.255.0`). */
 function prefixOf(mask: string): number | undefined {
   if (/^\d+$/.test(mask)) return Number(mask)
   const bits = readAddress(mask)?.value.toString(2).padStart(32, '0')
   return bits && /^1*0*$/.test(bits) ? bits.replaceAll('0', '').length : undefined
 }
 
-/** What `ipaddr('name')` tells of an address; false or null where it has none. */
+/** The queries of `ipaddr('name')`. A query that does not apply to the address returns null. */
 const queries: Readonly<Record<string, (block: Block, written: string) => unknown>> = {
   '': (_, written) => written,
   address: (block) => (isNetwork(block) && size(block) > 2n ? null : at(block, block.value)),
@@ -92,7 +92,7 @@ const holds = (outer: Block, inner: Block): boolean =>
   network(inner) >= network(outer) &&
   network(inner) + size(inner) <= network(outer) + size(outer)
 
-/** `ipaddr`, `ipv4` and `ipv6`: the value if it is an address, or what the query asks of it, else false. */
+/** Implements `ipaddr`, `ipv4` and `ipv6`. Returns the query's result, or false if the value is not an address. */
 function query(value: unknown, asked: unknown, version?: 4 | 6): unknown {
   if (Array.isArray(value))
     return value.map((item) => query(item, asked, version)).filter((item) => item !== false && item !== null)
@@ -108,7 +108,7 @@ function query(value: unknown, asked: unknown, version?: 4 | 6): unknown {
   return holds(outer, block) ? value : null
 }
 
-/** The n-th address of a network; a negative n counts from its end. */
+/** Returns the address at an index of the network. A negative index counts from the end. */
 const nth = (block: Block, index: number): bigint =>
   network(block) + (index < 0 ? size(block) : 0n) + BigInt(index)
 

@@ -51,10 +51,10 @@ function yaml(value: unknown, given: Given, indent: number | undefined, isFlow: 
 const yamlOptions =
   'indent width sort_keys default_flow_style explicit_start explicit_end allow_unicode=True line_break'
 
-/** The namespace of Ansible's `to_uuid`. */
+/** The default namespace of Ansible's `to_uuid`. */
 const uuidNamespace = '361E6D51-FAEC-444A-9079-341386DA8E2E'
 
-/** A UUID of version 5. */
+/** Generates a version 5 UUID. */
 function uuid(text: string, namespace: string): string {
   if (!/^[\da-f]{32}$/i.test(namespace.replaceAll('-', '')))
     fail(`to_uuid: the namespace '${namespace}' is not a UUID`)
@@ -65,10 +65,10 @@ function uuid(text: string, namespace: string): string {
   return bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5')
 }
 
-/** Texts that stand for data, and digests. */
+/** Filters for encoding, serialization and hashing. */
 export const encodingFilters: Readonly<Record<string, Definition>> = {
   b64decode: define('encoding urlsafe', (value, given) => {
-    // Both alphabets are read, unless the URL alphabet is turned off.
+    // Accept both base64 alphabets unless urlsafe is explicitly false.
     const text = toText(value)
     if (!given.flag('urlsafe', true) && /[-_]/.test(text)) fail('b64decode: this text needs urlsafe=true')
     return decode(Buffer.from(text, 'base64'), given.text('encoding', 'utf-8'))

@@ -18,14 +18,14 @@ import { checkOptions, type Definition, define, type Given, type Run } from '../
 import { PythonRandom } from '../random.js'
 import { looseOrder } from '../versions.js'
 
-/** Numbers below a limit: the same ones for the same seed. */
+/** Returns a generator of random integers below a limit. It is deterministic if a seed is given. */
 function randomSource(seed: unknown): (limit: number) => number {
   if (seed === null) return (limit) => randomInt(limit)
   const random = new PythonRandom(numberOf(seed) ?? toText(seed))
   return (limit) => random.below(limit)
 }
 
-/** Text is compared without regard to case unless it is asked for. */
+/** Lowercases strings unless the comparison is case-sensitive. */
 const folded = (value: unknown, isCaseSensitive: boolean): unknown =>
   typeof value === 'string' && !isCaseSensitive ? value.toLowerCase() : value
 
@@ -85,7 +85,7 @@ const flatten = (items: readonly unknown[], levels: number, skipsNull: boolean):
     return Array.isArray(item) && levels > 0 ? flatten(item, levels - 1, skipsNull) : [item]
   })
 
-/** All ways to take `size` of the items, in order. */
+/** Yields the permutations (if `isOrdered`) or combinations of `size` items. */
 function* choices(items: readonly unknown[], size: number, isOrdered: boolean): Generator<unknown[]> {
   if (size === 0) return yield []
   for (const [index, item] of items.entries()) {
@@ -94,7 +94,7 @@ function* choices(items: readonly unknown[], size: number, isOrdered: boolean): 
   }
 }
 
-/** Ansible computes with sets: Python gives small numbers in their order, and others in none. */
+/** Removes duplicates. Ansible uses Python sets, which list small integers in order and other values in arbitrary order. */
 function asSet(items: readonly unknown[]): unknown[] {
   const found = unique(items)
   const isSorted = found.every((item) => Number.isInteger(item) && (item as number) >= 0)

@@ -19,7 +19,7 @@ type Merge = (ours: readonly unknown[], theirs: readonly unknown[]) => readonly 
 const without = (items: readonly unknown[], others: readonly unknown[]) =>
   items.filter((item) => !contains(others, item))
 
-/** What `list_merge` does with two lists under one key. */
+/** The `list_merge` strategies for combining two lists under the same key. */
 const listMerges: Readonly<Record<string, Merge>> = {
   replace: (_, theirs) => theirs,
   keep: (ours) => ours,

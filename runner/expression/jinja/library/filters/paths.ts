@@ -5,7 +5,7 @@ import { type Definition, define } from '../define.js'
 
 const { isAbsolute, normalize, relative } = posix
 
-/** Paths as Python's `os.path` takes them apart. */
+/** Path filters with the semantics of Python's `os.path`. */
 export const pathFilters: Readonly<Record<string, Definition>> = {
   basename: define('', (value) => /[^/]*$/.exec(toText(value))![0]),
   commonpath: define('', (value) => {

@@ -6,7 +6,7 @@ import { type Definition, define, type Given } from '../define.js'
 const flags = (given: Given): string =>
   (given.flag('ignorecase') ? 'i' : '') + (given.flag('multiline') ? 'm' : '')
 
-/** `\1` or `\g<name>` */
+/** Returns the capture group referenced as `\1` or `\g<name>`. */
 function groupOf(match: RegExpExecArray, wanted: string): unknown {
   const [, digits, name] =
     /^\\(?:(\d+)|g<(\w+)>)$/.exec(wanted) ??

@@ -23,7 +23,7 @@ const orDefault = define(
   { takesUndefined: true },
 )
 
-/** A number out of text, as `int` and `float` read it; nothing where it is none. */
+/** Parses a number for the `int` and `float` filters. Returns undefined if the value is not numeric. */
 function parsed(value: unknown): number | undefined {
   const number = numberOf(value)
   if (number !== undefined || typeof value !== 'string') return number
@@ -50,7 +50,7 @@ function toInteger(value: unknown, base: number): number | Float | undefined {
 }
 
 const rounding: Readonly<Record<string, (value: number) => number>> = {
-  // Half a step goes to the even neighbour.
+  // Round half to even, as Python does.
   common: (value) => (Math.abs(value % 1) === 0.5 ? 2 * Math.round(value / 2) : Math.round(value)),
   ceil: Math.ceil,
   floor: Math.floor,
@@ -58,7 +58,7 @@ const rounding: Readonly<Record<string, (value: number) => number>> = {
 
 const units = ['', 'K', 'M', 'G', 'T', 'P', 'E', 'Z', 'Y']
 
-/** Truth, numbers, types, and what is undefined. */
+/** Filters for booleans, numbers, types and undefined values. */
 export const valueFilters: Readonly<Record<string, Definition>> = {
   abs: define('', (value) =>
     value instanceof Float ? new Float(Math.abs(value.value)) : Math.abs(toNumber(value)),

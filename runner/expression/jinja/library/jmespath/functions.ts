@@ -2,14 +2,14 @@ import { contains, order } from '../../values/compare.js'
 import { fail, isMapping, numberOf, toList, toMapping, toNumber } from '../../values/values.js'
 import { dumpJson } from '../json.js'
 
-/** An expression that is asked of a value. */
+/** A compiled JMESPath expression. */
 export type Query = (value: unknown) => unknown
 type Run = (args: readonly unknown[]) => unknown
 
 const numbers = (value: unknown): number[] => toList(value).map(toNumber)
 const sum = (value: unknown): number => numbers(value).reduce((all, each) => all + each, 0)
 
-/** The greatest or least of a list, by what an expression says of each. */
+/** Returns the largest (sign 1) or smallest (sign -1) item, compared by the result of `by`. */
 function extreme(sign: 1 | -1, list: unknown, by: Query = (item) => item): unknown {
   return toList(list).reduce<unknown>(
     (best, item, index) => (index > 0 && sign * order(by(item), by(best)) <= 0 ? best : item),
@@ -27,7 +27,7 @@ function typeOf(value: unknown): string {
   return isMapping(value) ? 'object' : typeof value
 }
 
-/** The functions of JMESPath. */
+/** The built-in JMESPath functions. */
 const functions: Readonly<Record<string, Run>> = {
   abs: ([x]) => Math.abs(toNumber(x)),
   avg: ([list]) => (toList(list).length === 0 ? null : sum(list) / toList(list).length),

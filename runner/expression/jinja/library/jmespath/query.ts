@@ -3,7 +3,7 @@ import { fail, isMapping, numberOf } from '../../values/values.js'
 import { callFunction, type Query } from './functions.js'
 import { type Token, tokensOf } from './tokens.js'
 
-/** How strongly each sign holds what stands before it (JMESPath's grammar). */
+/** The left binding power of each operator in the JMESPath grammar. */
 const strength: Readonly<Record<string, number>> = {
   '|': 1,
   '||': 2,
@@ -23,7 +23,7 @@ const strength: Readonly<Record<string, number>> = {
   '[': 55,
   '(': 60,
 }
-/** What holds weaker than this ends a projection. */
+/** An operator with a lower binding power ends a projection. */
 const endOfProjection = 10
 
 const itself: Query = (value) => value
@@ -34,7 +34,7 @@ const isTrue = (value: unknown): boolean =>
   !(Array.isArray(value) && value.length === 0) &&
   !(isMapping(value) && Object.keys(value).length === 0)
 
-/** Asks each item; answers that are null are left out. */
+/** Applies the query to each item and drops null results. */
 const projected = (items: unknown, query: Query): unknown =>
   Array.isArray(items) ? items.map(query).filter((item) => item !== null) : null
 const valuesOf = (value: unknown): unknown => (isMapping(value) ? Object.values(value) : null)
@@ -59,7 +59,7 @@ function numeric(holds: (a: number, b: number) => boolean) {
   }
 }
 
-/** Reads a query of JMESPath, which `json_query` takes. @throws ValueError */
+/** Parses a JMESPath query for `json_query`. @throws ValueError */
 export function readQuery(text: string): Query {
   const parser = new Parser(tokensOf(text), text)
   const query = parser.expression(0)
@@ -79,7 +79,7 @@ class Parser {
     if (this.at < this.tokens.length) this.refuse()
   }
 
-  /** As much as holds together stronger than `bound`. */
+  /** Parses an expression, consuming operators while their binding power exceeds `bound`. */
   expression(bound: number): Query {
     const first = this.tokens[this.at++]
     if (!first) return this.refuse()
@@ -177,7 +177,7 @@ class Parser {
     }
   }
 
-  /** What is asked of each item of a projection. */
+  /** Parses the right side of a projection, which is applied to each item. */
   private rest(bound: number): Query {
     const sign = this.sign()
     if (sign === undefined || (strength[sign] ?? 0) < endOfProjection) return itself
@@ -199,7 +199,7 @@ class Parser {
     return next?.kind === 'number' || this.sign() === ':' || isStar
   }
 
-  /** `[0]`, `[1:3]`, `[*]` */
+  /** Parses `[0]`, `[1:3]` or `[*]`. */
   private index(left: Query): Query {
     if (this.takes('*')) {
       this.must(']')

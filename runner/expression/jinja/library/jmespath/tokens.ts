@@ -3,7 +3,7 @@ import { fail } from '../../values/values.js'
 
 export interface Token {
   readonly kind: 'name' | 'literal' | 'number' | 'sign'
-  /** A sign or a name as it is written; of a literal, its value. */
+  /** The text of an operator or name, or the parsed value of a literal. */
   readonly value: unknown
 }
 
@@ -36,7 +36,7 @@ function parsed(json: string): unknown {
   }
 }
 
-/** Between backticks stands JSON, or text without its quotes. */
+/** Parses a backtick literal as JSON, falling back to an unquoted string. */
 function literal(text: string): unknown {
   try {
     return parseLimitedJson(text)
