@@ -5,8 +5,8 @@ import { path } from '../kit/schema.js'
 export const devicePath = path.refine((v) => /^\/[^\n\r]*$/.test(v), 'must be an absolute path')
 
 /**
- * For scripts with `$device`. `signature` prints what blkid recognises on it, as `TYPE=`, `PTTYPE=` and `UUID=` lines. A device that
- * cannot be read is an error, never empty.
+ * Shell functions for scripts that set `$device`. `signature` prints the blkid result as `TYPE=`, `PTTYPE=` and `UUID=` lines.
+ * An unreadable device is an error and is never reported as empty.
  */
 export const deviceFunctions = `LC_ALL=C
 PATH=$PATH:/usr/sbin:/sbin
@@ -26,7 +26,7 @@ signature() {
 }
 `
 
-/** For probes: `check_device PROGRAM…` prints what is missing, and ends the script. */
+/** Defines `check_device PROGRAM…` for probes. If the device or a program is missing, it prints which and exits. */
 export const checkDevice = `${findPath}check_device() {
   if ! fs_find "$device" || [ ! -e "$device" ]; then echo 'missing device'; exit 0; fi
   [ -b "$device" ] || [ -f "$device" ] || fail "$device is neither a block device nor a file"
@@ -37,14 +37,14 @@ export const checkDevice = `${findPath}check_device() {
 }
 `
 
-/** For a script that destroys data: it ends unless `$expected` is still the signature of the device. */
+/** A guard for destructive scripts: exits unless the device's signature still equals `$expected`. */
 export const checkUnchanged = `now=$(signature) || exit 1
 [ "$now" = "$expected" ] || fail "$device has changed since it was read"
 `
 
-/** What blkid recognises on a device. */
+/** The signatures that blkid found on a device. */
 export interface Signature {
-  /** The lines as printed. */
+  /** The raw blkid output. */
   readonly text: string
   readonly type: string | undefined
   readonly table: string | undefined
@@ -57,7 +57,7 @@ export function readSignature(printed: string): Signature {
   return { text, type: field('TYPE'), table: field('PTTYPE'), uuid: field('UUID') }
 }
 
-/** What `check_device` found to be missing. */
+/** Returns the resource that `check_device` reported as missing, if any. */
 export function readMissing(printed: string, device: string): Resource | undefined {
   const [, what] = /^missing (\S+)$/.exec(printed) ?? []
   if (what === 'device') return `${device.startsWith('/dev/') ? 'device' : 'file'}:${device}`

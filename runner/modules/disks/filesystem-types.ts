@@ -1,6 +1,6 @@
-/** How a type of file system is made and changed. The device follows each command. */
+/** The commands that create and modify a file system type. The device is appended to each command. */
 export interface FilesystemType {
-  /** The name that blkid prints, if it is another. */
+  /** The type name that blkid prints, if it differs. */
   readonly signature?: string
   readonly create: readonly string[]
   /** The options that set the UUID at creation. */
@@ -13,10 +13,10 @@ export interface FilesystemType {
 export interface Growth {
   /** The command that prints the size. */
   readonly measure: readonly string[]
-  /** The largest device, in bytes, on which it cannot grow. NaN if the output has no size. */
+  /** Returns the largest device size, in bytes, that leaves no room to grow, or NaN if the output contains no size. */
   readonly limit: (printed: string) => number
   readonly grow: (printed: string) => readonly string[]
-  /** `grow` takes the mount point instead of the device. */
+  /** Whether `grow` expects the mount point instead of the device. */
   readonly mounted?: true
 }
 
@@ -30,7 +30,7 @@ const ext = (type: string): FilesystemType => ({
   changeUuid: (uuid) => ['tune2fs', '-U', uuid],
   growth: {
     measure: ['tune2fs', '-l'],
-    // resize2fs uses whole pages of memory.
+    // resize2fs rounds down to whole memory pages.
     limit: (printed) => numberAfter('^Block count:', printed) * numberAfter('^Block size:', printed) + 4095,
     grow: () => ['resize2fs'],
   },
@@ -60,7 +60,7 @@ export const filesystemTypes = {
       measure: ['pvs', '--noheadings', '--nosuffix', '--units=b', '-o', 'pv_size,pe_start,vg_extent_size'],
       limit(printed) {
         const [size = NaN, start = 0, extent = 0] = printed.trim().split(/\s+/).map(Number)
-        // In a volume group, the size counts whole extents only.
+        // In a volume group, the size is rounded down to whole extents.
         return extent > 0 ? start + size + extent - 1 : size
       },
       grow: () => ['pvresize'],
@@ -71,7 +71,7 @@ export const filesystemTypes = {
   xfs: {
     create: ['mkfs.xfs', '-f'],
     createUuid: (uuid) => ['-m', `uuid=${uuid}`],
-    // Not xfs_admin, which passes the path through `eval`.
+    // Avoid xfs_admin, which passes the path through `eval`.
     changeUuid: (uuid) => ['xfs_db', '-x', '-c', `uuid ${uuid}`],
     growth: {
       measure: ['xfs_info'],

@@ -91,7 +91,7 @@ eval "set -- $words"
 )
 
 interface Size {
-  /** Whether the device has room that the file system does not use. */
+  /** Whether the device has space that the file system does not use. */
   readonly canGrow: boolean
   readonly limit: number
   readonly command: readonly string[]
@@ -100,17 +100,17 @@ interface Size {
 interface State {
   readonly missing?: Resource
   readonly signature: Signature
-  /** Whether the host has the program that creates the type. */
+  /** Whether the program that creates this file system type is installed. */
   readonly canCreate: boolean
   readonly size?: Size
 }
 
-/** One command on the device. */
+/** A command to run on the device. */
 interface Step {
   readonly words: readonly string[]
-  /** The signature that the command was chosen for. */
+  /** The device signature at the time of the probe. */
   readonly expected: string
-  /** For a command that grows: the size before. */
+  /** The previous size, if the command grows the file system. */
   readonly size?: Size
 }
 
@@ -118,7 +118,7 @@ const typeOf = ({ fstype }: Args): FilesystemType => filesystemTypes[fstype!]
 const isWanted = (args: Args, { type }: Signature): boolean =>
   type === (typeOf(args).signature ?? args.fstype)
 
-/** File systems on devices. */
+/** Manages file systems on devices. */
 export const filesystem = defineModule({
   name: 'filesystem',
   doc: {
@@ -175,7 +175,7 @@ export const filesystem = defineModule({
     return {
       ...step(`create ${args.fstype} on ${dev}${held ? `, overwriting ${held}` : ''}`, words),
       requires: missing ? [missing] : state.canCreate ? [] : [`command:${create[0]}`],
-      // It may be mounted by its label or UUID.
+      // A later task may mount the file system by label or UUID.
       provides: ['*'],
     }
   },
@@ -188,11 +188,11 @@ export const filesystem = defineModule({
       words: joinWords(words),
     }
     const { stdout } = await mustRun(host, applyScript(values, { timeoutMs: 60 * 60_000 }), summary[0]!)
-    // xfs_db exits with 0 if it refuses a file system whose log is not clean.
+    // xfs_db exits with 0 even when it refuses a file system with a dirty log.
     if (words[0] === 'xfs_db' && !stdout.includes('new UUID'))
       throw new ModuleFailure(`could not ${summary[0]}: ${outputText(stdout)}`)
     if (!growth) return { msg: outputText(stdout) }
-    // A remainder may be too small to be used.
+    // Measure again, because the free space may have been too small to use.
     return { msg: outputText(stdout), changed: (await measure(host, args.dev, growth)).limit !== size.limit }
   },
   result({ dev, fstype }, { missing, size }) {

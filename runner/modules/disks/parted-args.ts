@@ -21,7 +21,7 @@ const units = [
 
 const positionRule = new RegExp(`^(-?\\d*\\.?\\d+)(${units.join('|')})?$`)
 
-// parted joins its arguments and splits them again, so each value is checked to be one word.
+// parted joins its arguments and splits them again, so each value must be a single word.
 const position = text
   .transform((v) => v.replace(/(?<=\d) +(?=\D)/, ''))
   .refine(
@@ -30,7 +30,7 @@ const position = text
   )
 const isKeyword = (v: string): boolean => /^[A-Za-z][\w+()-]*$/.test(v)
 
-/** The number and the unit of a position; undefined for one in cylinders, heads and sectors. */
+/** Splits a position into its number and unit. Returns undefined for the units `cyl` and `chs`. */
 export function splitPosition(text: string, unit: string): { count: number; unit: string } | undefined {
   const [, count, own = unit] = positionRule.exec(text) ?? []
   return count === undefined || own === 'cyl' || own === 'chs'

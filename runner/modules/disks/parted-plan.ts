@@ -4,16 +4,16 @@ import { type PartedArgs as Args, splitPosition } from './parted-args.js'
 import type { Partition, PartitionTable } from './partition-table.js'
 
 export interface DiskState {
-  /** In the unit of the task. */
+  /** The table in the unit that the task requested. */
   readonly shown: PartitionTable
   readonly bytes: PartitionTable
   readonly signature: Signature
 }
 
-/** The commands of parted that create, resize or remove the partition. Its name and flags are compared after them. */
+/** The parted commands that create, resize or remove the partition. Its name and flags are compared afterwards. */
 export interface Layout {
   readonly words: readonly string[]
-  /** parted asks before it shrinks a partition. */
+  /** Whether the partition shrinks, in which case parted asks for confirmation. */
   readonly shrinks?: true
 }
 
@@ -34,7 +34,7 @@ export function planLayout(args: Args, state: DiskState): Change<Layout> | undef
     return { summary: [`remove partition ${number} of ${device}`], data: { words: ['rm', `${number}`] } }
   }
   if (table === label && partition) return args.resize ? planResize(args, state.bytes, partition) : undefined
-  // A volume on the whole device may have left an earlier table in place.
+  // An old partition table may survive on a device that is now used whole as a volume.
   const held = table === label ? state.signature.type : contentOf(state)
   if (held !== undefined && !args.force) {
     const keep = state.signature.type === undefined ? `label: ${table} keeps the table; ` : ''
@@ -55,7 +55,7 @@ function contentOf({ signature, bytes: { disk, partitions } }: DiskState): strin
     : undefined
 }
 
-/** @param existing undefined if the table is new */
+/** Plans a new partition. @param existing the current partitions, or undefined if the table must be created too */
 export function planCreation(args: Args, existing: readonly Partition[] | undefined): Change<Layout> {
   const { device, number = 1, label, part_type: type, fs_type: fs, part_start: start, part_end: end } = args
   const resource = (num: number): Resource => `partition:${num} of ${device}`
@@ -75,7 +75,7 @@ export function planCreation(args: Args, existing: readonly Partition[] | undefi
   }
 }
 
-/** parted gives a new partition the first free number, so these must be taken. */
+/** Returns the partition numbers that must already exist, because parted assigns the first free number. */
 function numbersBefore({ number = 1, label, part_type: type }: Args): number[] {
   if (label !== 'gpt' && label !== 'msdos') return []
   const first = label === 'msdos' && type === 'logical' ? 5 : 1
@@ -91,7 +91,7 @@ function planResize(args: Args, { disk }: PartitionTable, partition: Partition):
   const size = disk.size as number
   const scale = unit === '%' ? size / 100 : unit === 's' ? disk.logical_block : bytesOf(unit)
   const growth = (count < 0 ? size : 0) + count * scale - (partition.end as number)
-  // parted takes other units as approximate: it aligns the end, and leaves room for the copy of a GPT.
+  // parted treats non-exact units as approximate: it aligns the end and leaves room for the backup GPT.
   const isExact = /^(s|B|.iB)$/.test(unit)
   const slack = isExact ? disk.logical_block : 2 * 1024 ** 2
   if (growth <= slack && -growth <= Math.max(slack, isExact ? 0 : scale / 2)) return undefined
@@ -108,19 +108,19 @@ function bytesOf(unit: string): number {
   return (unit.includes('i') ? 1024 : 1000) ** 'BKMGT'.indexOf(unit[0]!)
 }
 
-/** The commands that give a partition its name and flags. */
+/** Returns the commands that set a partition's name and flags. */
 export function attributeCommands(args: Args, partition: Partition | undefined): string[][] {
   if (args.state !== 'present') return []
   const number = `${args.number}`
   const now = partition?.flags ?? []
   const wanted = new Set(args.flags)
-  // In a GPT the two are the same flag.
+  // In a GPT, `esp` and `boot` are the same flag.
   if (wanted.has('esp')) wanted.add('boot')
   if (wanted.has('boot') && args.label === 'gpt') wanted.add('esp')
   const off = wanted.size === 0 ? [] : now.filter((flag) => !wanted.has(flag))
   return [
     ...(args.name === undefined || args.name === partition?.name ? [] : [['name', number, `"${args.name}"`]]),
-    // First off: flags that are types of a partition would reset each other.
+    // Clear flags before setting any, because flags that encode the partition type reset each other.
     ...off.map((flag) => ['set', number, flag, 'off']),
     ...[...wanted].filter((flag) => !now.includes(flag)).map((flag) => ['set', number, flag, 'on']),
   ]

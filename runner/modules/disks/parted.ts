@@ -85,7 +85,7 @@ function plan(args: Args, state: State): Change<Plan> | undefined {
   }
 }
 
-/** Partitions of a disk. */
+/** Manages disk partitions. */
 export const parted = defineModule({
   name: 'parted',
   doc: {
@@ -113,7 +113,7 @@ export const parted = defineModule({
       script.push(...all)
       return run(await read(host, args), { words: [] })
     }
-    // parted sets some flags of a new partition itself.
+    // Compare attributes after the layout change, because parted sets some flags of a new partition itself.
     const laidOut = await run(before, layout)
     const after = await run(laidOut, {
       words: attributeCommands(args, partitionOf(args, laidOut.bytes)).flat(),

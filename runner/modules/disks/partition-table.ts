@@ -3,12 +3,12 @@ import { ModuleFailure } from '../kit/module.js'
 /** A number, or a position in the unit `chs`. */
 type Position = number | { readonly cylinder: number; readonly head: number; readonly sector: number }
 
-/** The fields are those that community.general returns. */
+/** A disk, with the same fields that community.general returns. */
 export interface Disk {
   readonly dev: string
   readonly size: Position
   readonly unit: string
-  /** `unknown` without a table; `loop` for a file system on the whole device. */
+  /** The table type: `unknown` if there is no table, `loop` if a file system spans the whole device. */
   readonly table: string
   readonly model: string
   readonly logical_block: number
@@ -39,13 +39,13 @@ function readPosition(text = ''): Position {
 
 const unitOf = (text = ''): string => (text.includes(',') ? 'chs' : text.replace(/^[\d.]+/, '').toLowerCase())
 
-/** Colons separate the fields, unless a backslash precedes them. */
+/** Splits a line at unescaped colons. */
 const fieldsOf = (line: string): string[] =>
   [...line.replace(/;$/, ':').matchAll(/((?:\\.|[^\\:])*):/g)].map(([, field]) =>
     field!.replace(/\\(.)/g, '$1'),
   )
 
-/** Reads what `parted --machine print` prints. */
+/** Parses the output of `parted --machine print`. */
 export function readPartitionTable(printed: string): PartitionTable {
   const [[kind] = [], head = [], ...rows] = printed.trim().split('\n').map(fieldsOf)
   // Before version 3.5, parted does not escape the colons in a path.

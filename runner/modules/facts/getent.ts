@@ -32,7 +32,7 @@ exit "$code"`,
 
 const colons = new Set(['passwd', 'shadow', 'group', 'gshadow'])
 
-/** Reads a database of the host, such as its users. */
+/** Reads an NSS database of the host, such as passwd. */
 export const getent = defineModule({
   name: 'getent',
   doc: {

@@ -1,9 +1,9 @@
-/** Facts are asked for by group; a group that was not asked for is missing from `facts`. */
+/** Facts are gathered in groups. A group that was not requested is absent from `facts`. */
 export const factGroups = ['min', 'hardware', 'network', 'virtual', 'firewall', 'local'] as const
 
 export type FactGroup = (typeof factGroups)[number]
 
-/** Ansible's finer names, by the group that holds what they name. */
+/** Maps Ansible's finer-grained subset names to the group that contains them. */
 const finer: Readonly<Record<string, FactGroup>> = {
   ...byName('min', 'apparmor caps cmdline date_time distribution env fips kernel lsb machine machine_id'),
   ...byName(
@@ -20,7 +20,7 @@ const finer: Readonly<Record<string, FactGroup>> = {
   ),
 }
 
-/** Other programs that Ansible can ask; here there is nothing to leave out, and nothing comes of asking. */
+/** External fact collectors that Ansible supports. Their names are accepted and ignored. */
 const foreign = new Set(['facter', 'ohai'])
 
 function byName(group: FactGroup, names: string): Record<string, FactGroup> {
@@ -30,15 +30,15 @@ function byName(group: FactGroup, names: string): Record<string, FactGroup> {
 const groupOf = (name: string, groups: readonly string[]): string | undefined =>
   groups.find((group) => group === name) ?? (Object.hasOwn(finer, name) ? finer[name] : undefined)
 
-/** Whether a word of `gather_subset` means something; what is left out may have any name, as in Ansible. */
+/** Returns whether a `gather_subset` entry is valid. As in Ansible, any name may be excluded with `!`. */
 export function isSubset(word: string, groups: readonly string[]): boolean {
   return word.startsWith('!') || word === 'all' || foreign.has(word) || groupOf(word, groups) !== undefined
 }
 
 /**
- * The groups that `gather_subset` asks for, by Ansible's rules: `min` always comes unless `!min` says otherwise, words with
- * `!` alone leave out of everything, and what is asked for by name comes although a `!` covers it. A finer name with `!`
- * (`!mounts`) leaves nothing out: its group stays whole.
+ * Resolves `gather_subset` to groups by Ansible's rules. `min` is included unless `!min` is given. A list of only exclusions
+ * starts from all groups. An explicitly named group overrides an exclusion. Excluding a finer-grained name, such as `!mounts`,
+ * has no effect.
  */
 export function groupsOf(subset: readonly string[], groups: readonly string[]): readonly string[] {
   const asked = new Set<string>()
@@ -53,8 +53,8 @@ export function groupsOf(subset: readonly string[], groups: readonly string[]): 
   return groups.filter((group) => asked.has(group) || ((all || group === 'min') && !left.has(group)))
 }
 
-/** Modules that do nothing but gather facts of their host. */
+/** The modules that only gather facts. */
 export const factModules: ReadonlySet<string> = new Set(['setup', 'package_facts', 'service_facts', 'getent'])
 
-/** Whether the result of a module has facts of its host, which hold from then on. */
+/** Returns whether a module's result contains facts to store for the host. */
 export const givesFacts = (module: string): boolean => factModules.has(module) || module === 'hostname'

@@ -1,4 +1,4 @@
-/** The groups `hardware` and `network`. Functions of sh; `has`, `say`, `show` and `first` are the script's. */
+/** Shell functions for the `hardware` and `network` groups. The main script defines `has`, `say`, `show` and `first`. */
 export const hardwareScript = `facts_hardware() {
   say cpus; nproc 2>/dev/null || grep -c '^processor' /proc/cpuinfo
   say cpuinfo; grep -E '^(vendor_id|model name|physical id|cpu cores|flags|Features)[[:space:]]*:' /proc/cpuinfo | sort -u

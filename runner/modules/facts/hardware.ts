@@ -1,6 +1,6 @@
 /**
- * Which version of control groups the kubelet would use. A host with both (hybrid) counts as version 1: /sys/fs/cgroup is
- * not cgroup2 there, and only its branch `unified` is.
+ * Returns the cgroup version that the kubelet would use, and its controllers. A hybrid host is reported as version 1, because
+ * cgroup2 is mounted only at /sys/fs/cgroup/unified there.
  */
 export function readCgroup(mounts: readonly string[], unified: readonly string[], v1: readonly string[]) {
   const parsed = mounts.map((line) => line.split(' '))
@@ -14,7 +14,7 @@ export function readCgroup(mounts: readonly string[], unified: readonly string[]
   return { version, hybrid: has1 && has2, controllers: [...new Set(controllers)].sort() }
 }
 
-/** Sizes in MiB. `free_mb` is what programs can still have, caches included. */
+/** Parses /proc/meminfo into MiB. `free_mb` is the available memory, including reclaimable caches. */
 export function readMemory(lines: readonly string[]) {
   const kib = new Map(
     lines.map((line) => [line.split(':')[0]!, Number(/(\d+)/.exec(line.split(':')[1] ?? '')?.[1] ?? 0)]),
@@ -30,7 +30,7 @@ export function readMemory(lines: readonly string[]) {
   }
 }
 
-/** What the kernel swaps to, from /proc/swaps. Sizes in MiB. */
+/** Parses /proc/swaps. Sizes are in MiB. */
 export function readSwaps(lines: readonly string[]) {
   return lines.flatMap((line) => {
     const [, path, kind, size, used, priority] = /^(\/\S+)\s+(\S+)\s+(\d+)\s+(\d+)\s+(-?\d+)/.exec(line) ?? []
@@ -41,7 +41,7 @@ export function readSwaps(lines: readonly string[]) {
   })
 }
 
-/** How many processors, and which. `cores` and `sockets` are null where /proc/cpuinfo does not tell (ARM). */
+/** Parses /proc/cpuinfo. `cores` and `sockets` are null if it lacks them, as on ARM. */
 export function readCpu(count: string | null, lines: readonly string[]) {
   const values = (key: string) =>
     lines.filter((line) => line.startsWith(key)).map((line) => line.slice(line.indexOf(':') + 1).trim())
@@ -57,7 +57,7 @@ export function readCpu(count: string | null, lines: readonly string[]) {
   }
 }
 
-/** Disks, without what only looks like one (loops, memory, optical drives). Sizes in MiB. */
+/** Parses the disk list, which excludes loop, RAM and optical devices. Sizes are in MiB. */
 export function readDisks(lines: readonly string[]) {
   return lines.flatMap((line) => {
     const [name = '', sectors = '0', removable, rotational, ...model] = line.trim().split(/\s+/)
@@ -74,12 +74,12 @@ export function readDisks(lines: readonly string[]) {
   })
 }
 
-/** What the firmware says of the machine: `product_name`, `sys_vendor`, …, as far as the user may read it. */
+/** Parses the DMI fields that the user can read, such as `product_name` and `sys_vendor`. */
 export function readFirmware(lines: readonly string[]): Readonly<Record<string, string>> {
   return Object.fromEntries(lines.map((line) => [line.replace(/ .*/, ''), line.replace(/^\S+ /, '').trim()]))
 }
 
-/** The partitions of /proc/partitions by the disk that they are on. Sizes in MiB. */
+/** Parses /proc/partitions and groups the partitions by disk. Sizes are in MiB. */
 export function readPartitions(lines: readonly string[], disks: readonly string[]) {
   const rows = lines.flatMap((line) => {
     const [, blocks, name] = /^\s*\d+\s+\d+\s+(\d+)\s+(\S+)$/.exec(line) ?? []
@@ -90,7 +90,7 @@ export function readPartitions(lines: readonly string[], disks: readonly string[
   return Object.fromEntries(disks.map((disk) => [disk, rows.filter(({ name }) => isOn(disk, name))]))
 }
 
-/** File systems on disks, with sizes in MiB from `df -kP`. */
+/** Parses the mounted disk file systems, with sizes in MiB from `df -kP`. */
 export function readMounts(lines: readonly string[]) {
   const sizes = new Map<string, { size_mb: number; free_mb: number }>()
   for (const line of lines) {
@@ -104,7 +104,7 @@ export function readMounts(lines: readonly string[]) {
   >()
   for (const line of lines) {
     const [word, device = '', path = '', fstype = '', options = ''] = line.split(' ')
-    // Of two on one path the later hides the earlier.
+    // A later mount on the same path hides the earlier one.
     if (word === 'mount')
       mounts.set(path, { path, device, fstype, options, ...(sizes.get(path) ?? { size_mb: 0, free_mb: 0 }) })
   }
@@ -121,7 +121,10 @@ const hypervisors: readonly (readonly [RegExp, string])[] = [
   [/Google/i, 'google'],
 ]
 
-/** As `systemd-detect-virt` names it: `none` on bare metal. Without systemd, from a container's marks and the product's name. */
+/**
+ * Returns the virtualization type as `systemd-detect-virt` names it, with `none` for bare metal. Without systemd, falls back to
+ * container markers and the DMI product name.
+ */
 export function readVirtualization(
   detected: string | null,
   container: string | null,

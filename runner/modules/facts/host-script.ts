@@ -1,4 +1,4 @@
-/** The groups `min`, `virtual` and `local`: what the host is. Functions of sh; `has`, `say` and `show` are the script's. */
+/** Shell functions for the `min`, `virtual` and `local` groups. The main script defines `has`, `say` and `show`. */
 export const hostScript = `facts_min() {
   say time; date '+%s%N %Z %z'
   say os; show /etc/os-release || show /usr/lib/os-release

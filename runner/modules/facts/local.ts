@@ -1,7 +1,7 @@
 import { parseLimitedJson } from '../../json.js'
 /**
- * The host's own facts, by the names of their files: JSON, or INI as a mapping of sections, as in Ansible. One that cannot be
- * read is text that says why: a broken file of facts does not keep a host from its other tasks.
+ * Parses the host's custom facts, keyed by file name. As in Ansible, each is JSON, or INI parsed into a mapping of sections.
+ * An unreadable fact becomes an error string, so that a broken file does not block the host's other tasks.
  */
 export function readLocal(lines: readonly string[]): Record<string, unknown> {
   const bodies: (readonly [string, string[]])[] = []
@@ -25,7 +25,7 @@ function readFact(name: string, body: readonly string[]): unknown {
   }
 }
 
-/** Sections of options, as Python's configparser reads them: names of options in lower case, `=` or `:` between. */
+/** Parses INI like Python's configparser: option names are lowercased, and the separator is `=` or `:`. */
 function readIni(lines: readonly string[]): Record<string, Record<string, string>> | undefined {
   const sections: (readonly [string, (readonly [string, string])[]])[] = []
   for (const line of lines.map((one) => one.trim())) {

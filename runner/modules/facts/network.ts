@@ -1,32 +1,32 @@
 export interface Interface {
   readonly name: string
   readonly mac: string
-  /** In bytes; null where the host does not tell. */
+  /** The MTU in bytes, or null if unknown. */
   readonly mtu: number | null
-  /** As the kernel says: `up`, `down`, `unknown` (a tunnel that needs no carrier). */
+  /** The kernel's operational state, such as `up`, `down` or `unknown` (a tunnel that needs no carrier). */
   readonly state: string
   readonly ipv4: string[]
   readonly ipv6: string[]
-  /** The same addresses with their prefix lengths: `10.0.0.5/24`. */
+  /** The addresses with their prefix lengths, such as `10.0.0.5/24`. */
   readonly networks: string[]
 }
 
-/** What the host said of its network. */
+/** The network sections of the facts script's output. */
 export interface NetworkLines {
-  /** `NAME MAC MTU STATE` */
+  /** Lines of the form `NAME MAC MTU STATE`. */
   readonly links: readonly string[]
-  /** `ip -o addr show` */
+  /** The output of `ip -o addr show`. */
   readonly addresses: readonly string[]
-  /** `ip route show default` of IPv4 and IPv6. */
+  /** The output of `ip route show default` for IPv4; `routes6` is the same for IPv6. */
   readonly routes: readonly string[]
   readonly routes6: readonly string[]
-  /** /proc/net/route, where there is no `ip`. */
+  /** The content of /proc/net/route, if `ip` is not installed. */
   readonly table: readonly string[]
-  /** Of /etc/resolv.conf. */
+  /** The resolver lines of /etc/resolv.conf. */
   readonly dns: readonly string[]
 }
 
-/** All interfaces but the loopback, and the default interface. Addresses come without their prefix length. */
+/** Parses the interfaces (except loopback), default routes and DNS settings. `ipv4` and `ipv6` omit the prefix length. */
 export function readNetwork({ links, addresses, routes, routes6, table, dns }: NetworkLines) {
   const interfaces = links
     .map((line) => line.split(' '))
@@ -56,7 +56,7 @@ function addressesOf(lines: readonly string[], family: 'inet' | 'inet6'): string
   })
 }
 
-/** Of several default routes, the one of the lowest metric. */
+/** Returns the default route with the lowest metric. */
 function readDefault(interfaces: readonly Interface[], routes: readonly string[], family: 'ipv4' | 'ipv6') {
   const word = (line: string, key: string) => new RegExp(`\\b${key} (\\S+)`).exec(line)?.[1]
   const metric = (line: string) => Number(word(line, 'metric') ?? 0)
@@ -69,7 +69,7 @@ function readDefault(interfaces: readonly Interface[], routes: readonly string[]
   return { address: word(route, 'src') ?? own ?? null, interface: name, gateway: word(route, 'via') ?? null }
 }
 
-/** A line of /proc/net/route, as `ip route` would print it; its addresses are hexadecimal, the lowest byte first. */
+/** Converts a default route from /proc/net/route, whose addresses are little-endian hex, to the format of `ip route`. */
 function defaultOf(line: string): string[] {
   const [name, destination, gateway = '', , , , metric] = line.trim().split(/\s+/)
   if (destination !== '00000000' || !/^[0-9A-F]{8}$/i.test(gateway)) return []

@@ -6,7 +6,7 @@ const families: readonly (readonly [string, readonly string[]])[] = [
   ['alpine', ['alpine']],
 ]
 
-/** The distribution, from the lines of os-release(5). */
+/** Parses os-release(5) to identify the distribution. */
 export function readOs(lines: readonly string[]) {
   const values = new Map(
     lines.flatMap((line) => {

@@ -38,7 +38,7 @@ fi`,
 
 type Package = Readonly<Record<string, string | number | null>>
 
-/** One line of a package manager as Ansible describes a package. */
+/** Parses a line of package manager output into Ansible's package format. */
 function readPackage(manager: string, line: string): readonly [string, Package] {
   const [name = '', version = '', arch = '', third = '', fourth = ''] = line.split('|')
   const common = { name, version, source: manager }
@@ -48,7 +48,7 @@ function readPackage(manager: string, line: string): readonly [string, Package] 
   return [name, common]
 }
 
-/** Several versions of one package, such as kernels, stand in one list. */
+/** Groups packages by name. A name can have several installed versions, as kernels do. */
 export function readPackages(lines: readonly string[]): Record<string, readonly Package[]> {
   const [manager = '', ...others] = lines
   const packages = new Map<string, Package[]>()

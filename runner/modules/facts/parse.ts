@@ -17,10 +17,10 @@ import { readOs } from './os.js'
 import type { FactSections, RoleFacts } from './role-facts.js'
 import { readFirewall, readProtection } from './services.js'
 
-/** What the host said, by name: the lines without the empty ones. */
+/** The non-empty output lines of the facts script, by section name. */
 export type Sections = ReadonlyMap<string, readonly string[]>
 
-/** @throws ModuleFailure when the answer was cut short: half the facts are not facts */
+/** Splits the script's output into sections. @throws ModuleFailure if the output is truncated */
 function readSections(text: string): Sections {
   const sections = new Map<string, string[]>()
   let current: string[] = []
@@ -44,13 +44,13 @@ const architectures: Readonly<Record<string, string>> = {
   i386: '386',
 }
 
-/** When a script was sent and when its answer had come, in milliseconds since the epoch, by the controller. */
+/** The times at which the script was sent and its output arrived, in epoch milliseconds on the controller's clock. */
 interface Asked {
   readonly startMs: number
   readonly endMs: number
 }
 
-/** The facts of a host, from what it said: those of the groups that were asked for. */
+/** Parses the output of the facts script into the facts of the requested groups. */
 export function readFacts(
   text: string,
   asked: Asked,
@@ -113,13 +113,13 @@ function readMin({ all, first }: FactSections) {
   }
 }
 
-/** What `id` says: `uid=1000(debian) gid=1000(debian) groups=…`. An account that has no name is known by its number. */
+/** Parses `id` output such as `uid=1000(debian) gid=1000(debian) groups=…`. An account without a name gets its UID as name. */
 function readIds(line: string) {
   const [, uid = '', name, gid = ''] = /^uid=(\d+)(?:\((.*?)\))? gid=(\d+)/.exec(line) ?? []
   return { name: name ?? uid, uid: Number(uid), gid: Number(gid || uid) }
 }
 
-/** Lines of `env`, with a bar before each: a value may have several. Our own LC_ALL is none of the host's. */
+/** Parses `env` output whose lines are prefixed with `|`. Values may span lines. Drops the LC_ALL=C that tsplay sets. */
 function readEnvironment(lines: readonly string[]): Readonly<Record<string, string>> {
   const variables: [string, string][] = []
   for (const line of lines.map((each) => each.slice(1))) {
@@ -149,7 +149,7 @@ function readHardware({ all, first }: FactSections) {
   }
 }
 
-/** `systemd 252 (252.1-1)`, and the features it was built with. */
+/** Parses `systemctl --version`: a line such as `systemd 252 (252.1-1)`, followed by the build features. */
 function readSystemd([head = '', features = '']: readonly string[]) {
   const version = /^systemd (\d+)/.exec(head)?.[1]
   return version === undefined ? null : { version: Number(version), features }
@@ -179,8 +179,8 @@ const readFirewallOf = ({ all, first }: FactSections) =>
   })
 
 /**
- * The host's clock. The offset is what it is ahead of the controller's, as far as that is certain: 0 where the host's time
- * lies between asking and answer. A date without nanoseconds (busybox) may be anything in its second.
+ * Parses the host's time. `offset_ms` is the minimum amount by which the host's clock is ahead of the controller's. It is 0 if
+ * the host's time falls within the round trip. A time without nanoseconds (busybox) is treated as a one-second range.
  */
 function readTime({ first }: FactSections, { startMs, endMs }: Asked) {
   const [stamp = '', zone = 'UTC', utc_offset = '+0000'] = first('time')?.split(' ') ?? []

@@ -1,13 +1,13 @@
-/** The output of the script of `setup`, by section. */
+/** The output of the `setup` script, by section. */
 export interface FactSections {
-  /** The lines that are not empty. */
+  /** Returns the non-empty lines of a section. */
   all(section: string): readonly string[]
   first(section: string): string | null
 }
 
-/** A fact group of a role. `setup` gathers it with all others, in one round trip, as `facts.NAME`. */
+/** A fact group defined by a role. `setup` gathers it in the same round trip as the others and exposes it as `facts.NAME`. */
 export interface RoleFacts {
-  /** POSIX sh that only reads. `say SECTION` begins a section, and `has PROGRAM` tests for a program. */
+  /** A read-only POSIX shell script. `say SECTION` starts a section, and `has PROGRAM` tests whether a program is installed. */
   readonly script: string
   parse(sections: FactSections): unknown
 }

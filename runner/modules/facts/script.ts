@@ -6,8 +6,8 @@ import type { RoleFacts } from './role-facts.js'
 import { servicesScript } from './services-script.js'
 
 /**
- * Everything that is asked of a host, in one script: `== name`, then what the host said. A group of facts is a function; the
- * variable `groups` names those that are called. Nothing here may fail or hang; what a host does not have is simply not said.
+ * Builds the script that gathers all facts. Each output section starts with `== name`. Each group is a shell function, and
+ * `$groups` selects the ones to call. The script must never fail or hang, so it omits anything that the host lacks.
  */
 export const factsScript = (ofRoles: ReadonlyMap<string, RoleFacts>): ScriptBuilder<'groups' | 'fact_path'> =>
   shellScript(

@@ -24,7 +24,7 @@ interface Service {
   readonly status: string
 }
 
-/** The state as Ansible names it, from the columns LOAD, ACTIVE and SUB of systemd. */
+/** Maps systemd's LOAD, ACTIVE and SUB columns to Ansible's service state. */
 function stateOf(load: string, active: string, sub: string): string {
   if (load === 'not-found') return 'stopped'
   if (active === 'failed' || sub === 'failed') return 'failed'

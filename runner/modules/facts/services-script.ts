@@ -1,6 +1,6 @@
 /**
- * The group `firewall`. Functions of sh; `has` and `say` are the script's. iptables-save reads without loading or
- * making a table, as `iptables -S` would; the older kind is only asked where the kernel has the table already.
+ * Shell functions for the `firewall` group. The main script defines `has` and `say`. They use iptables-save because
+ * `iptables -S` would load or create the table. Legacy iptables is queried only if the kernel already has the table.
  */
 export const servicesScript = `states=
 # Sets $state to that of a unit. To ask systemd costs as much as five other programs, so it is asked once for all of them.

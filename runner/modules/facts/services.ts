@@ -1,25 +1,25 @@
-/** SELinux: `enforcing`, `permissive` or `disabled`. AppArmor: whether the kernel enforces it. */
+/** Returns the SELinux mode (`enforcing`, `permissive` or `disabled`) and whether AppArmor is enabled. */
 export function readProtection(enforce: string | null, apparmor: string | null) {
   const selinux = enforce === '1' ? 'enforcing' : enforce === '0' ? 'permissive' : 'disabled'
   return { selinux, apparmor: apparmor === 'Y' }
 }
 
-/** What the host said of its firewalls. */
+/** The firewall sections of the facts script's output. */
 export interface FirewallLines {
   readonly ufw: readonly string[]
   readonly firewalld: readonly string[]
   readonly nftables: readonly string[]
-  /** `nft list tables`: only root sees them. */
+  /** The output of `nft list tables`, which requires root. */
   readonly tables: readonly string[]
-  /** `iptables --version` */
+  /** The output of `iptables --version`. */
   readonly iptables: string | null
-  /** The chains of the table `filter` with their policies and the number of rules, after a count each. */
+  /** The chain policies and the rule count of the `filter` table, in the format of `uniq -c`. */
   readonly filter: readonly string[]
 }
 
 /**
- * `absent`, `inactive` or `active`; of iptables its variant: `nf_tables`, `legacy` or `absent`. `iptables_policy` is null where
- * the table is not there or may not be seen.
+ * Reports each firewall as `absent`, `inactive` or `active`, and iptables as `nf_tables`, `legacy` or `absent`.
+ * `iptables_policy` is null if the filter table is missing or unreadable.
  */
 export function readFirewall({ ufw, firewalld, nftables, tables, iptables, filter }: FirewallLines) {
   const stateOf = (lines: readonly string[]) =>

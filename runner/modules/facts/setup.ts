@@ -33,7 +33,7 @@ const argsFor = (groups: readonly string[]) =>
 
 type Args = z.output<ReturnType<typeof argsFor>>
 
-/** One of Ansible's facts may need several of ours: a pattern that only matches Ansible's names keeps all of them. */
+/** Applies `filter`. A pattern that matches only Ansible names keeps all facts, as an Ansible fact may derive from several. */
 function filtered(facts: object, globs: readonly string[]) {
   const matches = (name: string, some = globs): boolean => some.some((glob) => matchesGlob(glob, name))
   const ofAnsible = globs.filter((glob) => !Object.keys(facts).some((name) => matchesGlob(glob, name)))
@@ -44,7 +44,7 @@ function filtered(facts: object, globs: readonly string[]) {
   return { facts: Object.fromEntries(Object.entries(facts).filter(([name]) => matches(name))) }
 }
 
-/** The module `setup`, with the fact groups of a run's roles. */
+/** Creates the `setup` module, extended with the fact groups that the run's roles define. */
 export function createSetup(ofRoles: ReadonlyMap<string, RoleFacts>) {
   const known = [...factGroups, ...ofRoles.keys()]
   const script = factsScript(ofRoles)

@@ -62,18 +62,18 @@ interface Piece {
 }
 
 type Args = z.output<typeof args> & {
-  /** Added by `prepare` for a folder of the controller. */
+  /** Added by `prepare` if `src` is a directory on the controller. */
   readonly pieces?: readonly Piece[]
 }
 
 interface State {
   readonly answer: FileAnswer
   readonly sums: ResultFields
-  /** undefined: the folder is not there. */
+  /** The fragments, or undefined if the directory does not exist. */
   readonly pieces: readonly Piece[] | undefined
 }
 
-/** The pieces come with the probe: together at most this many bytes. */
+/** The maximum total size, in bytes, of the fragments that the probe fetches. */
 const limit = 1024 * 1024
 
 const script = shellScript(
@@ -100,7 +100,7 @@ for piece in * .[!.]* ..?*; do
 done`,
 )
 
-/** Makes a file of pieces. */
+/** Assembles a file from fragments. */
 export const assemble = defineModule({
   name: 'assemble',
   doc: {

@@ -40,7 +40,7 @@ const args = z
 
 type Args = z.output<typeof args>
 
-/** Lines of a file between two markers. */
+/** Manages a block of lines between two markers. */
 export const blockinfile = editsSharedFile({
   name: 'blockinfile',
   doc: {
@@ -75,7 +75,7 @@ export const blockinfile = editsSharedFile({
   result: (args, answer) => ({ ...fileFields(answer.path, answer.file), msg: messageOf(args, answer) }),
 })
 
-/** What Ansible says of it. */
+/** Returns the same `msg` as Ansible. */
 function messageOf(args: Args, answer: FileAnswer): string {
   const { lines } = linesOfAnswer(answer)
   const wanted = blockOf(args)
@@ -91,7 +91,7 @@ const markers = ({ marker, marker_begin, marker_end }: Args) => ({
   end: marker.replaceAll('{mark}', marker_end),
 })
 
-/** The lines with their markers; none where the block shall not be there. */
+/** Returns the block's lines including the markers, or no lines if the block should be absent. */
 function blockOf(args: Args): string[] {
   const block = reveal(args.block).replace(/\n$/, '')
   if (args.state === 'absent' || block === '') return []
@@ -118,7 +118,7 @@ function withBlock(args: Args, lines: readonly string[], wanted: readonly string
   )
 }
 
-/** With `(?m)`, the expression is searched in the whole file. */
+/** Returns the insertion index. A pattern with `(?m)` is matched against the whole file instead of each line. */
 function blockPosition(args: Args, lines: readonly string[]): number | undefined {
   const source = args.insertafter ?? args.insertbefore ?? ''
   if (!/^\(\?[a-z]*m[a-z]*\)/.test(source)) return placeFor(args, lines)

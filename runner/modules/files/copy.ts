@@ -98,7 +98,7 @@ export const copy = defineModule({
     }
     if (from === undefined) return { kind: 'file', answer: await probeFile(host, question), sums: args.sums }
     const [source, checksum] = await Promise.all([
-      // A final slash means what is in a folder.
+      // A trailing slash selects the content of the directory.
       probeRemote(host, { ...question, base: from.endsWith('/') ? '' : base }, args.local_follow ?? false),
       algorithmOf(args) === 'sha1' ? probeChecksum(host, { path: from, follow: true }, 'sha1') : '',
     ])
@@ -178,7 +178,7 @@ function planCopy(args: Args, answer: FileAnswer): Change<FileChanges> | undefin
       backup: args.backup,
       force: args.force,
       follow: args.follow,
-      // A name that ends in a slash is that of a directory, which may be new.
+      // A destination with a trailing slash is a directory, which is created if needed.
       parents: args.dest.endsWith('/'),
       validate: validatorOf(args.validate),
     },

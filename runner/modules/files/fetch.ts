@@ -26,16 +26,16 @@ type Args = z.output<typeof args>
 
 interface State {
   readonly answer: FileAnswer
-  /** Where it goes on the controller. */
+  /** The destination path on the controller. */
   readonly target: string
-  /** No path may lead out of it. */
+  /** The directory that the destination must stay inside. */
   readonly root: string
-  /** Hex; undefined where the controller has no such file. */
+  /** The hex SHA-256 of the controller's copy, or undefined if there is none. */
   readonly local: string | undefined
   readonly sums: ResultFields
 }
 
-/** Brings a file of the host to the controller. */
+/** Copies a file from the host to the controller. */
 export const fetch = defineModule({
   name: 'fetch',
   doc: {
@@ -102,7 +102,7 @@ export const fetch = defineModule({
 const sumsOf = async (args: Args, target: string, sha256: string): Promise<ResultFields> =>
   args.checksum_algorithm === 'sha256' ? { checksum: sha256 } : ansibleSums(createReadStream(target))
 
-/** @throws ModuleFailure for names that would lead out of the destination */
+/** Resolves the destination. @throws ModuleFailure if `src` or the host name would escape `dest` */
 function placeOf({ dest, src, flat }: Args, host: string): { root: string; target: string } {
   const parts = src.replace(/^~/, '').split('/')
   if (parts.includes('..')) throw new ModuleFailure(`src must not contain '..': ${src}`)

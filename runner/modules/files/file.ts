@@ -87,7 +87,7 @@ const specOf = (args: Args): PathSpec => ({
   modification_time: dateOf(args.modification_time, args.modification_time_format),
 })
 
-/** Folders, links, owners and modes. */
+/** Manages directories, links, ownership and modes. */
 export const file = defineModule({
   name: 'file',
   doc: {
@@ -122,7 +122,7 @@ export const file = defineModule({
   }),
 })
 
-/** Lines such as `mode 0644` and `link to a` as fields. */
+/** Parses diff lines such as `mode 0644` and `link to a` into fields. */
 function propertiesOf(differences: readonly Difference[], side: 'before' | 'after'): Record<string, string> {
   const lines = differences.map((each) => each[side].replace(/^(?:hard )?link to /, 'src ')).join('')
   return Object.fromEntries([...lines.matchAll(/^(\w+) (.*)$/gm)].map(([, name, value]) => [name, value]))

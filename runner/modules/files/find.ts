@@ -15,11 +15,11 @@ import { type FileState, kindOf, Reader } from './lib/state.js'
 const notThere = 'not there: '
 const incomplete = 'find failed'
 
-/** What `find` and `stat` say of an entry that they cannot look at. Some of them quote its path. */
+/** Matches the error that `find` or `stat` prints for an inaccessible entry. Some implementations quote the path. */
 const unreadable =
   /^(?:find|stat): (?:can(?:not|'t) statx? )?(['"]?)(.*)\1: (Permission denied|No such file or directory)$/
 
-// A name cannot hold two slashes in a row, so a line of them ends an entry, whatever line breaks the name has.
+// A `//` line terminates each entry. A file name may contain newlines, but never two consecutive slashes.
 const script = shellScript(
   'find',
   'probe',
@@ -66,13 +66,13 @@ for file; do
 done`,
 )
 
-/** The checksum of each regular file, '' for anything else. */
+/** Returns the checksum of each regular file, and '' for other entries. */
 async function sumsOf(host: ProbeHost, algorithm: Algorithm, files: readonly Found[]): Promise<string[]> {
   const values = { program: `${algorithm}sum`, files: joinWords(files.map(({ path }) => path)) }
   return (await host.query(sumScript(values))).stdout.toString().split('\n')
 }
 
-/** Finds files of a host. */
+/** Finds files on a host. */
 export const find = defineModule({
   name: 'find',
   doc: {
@@ -138,7 +138,7 @@ export const find = defineModule({
   },
 })
 
-/** The paths that were not searched, with the reason. @throws ModuleFailure for any other error */
+/** Returns the paths that were not searched, each with the reason. @throws ModuleFailure on any other error */
 function skippedOf(stderr: Buffer, places: readonly string[]): Map<string, string> {
   const lines = outputLines(stderr)
   const skipped = new Map<string, string>()
@@ -155,7 +155,7 @@ function skippedOf(stderr: Buffer, places: readonly string[]): Map<string, strin
   return skipped
 }
 
-/** Names without wildcards, for `find` itself: it then reads only these files for `contains`. */
+/** Returns `-name` tests if all patterns are literal, so that `find` searches only those files for `contains`. */
 function namesOf({ patterns, use_regex, contains }: Args): string {
   if (contains === undefined || use_regex || patterns.some((pattern) => /[^\w.-]/.test(pattern))) return ''
   return patterns.map((pattern) => `-name ${pattern}`).join(' -o ')

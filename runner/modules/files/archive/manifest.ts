@@ -3,33 +3,33 @@ import { pipeline, Readable } from 'node:stream'
 import { createGunzip } from 'node:zlib'
 import { ModuleFailure } from '../../kit/module.js'
 
-/** One thing in an archive. */
+/** An archive member. */
 export interface Entry {
   readonly kind: 'file' | 'directory' | 'link' | 'other'
-  /** Without a final slash and a leading `./`. */
+  /** The path without a leading `./` or a trailing slash. */
   readonly path: string
-  /** As the archive has it. */
+  /** The path as stored in the archive. */
   readonly raw: string
   readonly size: number
-  /** What a symbolic link holds. */
+  /** The target of a symlink. */
   readonly target: string
 }
 
-/** What an archive would bring. */
+/** The contents of an archive. */
 export interface Manifest {
   readonly entries: readonly Entry[]
-  /** SHA-256 (hex) of the content of all regular files that are meant, one after another; '' where it is not known yet. */
+  /** The hex SHA-256 of the concatenated content of the selected regular files, or '' if not yet known. */
   readonly sha256: string
-  /** It also names the directory that it is unpacked into: Ansible gives that the owner and mode, too. */
+  /** Whether the archive includes its top directory. Ansible then applies the owner and mode to the destination too. */
   readonly namesTop?: boolean
 }
 
-/** Longer paths have no place on Linux (PATH_MAX). */
+/** PATH_MAX on Linux. */
 const longestPath = 4096
-/** Things in an archive; a release of the Linux kernel has 90,000. */
+/** The limit on archive members. For comparison, a Linux kernel release has 90,000. */
 const mostEntries = 1_000_000
 
-/** @throws ModuleFailure for names that would lead out of the destination, by `..`, from `/`, or through a link */
+/** @throws ModuleFailure if a name escapes the destination through `..`, an absolute path or a symlink */
 export function checkNames({ entries }: Manifest): void {
   const links = new Set<string>()
   for (const { path, kind } of entries) {
@@ -47,10 +47,10 @@ export function checkNames({ entries }: Manifest): void {
   }
 }
 
-/** The normalized path of an entry. */
+/** Normalizes the path of an entry. */
 export const plainPath = (path: string) => path.replace(/^(\.\/+)+/, '').replace(/\/+$/, '')
 
-/** Reads `tar -tv` of GNU or busybox. */
+/** Parses the output of GNU or busybox `tar -tv`. */
 export function readListing(lines: readonly string[]): Entry[] {
   return lines.flatMap((line) => {
     const match = /^(.)\S{9,11}\s+\S+\s+([\d,]+)\s+\d{4}-\d\d-\d\d \d\d:\d\d(?::\d\d)? (.*)$/s.exec(line)
@@ -65,8 +65,8 @@ export function readListing(lines: readonly string[]): Entry[] {
 }
 
 /**
- * Reads `unzip -l` of Info-ZIP or busybox: a head, a line of dashes, a line for each entry, dashes again. It does not tell
- * symbolic links from files.
+ * Parses the output of Info-ZIP or busybox `unzip -l`, which lists the entries between two lines of dashes. The listing does
+ * not distinguish symlinks from files.
  */
 export function readZipListing(lines: readonly string[]): Entry[] {
   const rule = (line: string) => /^\s*-+(\s+-+)*\s*$/.test(line)
@@ -85,15 +85,15 @@ export function readZipListing(lines: readonly string[]): Entry[] {
 const block = 512
 
 /**
- * Reads a tar archive, plain or gzipped, with bounded memory: ustar, GNU's long names and pax's paths.
- * @param isMeant whether an entry's content counts for the SHA-256
- * @throws ModuleFailure for what is no such archive
+ * Reads a plain or gzipped tar archive with bounded memory. Supports ustar, GNU long names and pax paths.
+ * @param isMeant selects the entries whose content is included in the SHA-256
+ * @throws ModuleFailure if the input is not such an archive
  */
 export async function readTar(source: Readable, isMeant: (raw: string) => boolean): Promise<Manifest> {
   try {
     return await readEntries(source, isMeant)
   } finally {
-    // Behind the end of the archive there may be more, which nobody reads: the file would stay open.
+    // Close the file explicitly, because data after the end-of-archive marker is never read.
     source.destroy()
   }
 }
@@ -136,7 +136,7 @@ async function readEntries(source: Readable, isMeant: (raw: string) => boolean):
   return { entries, sha256: hash.digest('hex') }
 }
 
-/** The archive's bytes, unpacked if gzip packed them. */
+/** Returns the archive's bytes, decompressed if they are gzipped. */
 async function unpacked(source: Readable): Promise<AsyncIterable<Buffer>> {
   const chunks = source[Symbol.asyncIterator]() as AsyncIterator<Buffer>
   let first: Buffer = Buffer.alloc(0)
@@ -150,7 +150,7 @@ async function unpacked(source: Readable): Promise<AsyncIterable<Buffer>> {
     yield* { [Symbol.asyncIterator]: () => chunks }
   }
   if (first[0] !== 0x1f || first[1] !== 0x8b) return all()
-  // Forward errors of both streams.
+  // `pipeline` propagates errors from both streams.
   return pipeline(Readable.from(all(), { objectMode: false }), createGunzip(), () => undefined)
 }
 
@@ -181,7 +181,7 @@ function readPax(text: string): { path?: string; target?: string } {
   return found
 }
 
-/** Bytes of a stream, by count. */
+/** Reads exact byte counts from a stream. */
 class Blocks {
   readonly #chunks: AsyncIterator<Buffer>
   #rest: Buffer = Buffer.alloc(0)
@@ -201,7 +201,7 @@ class Blocks {
     return taken
   }
 
-  /** Content and the padding behind it, piece by piece. */
+  /** Passes `size` bytes to `use` in chunks, then skips the block padding. */
   async pass(size: number, use: (chunk: Buffer) => void): Promise<void> {
     for (let left = size; left > 0; ) {
       const piece = await this.take(Math.min(left, 64 * 1024))

@@ -5,8 +5,8 @@ import { dropTempFiles, removeStaleTempFiles, reportDiskFull } from '../lib/temp
 import { removeParts } from '../lib/upload.js'
 
 /**
- * `unpack OPTIONS`: tar on the archive in fs_path, whatever packs it. busybox's tar may not see by itself what does, and
- * GNU's does not look at a pipe. `packer`: zip, or the program that unpacks it.
+ * Sets `$packer` to `zip` or the name of the decompressor, and defines `unpack OPTIONS`, which runs tar on `$archive`.
+ * Compression is detected here because busybox tar may not detect it, and GNU tar does not detect it on a pipe.
  */
 const tarFunction = `packer=$(head -c 4 "$archive" | od -An -tx1 | tr -d ' \\n') || exit 1
 case $packer in
@@ -27,12 +27,12 @@ unpack() {
 }
 `
 
-/** The archive in fs_path; a folder that may not be searched is a failure, never absence. */
+/** Sets `$archive` to the expanded `$src`. */
 const findArchive = `fs_expand "$src"
 archive=$fs_path
 `
 
-/** What is in an archive of the host, as tar or unzip prints it, after the name of what unpacks it. */
+/** Lists an archive on the host: prints `$packer`, then the output of tar or unzip. */
 export const listArchive = shellScript(
   'list-archive',
   'probe',
@@ -52,8 +52,8 @@ printf '%s\\n%s\\n' "$packer" "$list"`,
 )
 
 /**
- * What stands at the destination: a line for each name, in their order, and the SHA-256 of the files' content; then that
- * of an archive of the host. `raws` are words: the names in it that count, without any all.
+ * Prints one status line per name at the destination, then the SHA-256 of the files' content. For an archive on the host, it
+ * also prints the SHA-256 of the members in `raws` (shell words), or of all members if `raws` is empty.
  */
 export const probeEntries = shellScript(
   'probe-entries',
@@ -87,9 +87,9 @@ fi | sha256sum`,
 )
 
 /**
- * Unpacks into a folder of its own within the destination, and moves from there what is meant: whatever fails on the way (the
- * archive, the disk) leaves what was there. `names` are pairs of lines, the name in the archive and the one to be. `whole`: a folder that is not there yet is moved with all that is in it.
- * Prints `kept` if `keep_newer` has left everything as it was.
+ * Extracts into a staging directory inside the destination and then moves the selected entries into place, so that a corrupt
+ * archive or a full disk leaves the existing files intact. `names` has two lines per entry: the name in the archive and the
+ * final name. With `whole`, a new directory is moved with all its content. Prints `kept` if `keep_newer` skipped every entry.
  */
 export const extract = shellScript(
   'extract-archive',

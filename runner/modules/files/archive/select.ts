@@ -1,14 +1,14 @@
 import { matchesGlob } from '../../../glob.js'
 import { type Entry, type Manifest, plainPath } from './manifest.js'
 
-/** Which entries of an archive are meant, and how many folders their names lose at the front. */
+/** The archive entries to extract, and the number of leading path components to strip. */
 export interface Selection {
   readonly include: readonly string[]
   readonly exclude: readonly string[]
   readonly strip: number
 }
 
-/** Options of tar that change what is set on files, but neither names nor places, and run nothing. */
+/** The tar options that are safe to pass on: they do not change names or locations, and run no programs. */
 const plainOptions =
   /^(-[pmo]|--(no-)?same-(owner|permissions)|--preserve-permissions|--numeric-owner|--touch|--(no-)?(xattrs|acls|selinux)|--warning=[a-z-]+)$/
 
@@ -29,32 +29,32 @@ export function readOptions(words: readonly string[]): Selection & { passed: str
     else if (excluded !== undefined) found.exclude.push(excluded)
     else if (member !== undefined) found.include.push(member)
     else if (plainOptions.test(word)) passed.push(word)
-    // Names are always patterns.
+    // --wildcards is ignored, because names are always treated as patterns.
     else if (word !== '--wildcards') unknown.push(word)
   }
   return { ...found, passed, unknown }
 }
 
-/** A name without the directories that `--strip-components` takes away: for tar, the `.` of `./a` is one of them. */
+/** Applies `--strip-components` to a name. As in tar, the `.` of `./a` is a component. */
 const stripped = (raw: string, strip: number): string =>
   plainPath(raw.replace(/\/+$/, '').split(/\/+/).slice(strip).join('/'))
 
 /**
- * Whether an entry is meant: as tar has it, a pattern stands for what is below it, too.
- * @param raw its name in the archive
+ * Returns whether an entry is selected. As in tar, a pattern that matches a directory also matches its content.
+ * @param raw the entry's name in the archive
  */
 export function isMeant(raw: string, { include, exclude, strip }: Selection): boolean {
   if (stripped(raw, strip) === '') return false
   const parts = plainPath(raw).split('/')
   const above = parts.map((_, at) => parts.slice(0, at + 1).join('/'))
-  // Unlike what is included, what is excluded need not begin at the front: `*.md` is meant in every folder.
+  // Unlike include patterns, exclude patterns are not anchored: `*.md` matches in every directory.
   const tails = above.flatMap((name) => name.split('/').map((_, at, all) => all.slice(at).join('/')))
   const some = (patterns: readonly string[], names: readonly string[]) =>
     patterns.some((pattern) => names.some((name) => matchesGlob(plainPath(pattern), name)))
   return (include.length === 0 || some(include, above)) && !some(exclude, tails)
 }
 
-/** What unpacking will bring, by the names that it will have. */
+/** Returns the manifest of the selected entries, with their paths after extraction. */
 export function selectEntries(manifest: Manifest, selection: Selection): Manifest {
   const { strip } = selection
   const entries = manifest.entries

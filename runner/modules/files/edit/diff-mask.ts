@@ -18,7 +18,7 @@ export const diffMask = z
       '`^` and `$` match at each line, and case is ignored.',
   )
 
-/** The change, with the matches of the patterns masked in its differences. */
+/** Returns the change with all pattern matches masked in its diffs. */
 export function withMask<T>(
   change: Change<T> | undefined,
   sources: readonly string[],

@@ -4,21 +4,21 @@ import { newMode } from '../lib/mode.js'
 import type { FileAnswer } from '../lib/probe.js'
 
 /**
- * The `msg` of Ansible's editing modules: what was done to the text, whether owner, group or mode change, or both; '' for neither.
- * @param done such as `line added`; '' where the text stays as it is
+ * Returns the `msg` of Ansible's editing modules, which describes text and attribute changes, or '' if nothing changes.
+ * @param done the text change, such as `line added`, or '' if the text is unchanged
  */
 export function editMessage(args: WantedAttributes, { file }: FileAnswer, done: string): string {
   const isNew = file.kind === 'absent'
   const state = isNew ? { ...file, kind: 'file' as const, mode: newMode(false) } : file
   const { phrases } = attributesAfter(attributesOf(args), state)
-  // Whose a new file will be is not known before it is there.
+  // The ownership of a new file is unknown until it exists.
   const isOther = isNew ? phrases.some((phrase) => phrase.startsWith('mode')) : phrases.length > 0
   const changes =
     done === '' && isNew ? [] : [done, isOther ? 'ownership, perms or SE linux context changed' : '']
   return changes.filter((text) => text !== '').join(' and ')
 }
 
-/** `backup` of Ansible's lineinfile: where the former file is kept, '' for nowhere. */
+/** Adds the `backup` field of Ansible's lineinfile: the path of the backup, or '' if there is none. */
 export const withBackup = (fields: ResultFields): ResultFields => ({
   ...fields,
   backup: fields.backup_file ?? '',

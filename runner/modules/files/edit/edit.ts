@@ -13,7 +13,7 @@ import { decodeText } from '../lib/text-bytes.js'
 import { validateArg, validatorOf } from '../lib/validate.js'
 import { joinLines, type Lines, splitLines } from './lines.js'
 
-/** The arguments of every module that edits a file that is there. */
+/** The arguments shared by all modules that edit an existing file. */
 export const textArgs = {
   path: path.optional().describe('Path of the file.'),
   dest: path.optional().describe('Alias of `path`.'),
@@ -25,7 +25,7 @@ export const textArgs = {
   ...attributes,
 }
 
-/** The arguments of a module that puts lines at a place. */
+/** The arguments shared by modules that insert lines at a position. */
 export const editArgs = {
   ...textArgs,
   insertafter: text
@@ -57,7 +57,7 @@ interface EditArgs extends TextArgs {
   readonly create: boolean
 }
 
-/** The rules that hold for every editing module. */
+/** Validates the arguments that all editing modules share. */
 export function checkEdit(value: Partial<EditArgs>, context: z.RefinementCtx): void {
   const issue = (message: string) => context.addIssue({ code: 'custom', message })
   if ([value.path, value.dest, value.name].filter((v) => v !== undefined).length !== 1)
@@ -67,7 +67,7 @@ export function checkEdit(value: Partial<EditArgs>, context: z.RefinementCtx): v
   for (const key of ['insertafter', 'insertbefore'] as const) checkRegExp(value[key], key, context)
 }
 
-/** Reports text that is no regular expression. */
+/** Reports an issue if `source` is not a valid regular expression. */
 export function checkRegExp(source: string | undefined, key: string, context: z.RefinementCtx): void {
   if (source === undefined) return
   try {
@@ -81,7 +81,7 @@ export function checkRegExp(source: string | undefined, key: string, context: z.
 export const editedPath = (args: TextArgs) => (args.path ?? args.dest ?? args.name)!
 
 /**
- * One round trip; the file's content comes with it, so the host need not compute its SHA-256. A link is followed, as in Ansible.
+ * Fetches the file's state and content in one round trip and computes the SHA-256 locally. Follows symlinks, as Ansible does.
  */
 export async function probeEdit(host: ProbeHost, args: TextArgs): Promise<FileAnswer> {
   const answer = await probeFile(host, editQuestion(editedPath(args), needsPolicyContext(args)))
@@ -90,12 +90,12 @@ export async function probeEdit(host: ProbeHost, args: TextArgs): Promise<FileAn
   return { ...answer, file: { ...answer.file, sha256 } }
 }
 
-/** The lines of the file that was probed; none where there is none. @throws ModuleFailure for what cannot be edited */
+/** Returns the lines of the probed file, or none if it is absent. @throws ModuleFailure if it cannot be edited */
 export function linesOfAnswer(answer: FileAnswer): Lines {
   return splitLines(textOfAnswer(answer))
 }
 
-/** The whole text of the file that was probed; '' where there is none. @throws ModuleFailure for what cannot be edited */
+/** Returns the text of the probed file, or '' if it is absent. @throws ModuleFailure if it cannot be edited */
 export function textOfAnswer({ file, content, path }: FileAnswer): string {
   if (file.kind === 'absent' || file.size === 0) return ''
   if (file.kind !== 'file') throw new ModuleFailure(`${path} is a ${file.kind}, not a file`)
@@ -104,7 +104,7 @@ export function textOfAnswer({ file, content, path }: FileAnswer): string {
   return decodeText(content)
 }
 
-/** What writing the edited lines would change; where none differs, only owner and mode. */
+/** Plans writing the edited lines. If no line differs, only the attributes can change. */
 export function planEdit(
   args: TextArgs,
   answer: FileAnswer,
@@ -117,7 +117,7 @@ export function planEdit(
   return planText(args, answer, untouched ? (answer.content ?? Buffer.alloc(0)) : joinLines(before, after))
 }
 
-/** What writing a new text in the place of the one that was probed would change. */
+/** Plans replacing the probed file's content with `body`. */
 export function planText(
   args: TextArgs,
   answer: FileAnswer,
@@ -140,7 +140,7 @@ export function planText(
   )
 }
 
-/** The file is not there, and `create` does not say to make it: an earlier task may bring it. */
+/** Returns the change for a missing file without `create`. An earlier task may still create the file. */
 export function missingFile(path: string, doing: string): Change<FileChanges> {
   return {
     summary: [doing],
@@ -149,12 +149,12 @@ export function missingFile(path: string, doing: string): Change<FileChanges> {
   }
 }
 
-/** Applying is only reached when the file was missing at the probe. @throws ModuleFailure */
+/** Fails the apply step for a file that was missing at the probe. @throws ModuleFailure */
 export function failMissing(path: string): never {
   throw new ModuleFailure(`${path} does not exist`, { path }, 'to create it, set create: true')
 }
 
-/** Where new lines go: an index, or undefined for the end of the file. */
+/** Returns the index at which to insert new lines, or undefined for the end of the file. */
 export function placeFor(args: EditArgs, lines: readonly string[], firstMatch = false): number | undefined {
   const { insertafter, insertbefore } = args
   if (insertbefore === 'BOF' || insertafter === 'BOF') return 0
@@ -168,7 +168,7 @@ export function placeFor(args: EditArgs, lines: readonly string[], firstMatch = 
   return insertafter === undefined ? at : at + 1
 }
 
-/** Python's `Match.expand`: `\\1`, `\\g<1>`, `\\g<name>`, `\\n` and `\\t`. */
+/** Expands `\\1`, `\\g<1>`, `\\g<name>`, `\\n` and `\\t` like Python's `Match.expand`. */
 export function expandMatch(template: string, match: RegExpMatchArray): string {
   return template.replace(
     /\\(?:(\d{1,2})|g<(\w+)>|([nt\\]))/g,

@@ -6,7 +6,7 @@ type Encoder = (text: string) => Buffer
 
 const utf16: Encoder = (text) => Buffer.from(text, 'utf16le')
 
-/** By Python's names without `-` and `_`. */
+/** The Unicode encoders, keyed by Python's encoding name without `-` and `_`. */
 const unicode: ReadonlyMap<string, Encoder> = new Map<string, Encoder>([
   ['utf8', encodeText],
   ['utf8sig', (text) => encodeText(`\ufeff${text}`)],
@@ -17,7 +17,7 @@ const unicode: ReadonlyMap<string, Encoder> = new Map<string, Encoder>([
 
 const bare = (encoding: string): string => encoding.toLowerCase().replace(/[-_]/g, '')
 
-/** Python's name of an encoding as `TextDecoder` knows it. */
+/** Converts a Python encoding name to a `TextDecoder` label. */
 const labelOf = (encoding: string): string =>
   encoding
     .toLowerCase()
@@ -25,7 +25,7 @@ const labelOf = (encoding: string): string =>
     .replace(/^utf-?16-/, 'utf-16')
     .replace(/^latin-/, 'latin')
 
-/** @throws TypeError for bytes that are no text in this encoding */
+/** @throws TypeError if the bytes are not valid in this encoding */
 export const decodeAs = (bytes: Buffer, encoding: string): string =>
   new TextDecoder(labelOf(encoding), { fatal: true }).decode(bytes)
 
@@ -37,10 +37,10 @@ export function isDecodable(encoding: string): boolean {
   }
 }
 
-/** The character of each byte; undefined if the encoding is unknown or has longer characters. */
+/** Returns the character for each byte value, or undefined for an unknown or multi-byte encoding. */
 function charactersOf(encoding: string): string | undefined {
   const bytes = Buffer.from(Array.from({ length: 256 }, (_, byte) => byte))
-  // To `TextDecoder` these are names of windows-1252.
+  // `TextDecoder` would treat ASCII and Latin-1 as windows-1252.
   if (/^(?:us)?ascii$/.test(bare(encoding))) return bytes.toString('latin1', 0, 128)
   if (/^(?:latin1|iso88591)$/.test(bare(encoding))) return bytes.toString('latin1')
   if (!/^(?:windows125\d|cp125\d|cp866|iso8859\d+|latin\d|koi8[ru])$/.test(bare(encoding))) return undefined
@@ -59,7 +59,7 @@ export const encodingArg = name
   .default('utf-8')
   .describe('Encoding of the file: UTF-8, UTF-16, or one of single bytes such as `windows-1252`.')
 
-/** @throws ModuleFailure for a character that the encoding lacks */
+/** @throws ModuleFailure if the encoding cannot represent a character */
 export function encodeAs(text: string, encoding: string): Buffer {
   const encoder = unicode.get(bare(encoding))
   if (encoder) return encoder(text)

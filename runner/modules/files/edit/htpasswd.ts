@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { cryptText, randomSalt, shaCrypt } from '../../../expression/jinja/library/sha-crypt.js'
 
-/** The MD5 hash of crypt(3), and that of Apache: they differ by their mark. */
+/** Computes the MD5 hash of crypt(3) or Apache's variant, which differ only in their prefix. */
 function md5Crypt(mark: '1' | 'apr1', password: string, salt: string): string {
   const key = Buffer.from(password)
   const own = Buffer.from(salt)
@@ -26,7 +26,7 @@ function md5Crypt(mark: '1' | 'apr1', password: string, salt: string): string {
 
 const sha1 = (password: string) => `{SHA}${createHash('sha1').update(password).digest('base64')}`
 
-/** Ways to keep a password, by the names of passlib. */
+/** The password hashing schemes, keyed by their passlib names. */
 export const schemes = {
   apr_md5_crypt: (password: string) => md5Crypt('apr1', password, randomSalt(8)),
   md5_crypt: (password: string) => md5Crypt('1', password, randomSalt(8)),
@@ -38,7 +38,7 @@ export const schemes = {
 
 export type Scheme = keyof typeof schemes
 
-/** Whether a hash is that of a password, whichever way it is kept. That of bcrypt is not known. */
+/** Checks a password against a hash of any supported scheme. bcrypt is not supported. */
 export function isHashOf(hash: string, password: string): boolean {
   const [, mark, rounds = '5000', salt = ''] = /^\$(\w+)\$(?:rounds=(\d+)\$)?([^$]*)\$/.exec(hash) ?? []
   if (mark === 'apr1' || mark === '1') return md5Crypt(mark, password, salt) === hash

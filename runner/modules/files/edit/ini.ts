@@ -1,8 +1,8 @@
-/** What is asked of an INI file. */
+/** The desired state of an INI option or section. */
 export interface IniSpec {
   readonly section?: string | undefined
   readonly option?: string | undefined
-  /** None: the option stands alone on its line; with absent, whatever its value. */
+  /** The option's values. If empty, the option has no value; with `state: absent`, any value is removed. */
   readonly values: readonly string[]
   readonly exclusive: boolean
   readonly state: 'present' | 'absent'
@@ -13,7 +13,7 @@ export interface IniSpec {
 
 const header = /^\s*\[([^\]]*)\]/
 
-/** The lines with the option or section set or removed, by the rules of community.general.ini_file. */
+/** Sets or removes the option or section by the rules of community.general.ini_file, and returns the new lines. */
 export function editIni(spec: IniSpec, before: readonly string[]): readonly string[] {
   const { section, option, state } = spec
   // Ansible begins a new file with an empty line.
@@ -30,7 +30,7 @@ export function editIni(spec: IniSpec, before: readonly string[]): readonly stri
   return [...lines.slice(0, first), ...after, ...lines.slice(stop)]
 }
 
-/** The value of a line that sets the option; undefined for any other line, null for one without a value. */
+/** Returns the value that a line assigns to the option, null if it has no value, or undefined for any other line. */
 function settingOf(line: string, option: string): string | null | undefined {
   const at = line.indexOf('=')
   const name = (at < 0 ? line : line.slice(0, at)).trim()
@@ -58,7 +58,7 @@ function without({ exclusive, values }: IniSpec, option: string, body: readonly 
   })
 }
 
-/** Lines that are right stay; others of the option become what lacks, or go; the rest comes at the section's end. */
+/** Keeps matching lines, reuses or removes the option's other lines, and appends the remaining values to the section. */
 function withOption(spec: IniSpec, option: string, body: readonly string[]): string[] {
   const missing: (string | null)[] = spec.values.length > 0 ? [...spec.values] : [null]
   const result: (string | undefined)[] = [...body]

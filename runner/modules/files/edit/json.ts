@@ -1,6 +1,6 @@
 import { Secret } from '../../../secrets/secret.js'
 
-/** An object as the text of a JSON file; a secret one when it holds a secret. */
+/** Serializes an object as the content of a JSON file. Returns a Secret if the object contains one. */
 export function jsonText(value: object): string | Secret {
   let secret = false
   const plain = (part: unknown): unknown => {

@@ -1,4 +1,4 @@
-/** A text in lines, and what ends each of them: '\n', '\r\n', or nothing for a last line without an end. */
+/** The lines of a text and their endings: '\n', '\r\n', or '' for an unterminated last line. */
 export interface Lines {
   readonly lines: readonly string[]
   readonly endings: readonly string[]
@@ -11,8 +11,8 @@ export function splitLines(text: string): Lines {
 }
 
 /**
- * The text of the lines that an edit made of others. Lines that were there keep their ends; new ones end as all others do, or
- * with a newline where those differ.
+ * Joins edited lines into text. Existing lines keep their line endings. New lines use the file's line ending, or '\n' if the
+ * endings are mixed.
  */
 export function joinLines(before: Lines, after: readonly string[]): string {
   const { endings } = before
@@ -27,7 +27,7 @@ export function joinLines(before: Lines, after: readonly string[]): string {
     .join('')
 }
 
-/** Which of the old lines each new one is: those that begin and end both texts, then in their order. */
+/** Maps each new line to its old index, if any. Matches the common prefix and suffix first, then the rest in order. */
 function originsOf(before: readonly string[], after: readonly string[]): (number | undefined)[] {
   const most = Math.min(before.length, after.length)
   let head = 0

@@ -9,10 +9,10 @@ import type { FileAnswer } from '../lib/probe.js'
 import { type Reader, readState } from '../lib/state.js'
 import { planText } from './edit.js'
 
-/** A text file of the system is written whole, or goes where nothing is left in it. */
+/** A change to a system text file: it is either rewritten whole, or removed if it would be empty. */
 export type TextFileChanges = { readonly file: FileChanges } | { readonly remove: string }
 
-/** `fs_text PATH`, for probes that ask more than one file: what stands there, and the text of a regular file. */
+/** Defines `fs_text PATH` for probes that read several files. It prints the path's state and a regular file's content. */
 export const printText = `${expandHome}${findPath}${printState}fs_text() {
   fs_expand "$1"
   fs_state "$fs_path" yes yes
@@ -20,13 +20,13 @@ export const printText = `${expandHome}${findPath}${printState}fs_text() {
 }
 `
 
-/** Reads what `fs_text` prints of a path. */
+/** Parses the output of `fs_text` for one path. */
 export function readText(reader: Reader, path: string): FileAnswer {
   const file = readState(reader)
   return { path, file, ...(file.kind === 'file' ? { content: reader.take(file.size) } : {}) }
 }
 
-/** @param body the file's text after it; undefined: the file goes */
+/** @param body the new content, or undefined to remove the file */
 export function planTextFile(
   attributes: WantedAttributes,
   answer: FileAnswer,

@@ -4,12 +4,12 @@ import { decodeAs } from '../edit/encoding.js'
 import { editBytes, editQuestion, probeFile } from '../lib/probe.js'
 import type { Args } from './args.js'
 
-/** Whether `contains` is beyond `grep`, so that the files are searched on the controller. */
+/** Returns whether `contains` needs features that `grep` lacks, so that the files must be searched on the controller. */
 export const fetchesContent = ({ contains, read_whole_file, encoding }: Args): boolean =>
   contains !== undefined &&
   (read_whole_file || encoding !== undefined || /\n|\(\?(?:<?[=!]|[a-z]+\))/.test(contains))
 
-/** Whether a file has what `contains` asks for; undefined if it is no text in its encoding. */
+/** Returns whether a file matches `contains`, or undefined if it cannot be decoded. */
 export async function hasContent(host: ProbeHost, args: Args, path: string): Promise<boolean | undefined> {
   const { file, content } = await probeFile(host, editQuestion(path))
   if (file.kind !== 'file') return false
