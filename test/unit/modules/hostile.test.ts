@@ -10,7 +10,7 @@ import {
 } from '../../support/hostile.js'
 import { findModule, modules } from '../../support/library.js'
 
-/** Text that is written into a file may hold any byte. */
+/** Arguments with file content, which may contain any byte. */
 const contents = ['copy.content']
 
 test.each(validArguments())('$module.name: what hostile values stand beside is valid', ({ module, args }) => {

@@ -31,7 +31,7 @@ test('values take the places of their marks', () => {
   expect(() => filled({ query: ['%(b)s'], named_args: { a: 1 } }, literal)).toThrow('no value for %(b)s')
 })
 
-// As PostgreSQL 15 keeps them.
+// A password hash as stored by PostgreSQL 15.
 const scram =
   'SCRAM-SHA-256$4096:unqqSS7xxFVpJDh8H0Zrqg==$RXLt02C2H9Pzii6OtjAXxvyTel+PjCIkGDshfJp2YDc=:De/XrZWZuClPStrAiCLWizpWK4PIk+CN/92RxUkXyiY='
 

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
-/** Node.js has no calls for extended attributes, and no host needs the programs for them; perl is on every Debian. */
+/** Sets an extended attribute with perl, which every Debian has. Node.js has no API for it, and setfattr may be missing. */
 const setAttribute = (path: string, name: string, value: Buffer) =>
   execFileSync('perl', [
     '-e',
@@ -23,7 +23,7 @@ const attributeOf = (path: string, name: string): string =>
     { encoding: 'utf8' },
   )
 
-/** As the kernel has it: version 2, then tag, permissions and id of each entry. */
+/** Encodes an ACL in the kernel's format: version 2, then the tag, permissions and ID of each entry. */
 function acl(...entries: (readonly [tag: number, permissions: number, id?: number])[]): Buffer {
   const bytes = Buffer.alloc(4 + 8 * entries.length)
   bytes.writeUInt32LE(2)
@@ -41,7 +41,7 @@ describe.skipIf(arch() !== 'x64')('a file that is edited', () => {
     const dir = temporaryFolder()
     const path = join(dir, 'file')
     writeFileSync(path, 'a=1\n')
-    // The group may read nothing, though the mode seems to say so: 0640.
+    // The group has no access, although the mode is 0640: with an ACL, the group bits show the mask.
     const rules = acl([owner, 6], [user, 4, 65534], [group, 0], [mask, 4], [other, 0])
     setAttribute(path, 'system.posix_acl_access', rules)
     setAttribute(path, 'user.origin', Buffer.from('here'))

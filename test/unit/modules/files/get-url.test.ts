@@ -28,11 +28,11 @@ const bytes = Buffer.from('a\0b\nc')
 const sum = createHash('sha256').update(bytes).digest('hex')
 let seen: string[] = []
 let base: string
-/** What is only to be had through a proxy. */
+/** A URL that is reachable only through a proxy. */
 const elsewhere = 'http://no.such.invalid/file'
 let secure: string
 
-/** The arguments of the processes that fetch a file: every user of a host can read them. */
+/** The command lines of the download processes during a request. Every user of a host can read them. */
 let argumentsThen = ''
 
 const argumentsNow = (): string =>
@@ -45,7 +45,7 @@ const argumentsNow = (): string =>
         return ''
       }
     })
-    // busybox's `timeout` of an earlier test may be there for another second.
+    // busybox's `timeout` from an earlier test may linger for another second.
     .filter((words) => words.includes(dir) && !words.startsWith('timeout'))
     .join('\n')
 
@@ -237,7 +237,7 @@ test('forced, with the old one kept', async () => {
   expect((await get({ url: `${base}/file` })).change).toBeUndefined()
   const { fields } = await get({ url: `${base}/file`, force: true, backup: true })
   expect(readFileSync(fields.backup_file as string, 'utf8')).toBe('old')
-  // The same content once more is no change, and needs no other copy.
+  // Downloading the same content again is not a change, and creates no second backup.
   const again = await get({ url: `${base}/file`, force: true, backup: true })
   expect(again.fields).toMatchObject({ changed: false })
   expect(again.fields).not.toHaveProperty('backup_file')

@@ -15,7 +15,7 @@ const program = (folder: string, text: string): string => {
   writeFileSync(join(dir, folder, 'openssl'), `#!/bin/sh\n${text}\n`, { mode: 0o755 })
   return join(dir, folder)
 }
-/** Written by the openssl that fails. */
+/** A marker file that the failing openssl stub creates when it is called. */
 const called = join(dir, 'called')
 const failing = program('failing', `: >'${called}'; echo 0123 half; exit 1`)
 

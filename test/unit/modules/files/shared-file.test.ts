@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
 const hosts = 8
-/** All hosts edit a file of one: as hub it has a name of its own, as localhost each host is that machine itself. */
+/** An inventory whose hosts are all local, so they edit the same file: either directly or delegated to `hub`. */
 const inventory = (delegate: string) =>
   JSON.stringify({
     web: {

@@ -73,7 +73,7 @@ test.each([
 
 test('an archive of the controller is closed when it has been read', async () => {
   const big = join(dir, 'big.tar')
-  // What follows the end of an archive is not read.
+  // readTar stops at the end marker, so the padding is never consumed.
   writeFileSync(
     big,
     Buffer.concat([execFileSync('tar', ['-cf', '-', 'tool'], { cwd: dir }), Buffer.alloc(1e6)]),

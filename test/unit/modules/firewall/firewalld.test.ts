@@ -11,7 +11,7 @@ afterAll(() => {
   for (const shell of available) shell.close()
 })
 
-/** A host whose firewall-cmd answers as the real one does, and notes what it was asked. */
+/** Runs the module in check mode with a stub of firewall-cmd. Returns the change and the calls to the stub. */
 async function foretell(shell: (typeof available)[number], answers: string, args: object) {
   const dir = temporaryFolder()
   const path = join(dir, 'firewall-cmd')

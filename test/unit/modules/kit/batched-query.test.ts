@@ -29,7 +29,7 @@ symlinkSync('plain', join(dir, 'link'))
 symlinkSync('folder', join(dir, 'folder-link'))
 symlinkSync('nowhere', join(dir, 'dangling'))
 execFileSync('mkfifo', [join(dir, 'fifo')])
-// A first reading sets the times of access, which are a part of the answer.
+// Read everything once, so that the access times, which the probes report, do not change during the tests.
 for (const name of [...names, 'folder/plain']) readFileSync(join(dir, name))
 for (const folder of [dir, join(dir, 'folder'), '/']) readdirSync(folder)
 
@@ -37,7 +37,7 @@ const all = [...names, 'folder', 'folder/', 'link', 'folder-link', 'dangling', '
 const paths = all.map((name) => join(dir, name)).concat(`${dir}/folder/`, '~/plain', '~', '/')
 const sumOfPlain = execFileSync('sha256sum', [join(dir, 'plain')], { encoding: 'utf8' }).slice(0, 64)
 
-/** The questions that a probe asks, without an answer. */
+/** Collects the query that each probe would send, without running it. */
 async function asked(probes: ((host: ProbeHost) => Promise<unknown>)[]): Promise<Query[]> {
   const questions: Query[] = []
   const host = {
@@ -83,7 +83,7 @@ afterAll(() => {
 
 describe.each(available)('$name', ({ argv, env }) => {
   const host = localHost(argv, { ...env, HOME: dir })
-  // One listing of / is as long as the machine is full.
+  // A recursive listing of / would walk the whole machine.
   const isSmall = ({ vars }: Query) => !(vars?.path === '/' && vars.recurse === 'yes')
 
   test.each([

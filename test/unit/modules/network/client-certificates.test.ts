@@ -20,7 +20,7 @@ execFileSync(
   { stdio: 'ignore' },
 )
 const own = { cert: readFileSync(cert), key: readFileSync(key) }
-// It answers those alone who show the certificate that it trusts.
+// The server accepts only clients that present the trusted certificate.
 const server = createServer(
   { ...own, ca: own.cert, requestCert: true, rejectUnauthorized: true },
   (request, response) => response.end(request.headers['user-agent']),

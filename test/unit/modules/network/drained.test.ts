@@ -17,7 +17,7 @@ test.each([
   expect(addressesInProc(address, little)).toEqual(expected)
 })
 
-/** Real connections to servers of this process, seen in /proc/net/tcp and tcp6. */
+/** Opens real connections to servers in this process, which the module finds in /proc/net/tcp and tcp6. */
 describe.each(shells())('connections seen by $name', ({ argv, env, close }) => {
   const servers: Server[] = []
   const clients: Socket[] = []

@@ -54,7 +54,7 @@ test('reading is no change, follows redirects, and reads JSON', async () => {
   const { change, fields } = await ask({ url: `${base}/moved`, return_content: true }, false)
   expect(change).toBeUndefined()
   expect(fields).toMatchObject({ status: 200, url: `${base}/json`, json: { a: [1] }, content: '{"a":[1]}' })
-  // Every header, by the names that Ansible gives them.
+  // Response headers become fields, named as in Ansible.
   expect(fields).toMatchObject({ etag: '"v1"', x_total: '2' })
   expect(fields).toMatchObject({
     ...{ msg: 'OK (9 bytes)', elapsed: 0, cookies: { a: '1', b: 'x=y' }, cookies_string: 'a=1; b=x=y' },

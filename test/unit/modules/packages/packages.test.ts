@@ -82,7 +82,7 @@ describe('commands', () => {
     ['apt', { state: 'absent', purge: true, autoremove: true }, /--auto-remove purge -- a b=1\.2$/],
     ['dnf', {}, /^dnf -y --setopt=exit_on_lock=True install -- a b-1\.2$/],
     ['yum', { state: 'absent' }, /^yum -y remove -- a b-1\.2$/],
-    // dnf5 knows them only behind its command, and not with every one.
+    // dnf5 accepts these options only after the subcommand, and only with some subcommands.
     ['dnf', { options: ['--allowerasing'] }, /^dnf -y \S+ install --allowerasing -- a b-1\.2$/],
     [
       'dnf',
@@ -105,7 +105,7 @@ describe('commands', () => {
 
 test('what dnf5 lists below its headings', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'tsplay-dnf5-'))
-  // As dnf5 5.4.6 prints it; 5.2 has no first line.
+  // Output of dnf5 5.4.6. Version 5.2 omits the first line.
   const listed = `Upgrades
 hellotool.noarch 2.0-1 local
 a-package-with-a-long-name.x86_64
@@ -131,7 +131,7 @@ new.noarch 1-1 local
 
 test('packages and versions that apt does not find are known without installing anything', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'tsplay-apt-'))
-  // As apt 2.6 prints it.
+  // Output of apt 2.6.
   const errors = `E: Unable to locate package nosuch
 E: Package 'gone' has no installation candidate
 E: Version '99' for 'curl' was not found`
@@ -170,7 +170,7 @@ exit 100
   expect(performance.now() - started).toBeGreaterThan(1000)
   const commands = readFileSync(tries, 'utf8').trim().split('\n')
   rmSync(folder, { recursive: true })
-  // A second apart. A tool that waits itself, as apt can, would do so at each of them.
+  // The attempts are a second apart. The lock wait of apt itself must be off, or every attempt would wait too.
   expect(commands.length).toBeGreaterThan(1)
   expect(commands.length).toBeLessThan(5)
   expect(commands.filter((command) => !command.includes('DPkg::Lock::Timeout=0'))).toEqual([])
@@ -183,14 +183,14 @@ describe.each(shells())('the database of apk under $name', ({ argv, env, close }
     rmSync(folder, { recursive: true, force: true })
   })
   const database = join(folder, 'installed')
-  // As Alpine 3.20 writes it.
+  // The format of Alpine 3.20.
   writeFileSync(
     database,
     'C:Q1abc=\nP:busybox\nV:1.36.1-r29\nA:x86_64\nS:508889\nT:Size optimized toolbox\np:cmd:busybox=1.36.1-r29\nF:bin\nR:busybox\n' +
       '\nC:Q1def=\nP:busybox-binsh\nV:1.36.1-r29\np:/bin/sh cmd:sh=1.36.1-r29\n' +
       '\nC:Q1ghi=\nP:libcrypto3\nV:3.3.2-r0\np:so:libcrypto.so.3=3 openssl-libs=3.3.2-r0 libressl>1\n',
   )
-  // apk itself is not to be had on Debian; this one prints what apk 2.14 prints.
+  // apk is not available on Debian, so this stub prints the output of apk 2.14.
   writeFileSync(
     join(folder, 'apk'),
     '#!/bin/sh\n[ "$*" = "version -l <" ] || exit 1\nprintf "%s\\n" "Installed: Available:" "libcrypto3-3.3.2-r0 < 3.3.2-r1 "\n',
@@ -260,7 +260,7 @@ test.each([
 ])('taken: %#', (module, raw) => expect(module.args.safeParse(raw).error).toBeUndefined())
 
 describe('what apt-get is told', () => {
-  /** The lines that the apply would run. */
+  /** Returns the script variables, including the command lines, that `apply` would run with. */
   const lines = async (raw: object, state = 'manager apt\nlists 100 90000\n') => {
     const args = apt.args.parse(raw)
     const change = apt.diff(args, readPackages(state))

@@ -37,7 +37,7 @@ test('rules with commas belong to the name before them', () => {
   ])
 })
 
-/** A pip whose packages are the lines of a file. */
+/** A pip stub that keeps its installed packages in a text file. */
 const standIn = `#!/bin/sh
 state=\${0%/*}/packages
 case "$1 $2" in
@@ -83,7 +83,7 @@ describe.each(shellNames)('under %s', (name) => {
   })
 })
 
-/** Writes an empty package to `root`. */
+/** Writes an empty wheel to `root`. */
 function writeWheel(name: string, metadata = ''): void {
   const info = join(root, `${name}-1.dist-info`)
   mkdirSync(info)

@@ -8,7 +8,7 @@ import { shellNames } from '../../../lab/modules/shells.js'
 import { runModule, shells } from '../../../support/cases.js'
 import { localHost } from '../../../support/local-host.js'
 
-/** Programs that only tell what they were asked, and keep that in a file. */
+/** Stubs that log their arguments to a file. */
 const standIns = {
   zypper: 'echo "$*" >>"$STATE/log"',
   npm: `case $1 in
@@ -82,7 +82,7 @@ describe.each(shellNames)('under %s', (name) => {
 })
 
 test('a repository of zypper that is as asked, changed, or there twice', () => {
-  // As zypper addrepo writes it.
+  // The file that `zypper addrepo` writes.
   const text =
     '[a]\nname=a\nenabled=1\nautorefresh=1\nbaseurl=https://example.org/a/\ntype=NONE\ngpgcheck=1\n'
   const summary = (args: object, known = readRepos(text)) => {

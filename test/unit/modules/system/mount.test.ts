@@ -16,7 +16,7 @@ const line = {
   passno: '0',
 }
 
-/** What the module would do where fstab has the line that it wants, and this is mounted. */
+/** Returns the planned steps when fstab is already correct and `mounted` is the current mount. */
 function stepsWith(args: object, mounted: { src: string; fstype: string } | undefined) {
   const wanted = { ...line, ...args }
   const fstab = `${wanted.src} ${wanted.path} ${wanted.fstype} ${wanted.opts} 0 0\n`
@@ -29,7 +29,7 @@ function stepsWith(args: object, mounted: { src: string; fstype: string } | unde
   } as never)?.summary
 }
 
-// As Linux shows them in /proc/mounts: fs/nfs/fs_context.c names version 4, and programs of FUSE choose their names.
+// /proc/mounts may show another type: nfs4 for NFS version 4 (fs/nfs/fs_context.c), or a name that a FUSE program chose.
 test.each([
   [{ fstype: 'nfs' }, { src: 'nas:/export/data', fstype: 'nfs4' }],
   [

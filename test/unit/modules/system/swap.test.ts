@@ -56,11 +56,11 @@ afterAll(() => {
   for (const shell of available) shell.close()
 })
 
-// Not under busybox: its own swapon comes before any on the PATH, and would be real.
+// Skips busybox: its built-in swapon takes precedence over PATH and would really enable swap.
 describe.each(available.filter(({ name }) => name !== 'busybox'))('under $name', ({ argv, env }) => {
   const folder = mkdtempSync(join(tmpdir(), 'tsplay-swap-'))
   afterAll(() => rmSync(folder, { recursive: true, force: true }))
-  // The machine's own swap is not touched: these only write down what they were asked for.
+  // These stubs only log their arguments, so the swap of this machine is not touched.
   const log = join(folder, 'log')
   for (const tool of ['swapon', 'swapoff', 'mkswap', 'systemctl'])
     writeFileSync(join(folder, tool), `#!/bin/sh\necho "${tool} $*" >>'${log}'\n`, { mode: 0o755 })
@@ -81,7 +81,7 @@ describe.each(available.filter(({ name }) => name !== 'busybox'))('under $name',
     expect([statSync(path).size, statSync(path).mode & 0o777]).toEqual([1024 * 1024, 0o600])
     expect(readFileSync(table, 'utf8')).toBe(`UUID=1 / ext4 defaults 0 1\n${path} none swap sw 0 0\n`)
     const used = readFileSync(log, 'utf8')
-    // The old file is in use until the new one is made. Busybox has a swapoff of its own.
+    // The old file stays in use until the new one is ready. Busybox has a built-in swapoff, which does not log.
     expect(used).toMatch(new RegExp(`mkswap ${path}.tsplay\n(swapoff -- ${path}\n)?swapon -- ${path}\n`))
     expect(used).not.toMatch(/swapoff.*mkswap/s)
     expect((await runModule(swap, args, on, false)).change?.summary).toEqual([`swap to ${path}`])
@@ -105,7 +105,7 @@ printf 'systemctl %s\\n' "$*" >>'${log}'
   })
 })
 
-// Swap is the machine's own: it is turned on for a moment where it has none, and where nothing else could be turned off.
+// Swap is global to the machine. These tests run only if it has no swap and no swap units that they could turn off.
 const swaps = () => readFileSync('/proc/swaps', 'utf8').trim().split('\n').slice(1)
 const isFree = process.getuid?.() === 0 && swaps().length === 0 && !existsSync('/run/systemd/system')
 if (!isFree) console.warn('skipped: swap for real needs root, and a machine without swap and systemd')

@@ -7,7 +7,7 @@ import { temporaryFolder } from '../../../support/playbook.js'
 
 const own = '/etc/sysctl.conf'
 
-// Debian 12 and Red Hat have the link; Debian 13 has not, and its systemd does not read /etc/sysctl.conf.
+// Debian 12 and Red Hat have the symlink. Debian 13 does not, and its systemd does not read /etc/sysctl.conf.
 test.each([
   ['Debian 12', ['run/systemd/system'], '99-sysctl.conf', own],
   ['Debian 13', ['run/systemd/system'], undefined, '/etc/sysctl.d/99-sysctl.conf'],

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { excludesOf, isExcluded } from '../../../../../runner/modules/files/sync/exclude.js'
 
-/** As rsync(1) tells of its patterns. */
+/** The patterns follow the rules in rsync(1). */
 test.each([
   ['*.swp', 'a/b.swp', false, true],
   ['*.swp', 'b.swp/c', false, true],
