@@ -10,7 +10,7 @@ test.each([
   ['copy', { content: { token: new Secret(hidden) }, dest: '$DIR/x' }],
   ['command', { cmd: new Secret(`sh -c 'printf "%s" "$0" > "$HOME/x"' ${hidden}`) }],
   ['shell', { cmd: new Secret(`printf '"${hidden}"' > ~/x`) }],
-])('%s writes a secret and shows none of it', async (name, raw) => {
+])('%s writes a secret without revealing it in the result', async (name, raw) => {
   const [shell, ...others] = shells()
   const on = bench({ name, args: raw, expect: {} }, shell!)
   try {

@@ -3,13 +3,13 @@ import { checkOption } from '../../../../runner/modules/control/validate-argumen
 
 const option = { type: 'list', elements: 'str', choices: ['a', 'b'] }
 
-it('of a list, every element is one of the choices', () => {
+it('checks every element of a list against the choices', () => {
   expect(checkOption('x', option, [])).toEqual([])
   expect(checkOption('x', option, ['a', 'b'])).toEqual([])
   expect(checkOption('x', option, ['a', 'c'])).toEqual([`variable 'x' must be one of a, b, not "c"`])
 })
 
-it('of a role of Ansible’s, what Ansible converts is of the type', () => {
+it('accepts values that Ansible would convert, if `converts` is set', () => {
   const choice = { type: 'str', choices: ['all', 'False'] }
   expect(checkOption('x', { ...choice, converts: true }, false)).toEqual([])
   expect(checkOption('x', { ...choice, converts: true }, true)).toHaveLength(1)

@@ -9,7 +9,7 @@ import { changesTarget } from '../../../../runner/modules/databases/lib/postgres
 
 const grants = (...lines: string[]) => readGrants(lines.map((line) => ({ Grants: line })))
 
-describe('privileges of MySQL', () => {
+describe('MySQL privileges', () => {
   const now = grants(
     "GRANT USAGE ON *.* TO `a`@`localhost` IDENTIFIED BY PASSWORD '*1'",
     'GRANT SELECT, INSERT (`b`, `a`) ON `shop`.`items` TO `a`@`localhost` WITH GRANT OPTION',
@@ -18,12 +18,12 @@ describe('privileges of MySQL', () => {
   const steps = (priv: string, how: 'set' | 'append' | 'subtract' = 'set') =>
     planGrants(now, readPrivileges(priv), how).flatMap((step) => grantStatement(step, 'a'))
 
-  test('those that are there are right, in any order and case', () => {
+  test('existing privileges match in any order and case', () => {
     expect(steps('shop.items:insert (A,b),GRANT,select')).toEqual([])
     expect(steps('shop.items:SELECT', 'append')).toEqual([])
   })
 
-  test('others are granted and revoked', () => {
+  test('missing privileges are granted and surplus ones revoked', () => {
     expect(steps('shop.*:ALL/*.*:REPLICATION CLIENT')).toEqual([
       'GRANT REPLICATION CLIENT ON *.* TO a',
       'REVOKE GRANT OPTION ON `shop`.`items` FROM a',
@@ -33,7 +33,7 @@ describe('privileges of MySQL', () => {
     expect(steps('shop.items:SELECT,DELETE', 'subtract')).toEqual(['REVOKE SELECT ON `shop`.`items` FROM a'])
   })
 
-  test('ALL of MySQL 8 and names of MariaDB are known', () => {
+  test('recognizes the expanded ALL of MySQL 8 and the privilege names of MariaDB', () => {
     const all =
       'SELECT, INSERT, UPDATE, DELETE, CREATE, DROP, RELOAD, SHUTDOWN, PROCESS, FILE, REFERENCES, INDEX, ALTER, SHOW DATABASES, ' +
       'SUPER, CREATE TEMPORARY TABLES, LOCK TABLES, EXECUTE, REPLICATION SLAVE, REPLICATION CLIENT, CREATE VIEW, SHOW VIEW, ' +
@@ -44,13 +44,13 @@ describe('privileges of MySQL', () => {
     expect(planGrants(mariadb, readPrivileges('*.*:REPLICATION CLIENT'), 'set')).toEqual([])
   })
 
-  test('what is no table is refused', () => {
+  test('rejects a malformed privilege string', () => {
     expect(() => readPrivileges('shop:ALL')).toThrow("'shop' is not a table")
     expect(() => readPrivileges('shop')).toThrow('has no privileges')
   })
 })
 
-describe('privileges of PostgreSQL', () => {
+describe('PostgreSQL privileges', () => {
   const entry = (role: string, name: string, mayGrant = false) => ({ role, isPublic: false, name, mayGrant })
   const target = {
     name: 't',
@@ -62,7 +62,7 @@ describe('privileges of PostgreSQL', () => {
   const differs = (state: 'present' | 'absent', privilege: string, mayGrant?: boolean) =>
     changesTarget(target, { state, privileges: [privilege], grantees: [a], mayGrant })
 
-  test('only what is missing, or too much, changes an object', () => {
+  test('an object changes only if a privilege is missing or surplus', () => {
     expect([differs('present', 'SELECT'), differs('present', 'ALL')]).toEqual([false, true])
     expect([differs('present', 'SELECT', true), differs('present', 'SELECT', false)]).toEqual([true, false])
     expect([differs('absent', 'INSERT'), differs('absent', 'ALL')]).toEqual([false, true])

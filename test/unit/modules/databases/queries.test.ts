@@ -18,11 +18,11 @@ test.each([
   ["SELECT 1 /* it's */; DELETE FROM a WHERE b = 'c'", false],
   ['SELECT "own"(1)', false],
   ['UPDATE a SET b = 1', false],
-])('%s only reads: %s', (statement, expected) => {
+])('%s is read-only: %s', (statement, expected) => {
   for (const dialect of ['mysql', 'postgresql'] as const) expect(readsOnly(statement, dialect)).toBe(expected)
 })
 
-test('values take the places of their marks', () => {
+test('substitutes values for placeholders', () => {
   const literal = (value: unknown) => `<${value}>`
   expect(filled({ query: ["a LIKE 'x%%' AND b = %s OR %s"], positional_args: ['%s', 2] }, literal)).toEqual([
     "a LIKE 'x%' AND b = <%s> OR <2>",
@@ -35,7 +35,7 @@ test('values take the places of their marks', () => {
 const scram =
   'SCRAM-SHA-256$4096:unqqSS7xxFVpJDh8H0Zrqg==$RXLt02C2H9Pzii6OtjAXxvyTel+PjCIkGDshfJp2YDc=:De/XrZWZuClPStrAiCLWizpWK4PIk+CN/92RxUkXyiY='
 
-test('a password is compared with what the server keeps', () => {
+test('compares a password with the stored hash', () => {
   expect(isPostgresqlPassword(scram, 'pass', 'a', 'scram-sha-256')).toBe(true)
   expect(isPostgresqlPassword(scram, 'other', 'a', 'scram-sha-256')).toBe(false)
   const md5 = 'md5bec341ed1505df4197f2b66fcff3946a'

@@ -57,14 +57,14 @@ afterAll(() => {
 describe.each(shellNames)('under %s', (shell) => {
   const { converge } = on(shell)
 
-  test('filesystem creates and erases', async () => {
+  test('filesystem creates and erases a file system', async () => {
     await converge('filesystem', { fstype: 'ext4', opts: '-L "my data"' })
     expect(blkid('LABEL')).toBe('my data')
     await converge('filesystem', { state: 'absent' })
     expect(blkid('TYPE')).toBe('')
   })
 
-  test('parted creates and removes', async () => {
+  test('parted creates and removes a partition', async () => {
     expect(
       await converge('parted', { ...gpt, part_end: '9MiB', name: "it's: b", flags: ['lvm'] }),
     ).toMatchObject({
@@ -78,7 +78,7 @@ describe.each(shellNames)('under %s', (shell) => {
   })
 })
 
-describe('without force, data stays', () => {
+describe('protection of existing data', () => {
   const table = (label: string) => `parted -s "$1" mklabel ${label} mkpart primary 1MiB 20MiB`
   test.each([
     ['filesystem', { fstype: 'ext2' }, 'mkfs.ext4 -q "$1"', 'already used as ext4'],
@@ -86,7 +86,7 @@ describe('without force, data stays', () => {
     ['parted', { ...gpt, label: 'msdos' }, table('gpt'), 'holds a gpt table with partitions'],
     ['parted', gpt, 'mkfs.ext4 -q "$1"', 'holds ext4'],
     ['parted', { ...gpt, resize: true, part_end: '10MiB' }, table('gpt'), 'would shrink'],
-  ])('%s %j after %s', async (module, args, setup, message) => {
+  ])('%s %j requires force after %s', async (module, args, setup, message) => {
     const before = sh(`${setup}; cksum "$1"`)
     await expect(run(module, args)).rejects.toThrow(message)
     expect(sh('cksum "$1"')).toBe(before)
@@ -94,7 +94,7 @@ describe('without force, data stays', () => {
     expect((await run(module, args, false)).change).toBeUndefined()
   })
 
-  test('a device that was formatted after the probe', async () => {
+  test('filesystem fails if the device was formatted after the probe', async () => {
     const module = findModule('filesystem')!
     const args = { dev: image, fstype: 'ext2' }
     const { change } = await run('filesystem', args, false)
@@ -103,13 +103,13 @@ describe('without force, data stays', () => {
     expect(blkid('TYPE')).toBe('ext4')
   })
 
-  test('a file system on the whole device is not partition 1', async () => {
+  test('parted does not treat a file system on the whole device as partition 1', async () => {
     sh('mkfs.ext4 -q "$1"')
     expect((await run('parted', { state: 'absent', number: 1 })).change).toBeUndefined()
   })
 })
 
-test('filesystem grows with its device, also with force', async () => {
+test('filesystem resizes to fill the device, and does not reformat with force', async () => {
   const args = { fstype: 'ext4', opts: '-b 4096', resizefs: true }
   await converge('filesystem', args)
   const uuid = blkid('UUID')
@@ -137,7 +137,7 @@ test('parted grows the last partition after the disk has grown', async () => {
   ])
 })
 
-test('parted needs the partitions before a new one, and provides its device', async () => {
+test('a new partition requires the previous one, and provides its device', async () => {
   const { change } = await run('parted', { ...gpt, number: 2 }, false)
   expect(change).toMatchObject({
     requires: [`partition:1 of ${image}`],

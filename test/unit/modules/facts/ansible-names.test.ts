@@ -57,7 +57,7 @@ sda 41943040 0 1 QEMU HARDDISK
 == end
 `
 
-test('what Ansible gathers besides has its name and shape', () => {
+test("provides Ansible's additional facts with the same names and structure", () => {
   const facts = ansibleFacts(readFacts(said, { startMs: 0, endMs: 0 }))
   expect(facts).toMatchObject({
     distribution_version: '12.11',

@@ -18,7 +18,7 @@ test.each([
   ['facter', ['min']],
 ])('gather_subset: %s', (subset, groups) => expect(groupsOf(subset.split(','), factGroups)).toEqual(groups))
 
-test('a group that is not there is refused before the run', () => {
+test('rejects an unknown subset before the run', () => {
   expect(setup.args.safeParse({ gather_subset: ['networks'] }).success).toBe(false)
   expect(setup.args.safeParse({ gather_subset: 'min,!networks' }).success).toBe(true)
 })

@@ -3,7 +3,7 @@ import { readPackages } from '../../../../runner/modules/facts/package-facts.js'
 import { readServices } from '../../../../runner/modules/facts/service-facts.js'
 import { play } from '../../../support/playbook.js'
 
-it('lists packages as Ansible does, several versions of one together', () => {
+it('lists packages as Ansible does, grouping versions by name', () => {
   expect(readPackages(['apt', 'bash|5.2.15-2+b7|amd64|shells|bash'])).toEqual({
     bash: [
       {
@@ -23,7 +23,7 @@ it('lists packages as Ansible does, several versions of one together', () => {
   ])
 })
 
-it('tells states of services apart', () => {
+it('parses the state and status of services', () => {
   const services = readServices([
     'file ssh.service enabled enabled',
     'unit ssh.service loaded active running OpenBSD Secure Shell server',
@@ -42,7 +42,7 @@ it('tells states of services apart', () => {
   ])
 })
 
-it('has what they find among the facts of both languages', async () => {
+it('exposes the results of package_facts and getent as facts', async () => {
   const ran = await play(`- hosts: web
   gather_facts: false
   tasks:

@@ -4,7 +4,7 @@ import { readLocal } from '../../../../runner/modules/facts/local.js'
 const fact = (body: string, status = '0') =>
   readLocal(['fact x', ...`${body}\nstatus ${status}`.split('\n').map((line) => `|${line}`)]).x
 
-test('JSON, INI, and what is neither', () => {
+test('parses JSON and INI facts, and reports other formats as errors', () => {
   expect(fact('{"a": [1, "== end"]}\n')).toEqual({ a: [1, '== end'] })
   expect(fact('true')).toBe(true)
   expect(fact('# x\n[General]\nKey = a = b\nother: 2\n\n[e]')).toEqual({
@@ -16,13 +16,13 @@ test('JSON, INI, and what is neither', () => {
   expect(fact('')).toEqual({})
 })
 
-test('a program that fails, that hangs, and one that never stops telling', () => {
+test('reports a fact program that fails, times out or prints too much', () => {
   expect(fact('{}', '3')).toBe('error: x.fact ended with exit code 3')
   expect(fact('{}', '124')).toBe('error: x.fact did not end within 10 s')
   expect(readLocal(['fact x', '|y', '|y']).x).toBe('error: x.fact printed more than 64 KiB')
 })
 
-test('names that JavaScript has its own use for stay names', () => {
+test('treats __proto__ as an ordinary name', () => {
   const local = readLocal([
     'fact __proto__',
     '|{"__proto__": 1}',

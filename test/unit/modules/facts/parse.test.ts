@@ -7,11 +7,11 @@ import { readFirewall } from '../../../../runner/modules/facts/services.js'
 
 const asked = { startMs: 1_000_000, endMs: 1_000_100 }
 
-test('an answer that was cut short is no facts', () => {
+test('rejects truncated output', () => {
   expect(() => readFacts('== os\nID=debian\n', asked)).toThrow('the facts of the host are incomplete')
 })
 
-test('a host that tells nothing has facts all the same', () => {
+test('uses defaults for missing sections', () => {
   expect(readFacts('== time\n1000000000000000000\n== end\n', asked)).toMatchObject({
     arch: '',
     network: { default_ipv4: { address: null } },
@@ -20,7 +20,7 @@ test('a host that tells nothing has facts all the same', () => {
   })
 })
 
-test('a clock that is ahead, and one that only tells seconds', () => {
+test('computes the clock offset with nanosecond and with one-second precision', () => {
   const later = { startMs: 1_700_000_000_000, endMs: 1_700_000_000_100 }
   expect(readFacts('== time\n1700000005100000000\n== end\n', later).time?.offset_ms).toBe(5000)
   expect(readFacts('== time\n1700000000%N\n== end\n', later).time).toMatchObject({
@@ -42,10 +42,12 @@ describe('distributions', () => {
     ['ID=arch', 'arch', ''],
     ['ID=alpine\nVERSION_ID=3.20.1', 'alpine', '3.20.1'],
     ["ID='my os'", 'my os', ''],
-  ])('%s', (text, family, version) => expect(readOs(text.split('\n'))).toMatchObject({ family, version }))
+  ])('parses %s', (text, family, version) =>
+    expect(readOs(text.split('\n'))).toMatchObject({ family, version }),
+  )
 })
 
-test('control groups: version 2 alone, hybrid, version 1', () => {
+test('detects cgroup v2 and hybrid mode, with their controllers', () => {
   expect(readCgroup(['cgroup2 /sys/fs/cgroup cgroup2 rw 0 0'], ['cpuset cpu memory pids'], [])).toEqual({
     version: 2,
     hybrid: false,
@@ -59,7 +61,7 @@ test('control groups: version 2 alone, hybrid, version 1', () => {
   expect(readCgroup(hybrid, ['pids'], v1)).toEqual({ version: 1, hybrid: true, controllers: ['cpu'] })
 })
 
-test('the default route of the lowest metric, and addresses of interfaces with a peer', () => {
+test('parses interfaces and DNS settings, and picks the default route with the lowest metric', () => {
   const links = ['lo 00:00:00:00:00:00 65536 unknown', 'eth0 aa:bb 1500 up', 'eth0.5 aa:cc 1400 down']
   const addresses = [
     '1: lo    inet 127.0.0.1/8 scope host lo',
@@ -101,7 +103,7 @@ test('the default route of the lowest metric, and addresses of interfaces with a
   })
 })
 
-test('the default route of a host without ip', () => {
+test('reads the default route from the kernel table if ip is missing', () => {
   const table = [
     'Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT',
     'eth0\t00000000\t0101A8C0\t0003\t0\t0\t202\t00000000\t0\t0\t0',
@@ -115,7 +117,7 @@ test('the default route of a host without ip', () => {
   })
 })
 
-test('mounts with their sizes', () => {
+test('parses mounts and their sizes', () => {
   const lines = [
     'mount /dev/sda1 / ext4 rw,relatime',
     'Filesystem     1024-blocks     Used Available Capacity Mounted on',
@@ -129,7 +131,7 @@ test('mounts with their sizes', () => {
   ])
 })
 
-test('firewalls and k3s', () => {
+test('parses the state of firewalls', () => {
   const ufw = {
     ufw: ['there', 'ENABLED=yes'],
     firewalld: ['there', 'inactive'],

@@ -4,7 +4,7 @@ import { readFacts } from '../../../../runner/modules/facts/parse.js'
 const asked = { startMs: 1_760_000_000_000, endMs: 1_760_000_000_100 }
 const facts = (...sections: readonly string[]) => readFacts(`${sections.join('\n')}\n== end\n`, asked)
 
-test('Alpine, with busybox and OpenRC', () => {
+test('parses the facts of Alpine with busybox and OpenRC', () => {
   const told = facts(
     '== time\n1760000000 UTC +0000',
     '== os\nNAME="Alpine Linux"\nID=alpine\nVERSION_ID=3.20.3\nPRETTY_NAME="Alpine Linux v3.20"',
@@ -36,7 +36,7 @@ test('Alpine, with busybox and OpenRC', () => {
   ])
 })
 
-test('Rocky Linux, with SELinux, firewalld and swap', () => {
+test('parses the facts of Rocky Linux with SELinux, firewalld and swap', () => {
   expect(
     facts(
       '== time\n1760000009123456789 CEST +0200',
@@ -85,13 +85,13 @@ test.each([
   ['Manjaro', 'ID=manjaro\nID_LIKE=arch', 'pacman', 'arch', ''],
   ['Amazon Linux', 'ID="amzn"\nID_LIKE="centos rhel fedora"\nVERSION_ID="2"', 'yum', 'redhat', '2'],
   ['Linux Mint', 'ID=linuxmint\nID_LIKE="ubuntu debian"\nVERSION_ID="22"', 'apt-get', 'debian', '22'],
-])('%s', (_name, release, manager, family, major) => {
+])('detects the family and package manager of %s', (_name, release, manager, family, major) => {
   const told = facts(`== os\n${release}`, `== package_manager\n${manager}`)
   expect(told.os).toMatchObject({ family, major })
   expect(told.package_manager).toBe(manager === 'apt-get' ? 'apt' : manager)
 })
 
-test('a Raspberry Pi whose firmware turns the memory controller off', () => {
+test('parses the facts of a Raspberry Pi with the memory cgroup disabled', () => {
   expect(
     facts(
       '== os\nPRETTY_NAME="Raspbian GNU/Linux 12 (bookworm)"\nVERSION_ID="12"\nID=raspbian\nID_LIKE=debian',
@@ -110,11 +110,11 @@ test('a Raspberry Pi whose firmware turns the memory controller off', () => {
   })
 })
 
-test('a container without systemd', () => {
+test('detects a container without systemd', () => {
   expect(facts('== virtualization\n\n== container\npodman\n\n== product\nQEMU').virtualization).toBe('podman')
 })
 
-test('what was not asked for is not there', () => {
+test('returns only the requested groups', () => {
   expect(Object.keys(readFacts('== end\n', asked, ['network', 'local']))).toEqual(['network', 'local'])
 })
 
@@ -122,6 +122,6 @@ test.each([
   ['armv7l', 'arm'],
   ['armv8l', 'arm'],
   ['arm64', 'arm64'],
-])('the machine %s has the architecture %s', (machine, arch) => {
+])('maps the machine type %s to the architecture %s', (machine, arch) => {
   expect(facts(`== machine\n${machine}`)).toMatchObject({ arch })
 })

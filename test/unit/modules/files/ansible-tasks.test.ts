@@ -17,12 +17,12 @@ test.each([
   ['variable_start_string: "[[", variable_end_string: "]]"', '[[ word ]] {{ .Go }} <%\n', '2 {{ .Go }} <%\n'],
   ["newline_sequence: '\\r\\n'", 'a\n{{ "b\\nc" }}\n', 'a\r\nb\nc\r\n'],
   ['force: true', '{% if word %}\r\na\r\n{% endif %}\r\n', 'a\n'],
-])('template with %s, whatever its file is called', async (options, template, expected) => {
+])('template honours %s, regardless of the file extension', async (options, template, expected) => {
   const { text } = await run({ 'a.conf': template }, `template: { src: a.conf, dest: out, ${options} }`)
   expect(text('out')).toBe(expected)
 })
 
-test('all modules return the checksum that stat returns', async () => {
+test('file modules return the same checksum as stat', async () => {
   const { messages } = await run(
     { 'parts/a': 'abc' },
     '{ copy: { src: parts/a, dest: one }, register: copied }',
@@ -36,7 +36,7 @@ test('all modules return the checksum that stat returns', async () => {
   expect(messages).toEqual(['h1: a9993e364706816aba3e25717850c26c9cd0d89d'])
 })
 
-test('results have diff in diff mode, modes with four digits, and the state of a missing file', async () => {
+test('results include diffs in diff mode, four-digit modes, and the state of a missing file', async () => {
   const { messages } = await run(
     { a: 'old' },
     '{ copy: { content: new, dest: a, mode: "0644" }, diff: true, register: copied }',
@@ -56,7 +56,7 @@ test('user returns the ID of the primary group', async () => {
   expect(messages).toEqual(['h1: 0'])
 })
 
-test('a template has line statements and line comments, and ansible_managed is a format', async () => {
+test('template supports line statements, line comments and format fields in ansible_managed', async () => {
   const header = '#jinja2: line_statement_prefix:"%%", line_comment_prefix:"##"\n'
   const lines =
     'a ## gone\n  %% for x in [1,\n 2]:\n{{ x }} %% no\n## whole\n%% endfor\n\n\nb\n{{ ansible_managed }}\n'

@@ -11,7 +11,7 @@ const vault = `$ANSIBLE_VAULT;1.1;AES256
 6231
 `
 
-test('assemble decrypts fragments of the controller', async () => {
+test('assemble decrypts vault fragments on the controller', async () => {
   const dir = temporaryFolder({ 'parts/a': vault, password: 'x' })
   const playbook = `- { hosts: all, gather_facts: false, tasks: [assemble: { src: parts, dest: ${dir}/out, remote_src: false }] }`
   await play(playbook, { dir, args: ['--vault-password-file', join(dir, 'password')] })

@@ -36,7 +36,7 @@ function acl(...entries: (readonly [tag: number, permissions: number, id?: numbe
 }
 const [owner, user, group, mask, other] = [1, 2, 4, 16, 32]
 
-describe.skipIf(arch() !== 'x64')('a file that is edited', () => {
+describe.skipIf(arch() !== 'x64')('an edited file', () => {
   it('keeps its ACL and its extended attributes', async () => {
     const dir = temporaryFolder()
     const path = join(dir, 'file')
@@ -57,7 +57,7 @@ describe.skipIf(arch() !== 'x64')('a file that is edited', () => {
     expect(statSync(path).mode & 0o777).toBe(0o640)
   })
 
-  it('gets no ACL where it had none, whatever its directory has for new files', async () => {
+  it('does not inherit the default ACL of its directory', async () => {
     const dir = temporaryFolder({ file: 'a=1\n' })
     const path = join(dir, 'file')
     chmodSync(path, 0o640)
@@ -76,7 +76,7 @@ describe.skipIf(arch() !== 'x64')('a file that is edited', () => {
     expect(statSync(path).mode & 0o777).toBe(0o640)
   })
 
-  it('has the mode that the task says, whatever the ACL allowed', async () => {
+  it('gets the requested mode, regardless of its previous ACL', async () => {
     const dir = temporaryFolder({ file: 'old' })
     const path = join(dir, 'file')
     chmodSync(path, 0o644)
@@ -109,13 +109,13 @@ describe('a new file', () => {
   const modesIn = (dir: string) =>
     modes.map((mode) => (statSync(join(dir, mode)).mode & 0o7777).toString(8).padStart(4, '0'))
 
-  it('has the mode that the task says', async () => {
+  it('gets the requested mode', async () => {
     const dir = temporaryFolder()
     expect((await play(copies(dir))).exitCode).toBe(0)
     expect(modesIn(dir)).toEqual(modes)
   })
 
-  it.skipIf(arch() !== 'x64')('has it where the directory has another one for new files', async () => {
+  it.skipIf(arch() !== 'x64')('gets the requested mode despite a default ACL on the directory', async () => {
     const dir = temporaryFolder()
     const rules = acl([owner, 7], [user, 7, 65534], [group, 7], [mask, 7], [other, 0])
     setAttribute(dir, 'system.posix_acl_default', rules)
@@ -124,7 +124,7 @@ describe('a new file', () => {
   })
 
   it.skipIf(process.getuid!() !== 0)(
-    'has the group that the task says, or that of the directory',
+    'gets the requested group, or inherits the group of a setgid directory',
     async () => {
       const dir = temporaryFolder()
       for (const name of ['said', 'inherited']) {

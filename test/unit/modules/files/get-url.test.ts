@@ -93,24 +93,27 @@ const get = (raw: object, apply = true, host = localHost(['dash'])) => {
 const basic = `Basic ${Buffer.from('u:p"\\w').toString('base64')}`
 const login = { url_username: 'u', url_password: new Secret('p"\\w'), headers: { 'X-A': "it's $(id)" } }
 
-test.each(['md5', 'sha1', 'sha224', 'sha384', 'sha512'])('by %s, on both ways', async (algorithm) => {
-  const right = `${algorithm}:${createHash(algorithm).update(bytes).digest('hex')}`
-  const wrong = right.replace(/[0-9a-f]/g, (digit, at) => (at > algorithm.length ? '0' : digit))
-  for (const via of ['host', 'controller']) {
-    const order = { via, url: `${base}/file`, dest: join(dir, 'to', via) }
-    await expect(get({ ...order, checksum: wrong })).rejects.toThrow(`${algorithm} is `)
-    expect((await get({ ...order, checksum: right })).change).toBeDefined()
-    expect((await get({ ...order, checksum: right })).change).toBeUndefined()
-  }
-  expect(readdirSync(join(dir, 'to'))).toEqual(['controller', 'host'])
-})
+test.each(['md5', 'sha1', 'sha224', 'sha384', 'sha512'])(
+  'verifies a %s checksum on the host and on the controller',
+  async (algorithm) => {
+    const right = `${algorithm}:${createHash(algorithm).update(bytes).digest('hex')}`
+    const wrong = right.replace(/[0-9a-f]/g, (digit, at) => (at > algorithm.length ? '0' : digit))
+    for (const via of ['host', 'controller']) {
+      const order = { via, url: `${base}/file`, dest: join(dir, 'to', via) }
+      await expect(get({ ...order, checksum: wrong })).rejects.toThrow(`${algorithm} is `)
+      expect((await get({ ...order, checksum: right })).change).toBeDefined()
+      expect((await get({ ...order, checksum: right })).change).toBeUndefined()
+    }
+    expect(readdirSync(join(dir, 'to'))).toEqual(['controller', 'host'])
+  },
+)
 
-test.each(['md4:00', 'sha1:00', 'sha256', 'constructor:00'])('%s is no checksum', (checksum) =>
+test.each(['md4:00', 'sha1:00', 'sha256', 'constructor:00'])('rejects the checksum %s', (checksum) =>
   expect(getUrl.args.safeParse({ url: base, dest: '/f', checksum }).success).toBe(false),
 )
 
 test.each(['host', 'controller'])(
-  'via the %s: user, headers, a checksum from a file, into a folder',
+  'via the %s: supports credentials, headers, a checksum URL and a directory as dest',
   async (via) => {
     expect((await get({ via, dest: join(dir, 'to'), url: `${base}/file`, ...login })).fields).toMatchObject({
       dest: join(dir, 'to/file'),
@@ -133,7 +136,7 @@ test.each(['host', 'controller'])(
   },
 )
 
-test.each(['host', 'controller'])('via the %s: what cannot be had leaves the old file', async (via) => {
+test.each(['host', 'controller'])('via the %s: a failed download keeps the old file', async (via) => {
   writeFileSync(join(dir, 'to/f'), 'old')
   const none = await get({ url: `${base}/none`, via, force: true }).catch((e) => e)
   expect(none.message).toContain(`could not fetch ${base}/none`)
@@ -164,7 +167,7 @@ describe('without curl', () => {
   test.each([
     ['wget', gnu],
     ['busybox', small],
-  ])('%s: user, headers, a checksum from a file, and why it could not', async (_name, host) => {
+  ])('%s supports credentials, headers and a checksum URL, and reports HTTP errors', async (_name, host) => {
     const file = { url: `${base}/file`, checksum: `sha256:${base}/sums` }
     await get({ ...file, ...login }, true, host())
     expect(readFileSync(join(dir, 'to/f'))).toEqual(bytes)
@@ -178,7 +181,7 @@ describe('without curl', () => {
   test.each([
     ['curl', () => localHost(['dash'])],
     ['wget', gnu],
-  ])('%s shows neither URL nor password in the list of processes', async (program, host) => {
+  ])('%s exposes neither the URL nor the password in the process list', async (program, host) => {
     await get({ url: `${base}/signed?token=S3cr3t-token`, force: true, ...login }, true, host())
     expect(readFileSync(join(dir, 'to/f'))).toEqual(bytes)
     expect(argumentsThen).toContain(program)
@@ -186,7 +189,7 @@ describe('without curl', () => {
     expect(argumentsThen).not.toContain(basic)
   })
 
-  test('a wget that verifies no certificate is not asked where nothing else vouches for the file', async () => {
+  test('does not use a wget that cannot verify certificates when the download depends on TLS', async () => {
     const refused = await get({ url: `${secure}/file` }, true, small()).catch((e) => e)
     expect(refused.message).toContain('verifies no certificate')
     const sums = { url: `${base}/file`, checksum: `sha256:${secure}/sums` }
@@ -198,26 +201,29 @@ describe('without curl', () => {
     await get({ url: `${secure}/file`, ca_path: join(dir, 'cert') }, true, gnu())
   })
 
-  test.each(['HTTP_PROXY', 'http_proxy'])('%s is heeded by curl and every wget', async (variable) => {
-    const proxy = { [variable]: base, NO_PROXY: '', no_proxy: '' }
-    const hosts = [
-      localHost(['dash'], { ...process.env, ...proxy }),
-      localHost(['/bin/sh'], { ...env, ...proxy }),
-      localHost(busybox!.argv, { ...busybox!.env, ...proxy }),
-    ]
-    for (const host of hosts) await get({ url: elsewhere, force: true }, true, host)
-    expect(seen).toEqual(hosts.map(() => `${elsewhere} - -`))
-    for (const host of hosts)
-      await expect(get({ url: elsewhere, force: true, use_proxy: false }, true, host)).rejects.toThrow()
-    const ask = (more: object) =>
-      runModule(uri, { url: elsewhere, ...more }, { host: hosts[0] } as never, true)
-    expect((await ask({})).fields.status).toBe(200)
-    await expect(ask({ use_proxy: false })).rejects.toThrow()
-    expect(seen).toHaveLength(hosts.length + 1)
-  })
+  test.each(['HTTP_PROXY', 'http_proxy'])(
+    '%s is honoured by curl, GNU wget and busybox wget',
+    async (variable) => {
+      const proxy = { [variable]: base, NO_PROXY: '', no_proxy: '' }
+      const hosts = [
+        localHost(['dash'], { ...process.env, ...proxy }),
+        localHost(['/bin/sh'], { ...env, ...proxy }),
+        localHost(busybox!.argv, { ...busybox!.env, ...proxy }),
+      ]
+      for (const host of hosts) await get({ url: elsewhere, force: true }, true, host)
+      expect(seen).toEqual(hosts.map(() => `${elsewhere} - -`))
+      for (const host of hosts)
+        await expect(get({ url: elsewhere, force: true, use_proxy: false }, true, host)).rejects.toThrow()
+      const ask = (more: object) =>
+        runModule(uri, { url: elsewhere, ...more }, { host: hosts[0] } as never, true)
+      expect((await ask({})).fields.status).toBe(200)
+      await expect(ask({ use_proxy: false })).rejects.toThrow()
+      expect(seen).toHaveLength(hosts.length + 1)
+    },
+  )
 })
 
-test('the controller fetches once for all hosts, and not where the host has it', async () => {
+test('the controller downloads once for all hosts, and not at all if the host has the file', async () => {
   const file = {
     url: `${base}/file`,
     via: 'controller',
@@ -232,7 +238,7 @@ test('the controller fetches once for all hosts, and not where the host has it',
   expect(seen).toEqual(['/file - once'])
 })
 
-test('forced, with the old one kept', async () => {
+test('force replaces an existing file, and backup keeps the old one', async () => {
   writeFileSync(join(dir, 'to/f'), 'old')
   expect((await get({ url: `${base}/file` })).change).toBeUndefined()
   const { fields } = await get({ url: `${base}/file`, force: true, backup: true })
@@ -244,7 +250,7 @@ test('forced, with the old one kept', async () => {
   expect(readdirSync(join(dir, 'to'))).toHaveLength(2)
 })
 
-test('certificates are verified, by ours where it is said', async () => {
+test('verifies certificates, against ca_path if it is set', async () => {
   const refused = await get({ url: `${secure}/file` }).catch((e) => e)
   expect(refused.message).toMatch(/certificate/)
   await get({ url: `${secure}/file`, ca_path: join(dir, 'cert') })
@@ -263,7 +269,7 @@ test.each([
   [{ url: 'https://a/b', via: 'controller', ca_path: '/a' }, 'via'],
   [{ url: 'http://a/b', headers: { A: 'b\nC: d' } }, 'headers'],
   [{ url: 'http://[', via: 'host' }, 'url'],
-])('%j is refused at %s', (args, at) => {
+])('rejects %j with an error on %s', (args, at) => {
   const { error } = getUrl.args.safeParse({ dest: '/f', ...args })
   expect(error?.issues.map(({ path }) => path[0])).toContain(at)
 })

@@ -51,7 +51,7 @@ describe.each(shellNames)('under %s', (name) => {
   const unchanged = async (args: object) => expect((await play(args, false)).change).toBeUndefined()
   const folder = () => join(mkdtempSync(join(root, 'to-')), 'new/clone')
 
-  test('a clone, and what is new', async () => {
+  test('clones a repository, then fetches new commits', async () => {
     const dest = folder()
     const foretold = await play({ dest }, false)
     expect(foretold.change?.summary).toEqual([`clone file://${repo} to ${dest}`])
@@ -67,7 +67,7 @@ describe.each(shellNames)('under %s', (name) => {
     await unchanged({ dest, version: next })
   })
 
-  test('a tag, a branch, a commit, and back; a part of the history', async () => {
+  test('switches a shallow clone between tags, branches and commits', async () => {
     const dest = folder()
     const first = run('rev-parse', 'v1^{}')
     await play({ dest, version: 'v1', depth: 1 })
@@ -82,7 +82,7 @@ describe.each(shellNames)('under %s', (name) => {
     await expect(play({ dest, version: 'none' })).rejects.toThrow('the repository has no none')
   })
 
-  test('local changes, another address, a place that is taken', async () => {
+  test('handles local changes, a changed remote URL and a non-empty dest', async () => {
     const dest = folder()
     await play({ dest })
     writeFileSync(join(dest, 'f'), 'mine')
@@ -96,7 +96,7 @@ describe.each(shellNames)('under %s', (name) => {
     await unchanged({ dest: folder(), clone: false })
   })
 
-  test('dest with a final slash, a remote branch, a reference, and an old commit with depth', async () => {
+  test('supports a trailing slash in dest, a remote branch, reference, and an old commit with depth', async () => {
     commit(`newer ${name}`)
     const old = run('rev-parse', 'old')
     for (const given of [
@@ -110,7 +110,7 @@ describe.each(shellNames)('under %s', (name) => {
     }
   })
 
-  test('a bare one', async () => {
+  test('clones and updates a bare repository', async () => {
     const dest = folder()
     await play({ dest, bare: true })
     await unchanged({ dest, bare: true })
@@ -119,7 +119,7 @@ describe.each(shellNames)('under %s', (name) => {
     await unchanged({ dest, bare: true })
   })
 
-  test('a repository that cannot be reached is a failure', async () => {
+  test('fails if the repository is unreachable', async () => {
     await expect(play({ repo: join(root, 'none'), dest: folder() }, false)).rejects.toThrow('does not')
   })
 })
@@ -132,7 +132,7 @@ const playWith = (variables: object, args: object) =>
     true,
   )
 
-test('GIT_SSH_COMMAND of the environment is used', async () => {
+test('uses GIT_SSH_COMMAND from the environment', async () => {
   writeFileSync(join(root, 'ssh'), '#!/bin/sh\necho custom ssh >&2; exit 1\n', { mode: 0o755 })
   await expect(
     playWith(

@@ -8,14 +8,14 @@ test.each([
   ['$5$abcdefgh$i/PQ59gQ/bFLNnbs87XXFPP9toh4Wdx4Q.tPtTELFc1'],
   ['$6$abcdefgh$5hT/eaaPxktdAMxlpLN91ZODy9P7dgZhvXavYs8I4U2nt7eRTQu6oDDtDFQu34gLorL4vJR2t0KG.Vetey7bP1'],
   ['{SHA}nU4eI71bcnBGqeO0t9tXvY1u5oQ='],
-])('%s is known as the hash of its password', (hash) => {
+])('verifies a password against %s', (hash) => {
   const password = hash.startsWith('{SHA}') ? 'pass' : "it's"
   expect(isHashOf(hash, password)).toBe(true)
   expect(isHashOf(hash, 'other')).toBe(false)
 })
 
 test.each(Object.keys(schemes) as (keyof typeof schemes)[])(
-  '%s: a new hash is that of its password',
+  '%s: a generated hash matches only its password',
   (scheme) => {
     const hash = schemes[scheme]('é"x')
     expect(isHashOf(hash, 'é"x')).toBe(true)

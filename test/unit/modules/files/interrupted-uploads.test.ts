@@ -18,7 +18,7 @@ const copyTo = (dir: string, more = '') => `
   tasks: [{ copy: { src: large, dest: ${join(dir, 'to/large')} }${more} }]
 `
 
-it('an upload that takes more than the time of its task leaves nothing', async () => {
+it('an upload that exceeds the task timeout leaves no temporary file', async () => {
   const dir = folderWith(300 * megabytes)
   const { exitCode, stdout } = await play(copyTo(dir, ', timeout: 0.05'), { dir })
   expect(exitCode).toBe(2)
@@ -26,7 +26,7 @@ it('an upload that takes more than the time of its task leaves nothing', async (
   expect(readdirSync(join(dir, 'to'))).toEqual(['.keep'])
 })
 
-it('the next upload of a file removes what killed runs have left of it, but nothing that is open', async () => {
+it('an upload removes stale temporary files for the same destination, unless they are open', async () => {
   const dir = folderWith(megabytes)
   const path = createHash('sha256').update(join(dir, 'to/large')).digest('hex').slice(0, 12)
   const names = {

@@ -30,7 +30,7 @@ describe.each(available)('$name', ({ argv, env }) => {
     'with what the host has': localHost(argv, env),
     'with an openssl that fails': localHost(argv, { ...env, PATH: `${failing}:${env.PATH}` }),
   }
-  test.each(Object.entries(hosts))('%s a large file is copied, and found right', async (_how, host) => {
+  test.each(Object.entries(hosts))('%s, copying a large file is idempotent', async (_how, host) => {
     const args = { src: 'large', dest: join(dir, 'to'), mode: '0600' }
     const on = { host, controller: localController(dir) }
     const first = await runModule(copy, args, on, true)
@@ -40,7 +40,7 @@ describe.each(available)('$name', ({ argv, env }) => {
     rmSync(join(dir, 'to'))
   })
 
-  test('its sum is the one that is told of any file', async () => {
+  test('the checksum for large files equals the regular checksum', async () => {
     for (const host of Object.values(hosts)) {
       const [large, any] = await Promise.all(
         [true, false].map((large) => probeFile(host, { path: join(dir, 'large'), large })),

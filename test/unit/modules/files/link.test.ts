@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
-it('a link to a directory is switched in one step: who reads through it always finds one of the two', async () => {
+it('switches a symlink to a directory atomically, so a reader always finds a target', async () => {
   const dir = temporaryFolder({ 'a/file': '', 'b/file': '' })
   const switches = Array.from({ length: 20 }, (_, index) => (index % 2 === 0 ? 'a' : 'b'))
   const tasks = switches.map((name) => `    - file: { path: ${dir}/current, src: ${name}, state: link }\n`)

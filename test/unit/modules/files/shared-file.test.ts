@@ -27,7 +27,7 @@ it.each([
   ],
   ['ini_file', 'section: a, option: "<%= inventory_hostname %>", value: 1', false],
   ['authorized_key', `user: root, key: "<%= keys[inventory_hostname] %>"`, false],
-])('%s of many hosts by delegate_to: %s', async (module, args, isThere) => {
+])('concurrent %s edits of one file are all kept: %s', async (module, args, isThere) => {
   for (const delegate of ['hub', '']) {
     const dir = temporaryFolder(isThere ? { shared: 'first\n' } : {})
     const keys = Object.fromEntries(
@@ -52,7 +52,7 @@ it.each([
   }
 })
 
-it('a file that is changed twice within a second has both backups', async () => {
+it('two changes within one second create two backups', async () => {
   const dir = temporaryFolder({ file: 'original\n' })
   await play(`
 - hosts: web

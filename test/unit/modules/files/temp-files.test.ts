@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
-it('what interrupted writers left is removed after an hour; the lock of a run of more than an hour stays', async () => {
+it('removes temporary files older than an hour, but keeps the lock file', async () => {
   const dir = temporaryFolder({ '.tsplay.lock': 'lock', '.tsplay.old': 'part', '.tsplay.new': 'part' })
   const hoursAgo = new Date(Date.now() - 7_200_000)
   for (const name of ['.tsplay.lock', '.tsplay.old']) utimesSync(join(dir, name), hoursAgo, hoursAgo)

@@ -53,7 +53,7 @@ test.each([
     () => ({ src: `http://127.0.0.1:${(server.address() as AddressInfo).port}/x`, remote_src: true }),
   ],
   ['a format that only the host reads', () => ({ src: 'tool.tar.xz' })],
-])('%s needs no creates: what brings nothing new is no change, and leaves nothing', async (_name, args) => {
+])('unpacking %s is idempotent without creates, and leaves no temporary files', async (_name, args) => {
   expect(await unpack(args())).not.toHaveProperty('changed')
   expect(existsSync(join(dest, 'tool/run'))).toBe(true)
   expect(await unpack(args())).toMatchObject({ changed: false })
@@ -71,7 +71,7 @@ test.each([
   expect((await readTar(Readable.from([tar]), () => true)).entries).toMatchObject([{ path: 'tool/run' }])
 })
 
-test('an archive of the controller is closed when it has been read', async () => {
+test('closes the stream of a controller archive after reading it', async () => {
   const big = join(dir, 'big.tar')
   // readTar stops at the end marker, so the padding is never consumed.
   writeFileSync(

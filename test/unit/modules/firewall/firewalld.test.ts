@@ -26,21 +26,24 @@ async function foretell(shell: (typeof available)[number], answers: string, args
 const port = { zone: 'public', port: '6443/tcp', state: 'enabled' }
 const zone = { zone: 'lab', state: 'present', permanent: true }
 
-test.each(available)('firewall-cmd is asked once for each side, under $name', async (shell) => {
-  const both = { ...port, permanent: true, immediate: true }
-  const asked = await foretell(shell, 'case $1 in --permanent) exit 0 ;; *) exit 1 ;; esac', both)
-  expect(asked.change?.summary).toEqual(['enable port 6443/tcp (runtime)'])
-  expect(asked.calls).toEqual([
-    '--permanent --zone=public --query-port=6443/tcp',
-    '--zone=public --query-port=6443/tcp',
-  ])
-  expect((await foretell(shell, 'echo block lab public', zone)).change).toBeUndefined()
-  expect((await foretell(shell, 'echo block public', zone)).change?.summary).toEqual([
-    'enable zone lab (permanent)',
-  ])
-})
+test.each(available)(
+  'queries the permanent and the runtime configuration once each, under $name',
+  async (shell) => {
+    const both = { ...port, permanent: true, immediate: true }
+    const asked = await foretell(shell, 'case $1 in --permanent) exit 0 ;; *) exit 1 ;; esac', both)
+    expect(asked.change?.summary).toEqual(['enable port 6443/tcp (runtime)'])
+    expect(asked.calls).toEqual([
+      '--permanent --zone=public --query-port=6443/tcp',
+      '--zone=public --query-port=6443/tcp',
+    ])
+    expect((await foretell(shell, 'echo block lab public', zone)).change).toBeUndefined()
+    expect((await foretell(shell, 'echo block public', zone)).change?.summary).toEqual([
+      'enable zone lab (permanent)',
+    ])
+  },
+)
 
-test.each(available)('a firewalld that does not run is told by the answer, under $name', async (shell) => {
+test.each(available)('detects a stopped firewalld from the first query, under $name', async (shell) => {
   for (const args of [port, zone]) {
     const { change, calls } = await foretell(shell, 'echo FirewallD is not running >&2; exit 252', args)
     expect(change?.requires).toEqual(['unit:firewalld.service'])
@@ -48,7 +51,7 @@ test.each(available)('a firewalld that does not run is told by the answer, under
   }
 })
 
-test.each(available)('another failure is no answer, under $name', async (shell) => {
+test.each(available)('throws on any other failure of firewall-cmd, under $name', async (shell) => {
   for (const args of [port, zone])
     await expect(foretell(shell, 'echo INVALID_ZONE >&2; exit 112', args)).rejects.toThrow('INVALID_ZONE')
 })

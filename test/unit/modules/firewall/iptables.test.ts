@@ -25,9 +25,9 @@ test.each([
   [{ tcp_flags: { flags: 'ALL', flags_set: 'ACK,RST' } }, '--tcp-flags ALL ACK,RST'],
   [{ match_set: 'admins', match_set_flags: 'src' }, '-m set --match-set admins src'],
   [{ set_dscp_mark: '8' }, '-j DSCP --set-dscp 8'],
-])('%j: %s', (args, words) => expect(rule(args)).toBe(words))
+])('renders %j as %s', (args, words) => expect(rule(args)).toBe(words))
 
-test('the type of ICMP has an option of its own for each version', () => {
+test('uses a different ICMP type option for IPv4 and IPv6', () => {
   expect(rule({ protocol: 'icmp', icmp_type: 8 })).toBe('-p icmp --icmp-type 8')
   expect(rule({ protocol: 'icmpv6', icmp_type: 128 }, 6)).toBe('-p icmpv6 --icmpv6-type 128')
 })
@@ -37,4 +37,4 @@ test.each([
   { flush: true, policy: 'DROP' },
   { chain: 'a', jump: 'DROP', log_prefix: 'a' },
   { chain: '-x' },
-])('refused: %j', (args) => expect(iptables.args.safeParse(args).success).toBe(false))
+])('rejects %j', (args) => expect(iptables.args.safeParse(args).success).toBe(false))

@@ -16,11 +16,11 @@ const rules: NftRule[] = [
 ]
 const chain = (name: string) => rules.filter((rule) => rule.chain === name)
 
-test('what is written is read again', () => {
+test('parses a rendered table back into its rules', () => {
   expect(readTable(renderTable('tsplay', -10, rules))).toEqual([...chain('input'), ...chain('forward')])
 })
 
-test('what nft 1.0.6 prints', () => {
+test('parses the output of nft 1.0.6', () => {
   const text = [
     'table inet tsplay {',
     '\tchain input {',
@@ -34,7 +34,7 @@ test('what nft 1.0.6 prints', () => {
   expect(readTable(text).map(({ comment }) => comment)).toEqual(['web', 'x'])
 })
 
-test('a rule keeps its place, and has one only', () => {
+test('updates a rule in place, and moves it if its chain changes', () => {
   expect(withRule(rules, { ...rules[0]!, rule: 'x' }).map(({ comment }) => comment)).toEqual([
     'web',
     'no way',
@@ -48,10 +48,10 @@ test('a rule keeps its place, and has one only', () => {
   expect(withRule([], rules[0]!)).toEqual([rules[0]])
 })
 
-describe('what the host tells', () => {
+describe('readNftables', () => {
   const told = (...lines: string[]) => readNftables(`${lines.join('\n')}\n`, dest)
 
-  test('nothing of ours yet', () => {
+  test('parses a host without the managed table', () => {
     expect(told('there', 'conf /etc/nftables.conf', 'service inactive')).toMatchObject({
       conf: '/etc/nftables.conf',
       included: false,
@@ -61,7 +61,7 @@ describe('what the host tells', () => {
     })
   })
 
-  test('an include of the folder, a file and the kernel', () => {
+  test('detects the include line, the rules in the file and the rules in the kernel', () => {
     const file = renderTable('tsplay', -10, rules)
     const state = told(
       'there',
@@ -90,4 +90,4 @@ test.each([
   { comment: 'a' },
   { comment: 'a', rule: 'accept', dest: '/etc/x.conf' },
   { comment: 'a', rule: 'accept', table: 'a b' },
-])('refused: %j', (raw) => expect(nftables.args.safeParse(raw).success).toBe(false))
+])('rejects %j', (raw) => expect(nftables.args.safeParse(raw).success).toBe(false))

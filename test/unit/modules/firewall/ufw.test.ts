@@ -16,7 +16,7 @@ const tuples = `*filter
 ### tuple ### allow tcp 22 0.0.0.0/0 any 0.0.0.0/0 OpenSSH - in
 `
 
-test('rules are read with their comments, interfaces, logging and applications', () => {
+test('parses rules with comments, interfaces, logging and application profiles', () => {
   const rules = readRules(tuples, false)
   expect(rules.map((rule) => ruleWords(rule, true).join(' '))).toEqual([
     'allow in proto tcp from any to any port 22',
@@ -39,9 +39,9 @@ test.each([
   ['::/0', 'any'],
   ['fd00::/8', 'fd00::/8'],
   ['128.0.0.1/1', '128.0.0.0/1'],
-])('%s is kept as %s', (given, kept) => expect(normalAddress(given)).toBe(kept))
+])('normalizes %s to %s', (given, kept) => expect(normalAddress(given)).toBe(kept))
 
-describe('what would change', () => {
+describe('ufw.diff', () => {
   const state = (rules = '', rules6 = '', extra = 'ENABLED=yes\nLOGLEVEL=low') =>
     readUfw(
       new Reader(
@@ -53,7 +53,7 @@ describe('what would change', () => {
     )
   const plan = (raw: unknown, given = state()) =>
     ufw.diff(ufw.args.parse(raw), given)?.data.map((w) => w.join(' '))
-  test('the rule of an application profile is found again, whatever ports the profile has', () => {
+  test('matches the rule of an application profile regardless of its ports', () => {
     const openssh = (v6: boolean) =>
       `### tuple ### allow tcp 22 ${v6 ? '::/0 any ::/0' : '0.0.0.0/0 any 0.0.0.0/0'} OpenSSH - in`
     expect(plan({ rule: 'allow', name: 'OpenSSH' })).toEqual(['allow in from any to any app OpenSSH'])
@@ -64,13 +64,13 @@ describe('what would change', () => {
     '### tuple ### allow tcp 22 ::/0 any ::/0 in comment=61',
   )
 
-  test('a rule that is there, in both families', () => {
+  test('reports no change if the rule exists for IPv4 and IPv6', () => {
     expect(plan({ rule: 'allow', port: 22, proto: 'tcp' }, both)).toBeUndefined()
     expect(plan({ rule: 'allow', port: '22', proto: 'tcp', comment: 'a' }, both)).toBeUndefined()
   })
-  test('one that lacks IPv6 is not there', () =>
+  test('reports a change if the IPv6 rule is missing', () =>
     expect(plan({ rule: 'allow', port: 22, proto: 'tcp' }, state(tuples))).toBeDefined())
-  test('another comment or action changes it in place', () => {
+  test('updates a rule in place if its comment or action differs', () => {
     expect(plan({ rule: 'allow', port: 22, proto: 'tcp', comment: 'b c' }, both)).toEqual([
       'allow in proto tcp from any to any port 22 comment b c',
     ])
@@ -78,17 +78,17 @@ describe('what would change', () => {
       'deny in proto tcp from any to any port 22 comment a',
     ])
   })
-  test('a network with host bits is the network', () =>
+  test('ignores the host bits of a network address', () =>
     expect(
       plan({ rule: 'allow', port: 6443, proto: 'tcp', from_ip: '10.0.0.9/24' }, state(tuples)),
     ).toBeUndefined())
-  test('deleting', () => {
+  test('deletes a rule only if it exists', () => {
     expect(plan({ rule: 'allow', port: 22, proto: 'tcp', delete: true }, both)).toEqual([
       '--force delete allow in proto tcp from any to any port 22',
     ])
     expect(plan({ rule: 'allow', port: 23, proto: 'tcp', delete: true }, both)).toBeUndefined()
   })
-  test('state, policy and logging', () => {
+  test('changes the state, default policy and logging only where they differ', () => {
     expect(plan({ state: 'enabled', default: 'deny', logging: 'on' })).toBeUndefined()
     const off = state('', '', 'ENABLED=no\nLOGLEVEL=off')
     expect(
@@ -100,11 +100,11 @@ describe('what would change', () => {
     expect(plan({ state: 'reset' }, off)).toBeUndefined()
     expect(plan({ state: 'reset' })).toEqual(['--force reset'])
   })
-  test('an insertion beyond the end goes to the end', () => {
+  test('appends a rule whose insert position is past the end', () => {
     expect(plan({ rule: 'deny', from_ip: '10.9.0.0/16', insert: 1 }, both)?.[0]).toMatch(/^insert 1 deny/)
     expect(plan({ rule: 'deny', from_ip: '10.9.0.0/16', insert: 3 }, both)?.[0]).toMatch(/^deny/)
   })
-  test('without ufw', () => {
+  test('requires the ufw command if it is not installed', () => {
     const none = readUfw(new Reader(Buffer.from('absent\n')))
     expect(ufw.diff(ufw.args.parse({ rule: 'allow', port: 22 }), none)?.requires).toEqual(['command:ufw'])
   })
@@ -113,5 +113,5 @@ describe('what would change', () => {
     { rule: 'allow', from_ip: '10.0.0.0/33' },
     {},
     { rule: 'allow', prot: 'tcp' },
-  ])('refused: %j', (raw) => expect(ufw.args.safeParse(raw).success).toBe(false))
+  ])('rejects %j', (raw) => expect(ufw.args.safeParse(raw).success).toBe(false))
 })

@@ -89,7 +89,7 @@ describe.each(available)('$name', ({ argv, env }) => {
   test.each([
     ['files', aboutFiles],
     ['paths', aboutPaths],
-  ])('%s: the answers of one script are those that each gives alone', async (_what, probes) => {
+  ])('%s: a batched script returns the same output as the individual queries', async (_what, probes) => {
     const questions = (await asked(probes)).filter(isSmall)
     const { script, answers } = questions[0]!.batch!.join(questions)
     const told = answers((await host.query(script)).stdout)
@@ -97,7 +97,7 @@ describe.each(available)('$name', ({ argv, env }) => {
     expect(told!.map(String)).toEqual(alone.map(({ stdout }) => stdout.toString()))
   })
 
-  test('one that cannot be looked at fails the whole script', async () => {
+  test('one path that cannot be inspected fails the whole batch', async () => {
     const questions = await asked([
       (on) => probeFile(on, { path: join(dir, 'plain') }),
       (on) => probeFile(on, { path: join(dir, 'plain/below') }),
@@ -107,7 +107,7 @@ describe.each(available)('$name', ({ argv, env }) => {
   })
 })
 
-test('what is cut off, or holds too little, is no answer', async () => {
+test('rejects batch output that is truncated or has the wrong number of parts', async () => {
   const questions = await asked(aboutFiles.slice(0, 2))
   const { answers, script } = questions[0]!.batch!.join(questions)
   const end = `\n${script.vars!.mark}\n`
@@ -116,7 +116,7 @@ test('what is cut off, or holds too little, is no answer', async () => {
     expect(answers(Buffer.from(text)), text).toBeUndefined()
 })
 
-test('a unit by a pattern, of a user, or none is asked alone', async () => {
+test('does not batch queries for a unit pattern, a user unit or no unit', async () => {
   const order = { daemon_reload: false, daemon_reexec: false, no_block: false, force: false, timeout: 1 }
   const units = [
     { unit: 'a.service', scope: 'system' as const },

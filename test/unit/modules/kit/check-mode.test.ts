@@ -29,13 +29,13 @@ test.each([
     'the user no-such-user does not exist',
   ],
   [`tempfile: { path: "${dir}/none/such" }`, 'none/such does not exist'],
-])('what the run would refuse fails in check mode: %s', async (task, message) => {
+])('a task that would fail in a real run also fails in check mode: %s', async (task, message) => {
   const { statuses, stdout } = await status(task)
   expect(statuses).toEqual(['failed'])
   expect(stdout).toContain(message)
 })
 
-test('whether something comes that is waited for is unknown', async () => {
+test('wait_for reports unknown if its condition is not met yet', async () => {
   const { statuses, stdout } = await status(
     `wait_for: { path: "${dir}/none", timeout: 1 }`,
     'wait_for: { path: /, delay: 1 }',
@@ -45,7 +45,7 @@ test('whether something comes that is waited for is unknown', async () => {
   expect(stdout).toContain('check mode does not wait for')
 })
 
-test('an owner that is there, or a number, is no failure', async () => {
+test('accepts an existing or numeric owner', async () => {
   const { statuses } = await status(
     `copy: { content: x, dest: "${dir}/x", owner: root, group: "12345" }`,
     `copy: { content: x, dest: "${dir}/y", owner: "12345" }`,
@@ -53,7 +53,7 @@ test('an owner that is there, or a number, is no failure', async () => {
   expect(statuses).toEqual(['changed', 'changed'])
 })
 
-test('one that an earlier task would create is no failure', async () => {
+test('accepts an owner that an earlier task would create', async () => {
   const { statuses } = await status(
     'user: { name: tsplay-new-user }',
     `copy: { content: x, dest: "${join(temporaryFolder(), 'x')}", owner: tsplay-new-user }`,
@@ -61,7 +61,7 @@ test('one that an earlier task would create is no failure', async () => {
   expect(statuses).toEqual(['changed', 'changed'])
 })
 
-test('a command with check_mode: true is no change in a real run of Ansible content', async () => {
+test('in a real run, a command with check_mode: true is skipped unless creates predicts a change', async () => {
   const { messages } = await play(`
 - hosts: web
   gather_facts: false

@@ -28,12 +28,12 @@ it.each([
   [{ map: 'a=1, b=x=y' }, { map: { a: '1', b: 'x=y' } }],
   [{ map: '{"a": 1}' }, { map: { a: 1 } }],
   [{ text: { a: 1 } }, { text: '{"a":1}' }],
-])('%j is taken as %j', (given, taken) => {
+])('converts %j to %j', (given, taken) => {
   const args = asAnsibleTakes(schema, given)
   expect(args).toEqual(taken)
   expect(schema.safeParse(args).success).toBe(true)
 })
 
-it('leaves what cannot be converted for the schema to refuse', () => {
+it('leaves unconvertible values for the schema to reject', () => {
   expect(asAnsibleTakes(schema, { int: 'five', path: 'x', name: '' })).toEqual({ int: 'five', path: 'x' })
 })

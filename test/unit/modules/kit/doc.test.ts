@@ -16,7 +16,7 @@ const told = async (...names: string[]) => {
   return page
 }
 
-test('playbooks: the list has no parts, and a page has the options', async () => {
+test('lists only top-level playbooks, and shows the options of a playbook', async () => {
   const list = await told()
   expect(list).toMatch(/^scale\.yaml +Adds and removes nodes/m)
   expect(list).not.toContain('rollout.yaml')
@@ -25,7 +25,7 @@ test('playbooks: the list has no parts, and a page has the options', async () =>
     await expect(told(name)).rejects.toThrow("did you mean 'scale.yaml'?")
 })
 
-test('arguments with their types, defaults and descriptions', () => {
+test('extracts the types and defaults of arguments', () => {
   const rows = Object.fromEntries(argumentsOf(findModule('wait_for')!).map((row) => [row.name, row]))
   expect(rows.port).toMatchObject({ type: 'integer', required: false })
   expect(rows.timeout).toMatchObject({ type: 'number', default: '300' })
@@ -36,7 +36,7 @@ test('arguments with their types, defaults and descriptions', () => {
   expect(copy.mode?.type).toBe('preserve | text')
 })
 
-test('the page of a module at the terminal', async () => {
+test('prints the page of a module as text', async () => {
   const page = await told('ansible.builtin.lineinfile')
   expect(page).toContain('lineinfile: Add, replace or remove a line in a text file')
   expect(page).toContain('  regexp  (text)\n      JavaScript regular expression.')
@@ -44,7 +44,7 @@ test('the page of a module at the terminal', async () => {
   for (const line of page.split('\n')) expect(line.length).toBeLessThan(160)
 })
 
-test('the fields of an argument that is a mapping', async () => {
+test('documents the fields of a mapping argument', async () => {
   const page = await told('k8s_node')
   expect(page).toContain(
     '  drain.timeout  (number, default 300)\n      Time limit for the eviction of all pods, in seconds.',
@@ -52,7 +52,7 @@ test('the fields of an argument that is a mapping', async () => {
   expect(docMarkdown(findModule('k8s_node')!)).toContain('| `drain.force` | boolean | `false` |')
 })
 
-test('other names of arguments: each of an argument that is there, and none that is one itself', () => {
+test('every alias refers to an existing argument, and shadows none', () => {
   expect(docMarkdown(findModule('ufw')!)).toContain('Source address or network. Aliases: `src`, `from`.')
   for (const module of Object.values(modules)) {
     const names = argumentsOf(module).map(({ name }) => name)
@@ -63,23 +63,20 @@ test('other names of arguments: each of an argument that is there, and none that
   }
 })
 
-test('arguments that are conditions', async () => {
+test('shows the type of a condition argument', async () => {
   expect(await told('assert')).toContain('  that  (condition | list of conditions, required)')
 })
 
-test.each(directiveDocs)(
-  '$name: what the planner itself understands has its page',
-  async ({ name, doc, freeForm }) => {
-    const page = await told(`ansible.builtin.${name}`)
-    expect(page).toContain(`${name}: ${doc.summary}`)
-    for (const example of doc.examples) {
-      const [task] = parse(example) as Record<string, unknown>[]
-      if (typeof task![name] === 'string') expect(page).toMatch(freeForm ? `sets ${freeForm}` : 'free_form')
-    }
-  },
-)
+test.each(directiveDocs)('the directive $name has a page', async ({ name, doc, freeForm }) => {
+  const page = await told(`ansible.builtin.${name}`)
+  expect(page).toContain(`${name}: ${doc.summary}`)
+  for (const example of doc.examples) {
+    const [task] = parse(example) as Record<string, unknown>[]
+    if (typeof task![name] === 'string') expect(page).toMatch(freeForm ? `sets ${freeForm}` : 'free_form')
+  }
+})
 
-test('every word of meta, every argument of a role, every directive', async () => {
+test('documents every meta action, every argument of include_role and every directive', async () => {
   const page = (await told('meta')).replaceAll(/\s+/g, ' ')
   for (const action of metaActions) expect(page).toContain(`\`${action}\`: `)
   const names = argumentsOf(directiveDocs.find(({ name }) => name === 'include_role') as never)
@@ -88,7 +85,7 @@ test('every word of meta, every argument of a role, every directive', async () =
   expect(lines.map((line) => line.split(' ')[0])).toEqual(expect.arrayContaining([...directives]))
 })
 
-test('arguments of Ansible’s that are refused by name, with what to do instead', async () => {
+test('lists unsupported Ansible arguments with their alternatives', async () => {
   expect(await told('apt_repository')).toContain(
     'not supported, unlike in Ansible:\n  codename\n      for PPAs only',
   )
@@ -105,26 +102,23 @@ test('arguments of Ansible’s that are refused by name, with what to do instead
   }
 })
 
-test('all of them in a line each, and a name that is near to one', async () => {
+test('lists all modules, and suggests the closest name for a misspelt one', async () => {
   const lines = (await told()).trimEnd().split('\n')
   expect(lines.map((line) => line.split(' ')[0])).toEqual(expect.arrayContaining(['assert', 'copy', 'user']))
   await expect(told('copi')).rejects.toThrow("did you mean 'copy'?")
 })
 
-test.each(Object.values(modules))(
-  '$name: every example is a task whose arguments it knows',
-  (module: AnyModule) => {
-    const known = argumentsOf(module).map((row) => row.name)
-    for (const example of module.doc.examples) {
-      const [task] = parse(example) as Record<string, unknown>[]
-      const key = Object.keys(task!).find((name) => findModule(name) === module)
-      expect(key, example).toBeDefined()
-      const given = task![key!]
-      if (typeof given === 'object' && given !== null)
-        expect(known).toEqual(expect.arrayContaining(Object.keys(given)))
-      else if (given !== null) expect(module.freeForm).toBeDefined()
-    }
-    expect(docText(module)).toContain(module.doc.summary)
-    expect(docMarkdown(module)).toContain(`## ${module.name}`)
-  },
-)
+test.each(Object.values(modules))('$name: every example uses only known arguments', (module: AnyModule) => {
+  const known = argumentsOf(module).map((row) => row.name)
+  for (const example of module.doc.examples) {
+    const [task] = parse(example) as Record<string, unknown>[]
+    const key = Object.keys(task!).find((name) => findModule(name) === module)
+    expect(key, example).toBeDefined()
+    const given = task![key!]
+    if (typeof given === 'object' && given !== null)
+      expect(known).toEqual(expect.arrayContaining(Object.keys(given)))
+    else if (given !== null) expect(module.freeForm).toBeDefined()
+  }
+  expect(docText(module)).toContain(module.doc.summary)
+  expect(docMarkdown(module)).toContain(`## ${module.name}`)
+})

@@ -5,7 +5,7 @@ it.each([
   ['(?i)^#?permitrootlogin', 'PermitRootLogin yes'],
   ['(?P<key>a)=(?P=key)', 'a=a'],
   [String.raw`\Ax\Z`, 'x'],
-])('understands %s of Python', (source, text) => {
+])('supports the Python regular expression %s', (source, text) => {
   expect(expressionOf(source).test(text)).toBe(true)
 })
 
@@ -17,6 +17,6 @@ it.each([
   ['[[:space:]](x)', '[[:space:]](x)'],
   ['[]a](?:b)', '[]a](b)'],
   ['a{2}?b', 'a{2}b'],
-])('writes %s for grep', (source, posix) => {
+])('converts %s to a POSIX expression for grep', (source, posix) => {
   expect(posixExpression(source)).toBe(posix)
 })

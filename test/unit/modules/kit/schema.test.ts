@@ -20,8 +20,8 @@ describe('modes', () => {
     ['4755', '4755'],
     [0o1777, '1777'],
     ['u=rwX,g=rX', 'u=rwX,g=rX'],
-  ])('%s is %s', (given, kept) => expect(mode.parse(given)).toBe(kept))
-  test.each([644, 755, 600, '888', 'rw', '', 'u=q', -1])('%s is refused', (given) =>
+  ])('parses %s as %s', (given, kept) => expect(mode.parse(given)).toBe(kept))
+  test.each([644, 755, 600, '888', 'rw', '', 'u=q', -1])('rejects %s', (given) =>
     expect(mode.safeParse(given).success).toBe(false),
   )
   test.each([
@@ -35,7 +35,7 @@ describe('modes', () => {
     ['+t', '0777', true, '1777'],
     ['+w', '0444', false, '0644'],
     ['u=rwx', '4755', false, '0755'],
-  ])('%s of %s', (spec, current, isDirectory, after) =>
+  ])('applies %s to %s', (spec, current, isDirectory, after) =>
     expect(modeAfter(spec, current, isDirectory)).toBe(after),
   )
 })
@@ -45,13 +45,13 @@ test.each([
   [{ b: '0888' }, "must be octal ('0644') or symbolic ('u=rw,g=r')"],
   [{ c: [{}] }, 'Invalid input: expected string, received object'],
   [{ d: 'x' }, 'Invalid input: expected number, received string'],
-])('of %j is told what its own type says', (given, message) => {
+])('reports the type-specific message for %j', (given, message) => {
   const fields = { a: seconds, b: mode, c: textList, d: z.number() }
   const { error } = z.strictObject(fields).partial().safeParse(given)
   expect(problemsOf(error!).map((one) => one.message)).toEqual([message])
 })
 
-test('booleans in Ansible’s words, paths, lists', () => {
+test('validates Ansible-style booleans, paths, strings and lists', () => {
   for (const yes of [true, 'yes', 'True', 'on', 1]) expect(bool.parse(yes)).toBe(true)
   for (const no of [false, 'no', 'FALSE', 'off', 0]) expect(bool.parse(no)).toBe(false)
   expect(bool.safeParse('maybe').success).toBe(false)
@@ -61,7 +61,7 @@ test('booleans in Ansible’s words, paths, lists', () => {
   expect(textList.parse('a, b')).toEqual(['a', 'b'])
 })
 
-test('words that are joined split into the same words', () => {
+test('splitShellWords reverses joinWords', () => {
   const isText = (w: string) => !w.includes('\0') && Buffer.from(w, 'utf8').toString('utf8') === w
   const word = anyText().filter(isText)
   fc.assert(
@@ -75,9 +75,11 @@ test.each([
   ['a \'b c\' "d\\"e\\n" f\\ g', ['a', 'b c', 'd"e\\n', 'f g']],
   ["'' x''y", ['', 'xy']],
   ['a\n\tb', ['a', 'b']],
-])('%j is split as shlex does', (line, words) => expect(splitShellWords(line)).toEqual(words))
+])('splits %j as shlex does', (line, words) => expect(splitShellWords(line)).toEqual(words))
 
-test.each(["'a", '"a', 'a\\'])('%s is refused', (line) => expect(() => splitShellWords(line)).toThrow())
+test.each(["'a", '"a', 'a\\'])('splitShellWords rejects %s', (line) =>
+  expect(() => splitShellWords(line)).toThrow(),
+)
 
 test.each([
   ['*.tar', 'a.tar', true],
@@ -86,9 +88,9 @@ test.each([
   ['[!a]*', 'abc', false],
   ['a+(b)', 'a+(b)', true],
   ['ü*', 'über', true],
-])('%s and %s: %s', (pattern, name, matches) => expect(matchesGlob(pattern, name)).toBe(matches))
+])('the glob %s matches %s: %s', (pattern, name, matches) => expect(matchesGlob(pattern, name)).toBe(matches))
 
-test('a checksum is found by name, or alone', () => {
+test('findSum finds a checksum by file name, or a lone checksum', () => {
   const [a, b] = ['a'.repeat(64), 'b'.repeat(64)]
   expect(findSum(`${a}  other\n${b} *dir/k3s\n`, 'k3s')).toBe(b)
   expect(findSum(`${a}\n`, 'k3s')).toBe(a)
@@ -97,7 +99,7 @@ test('a checksum is found by name, or alone', () => {
 })
 
 describe('the registry', () => {
-  test('names, full names and aliases', () => {
+  test('finds modules by fully qualified name and by alias', () => {
     expect(findModule('ansible.builtin.copy')).toBe(modules.copy)
     expect(findModule('ansible.builtin.yum')).toBe(modules.dnf)
     expect(findModule('community.general.ufw')).toBe(modules.ufw)
@@ -105,11 +107,14 @@ describe('the registry', () => {
     expect(findModule('ansible.builtin.nothing')).toBeUndefined()
     for (const target of Object.values(moduleAliases)) expect(modules).toHaveProperty(target)
   })
-  test.each(Object.entries(modules))('%s is what it says', (key, module) => {
-    expect(module.name).toBe(key)
-    expect(module.doc.examples.length).toBeGreaterThan(0)
-    const schema = z.toJSONSchema(module.args, { io: 'input', unrepresentable: 'any' })
-    expect(schema).toMatchObject({ type: 'object', additionalProperties: false })
-    expect(module.args.safeParse({ 'no such argument': 1 }).success).toBe(false)
-  })
+  test.each(Object.entries(modules))(
+    '%s has a matching name, an example and a strict schema',
+    (key, module) => {
+      expect(module.name).toBe(key)
+      expect(module.doc.examples.length).toBeGreaterThan(0)
+      const schema = z.toJSONSchema(module.args, { io: 'input', unrepresentable: 'any' })
+      expect(schema).toMatchObject({ type: 'object', additionalProperties: false })
+      expect(module.args.safeParse({ 'no such argument': 1 }).success).toBe(false)
+    },
+  )
 })

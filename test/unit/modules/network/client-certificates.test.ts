@@ -44,7 +44,7 @@ const play = (module: string, args: object) =>
     true,
   )
 
-test('uri and get_url show a client certificate and the name of the client', async () => {
+test('uri and get_url send a client certificate and the user agent', async () => {
   const shown = { client_cert: cert, client_key: key, ca_path: cert, http_agent: 'one two', use_proxy: false }
   expect((await play('uri', { url, return_content: true, ...shown })).fields.content).toBe('one two')
   const dest = join(folder, 'got')

@@ -80,11 +80,11 @@ test.each([
   [{ port: 1, state: 'drained', active_connection_states: ['LISTEN'] }, 'active_connection_states'],
   [{ port: 1, state: 'drained', active_connection_states: [] }, 'active_connection_states'],
   [{ port: 1, state: 'drained', exclude_hosts: ['$(id)'] }, 'exclude_hosts'],
-])('%j is refused at %s', (args, at) => {
+])('rejects %j with an error on %s', (args, at) => {
   expect(waitFor.args.safeParse(args).error?.issues.map(({ path }) => path[0])).toEqual([at])
 })
 
-test('a name is looked up on the host', async () => {
+test('fails if the host cannot resolve a name', async () => {
   const [{ argv, env, close }] = shells() as [ReturnType<typeof shells>[0]]
   const on = { host: localHost(argv, env), controller: {} as never }
   const args = { host: 'no-such-host.invalid', port: 1, state: 'drained' }

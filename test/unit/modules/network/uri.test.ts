@@ -50,7 +50,7 @@ afterAll(() => server.close())
 const ask = (raw: Record<string, unknown>, apply = true) =>
   runModule(uri, raw, { host: localHost(['dash']), controller: localController('/nowhere') } as never, apply)
 
-test('reading is no change, follows redirects, and reads JSON', async () => {
+test('a GET reports no change, follows redirects and parses JSON', async () => {
   const { change, fields } = await ask({ url: `${base}/moved`, return_content: true }, false)
   expect(change).toBeUndefined()
   expect(fields).toMatchObject({ status: 200, url: `${base}/json`, json: { a: [1] }, content: '{"a":[1]}' })
@@ -63,14 +63,14 @@ test('reading is no change, follows redirects, and reads JSON', async () => {
   expect(head.fields).toMatchObject({ status: 200, etag: '"v1"', content: '' })
 })
 
-test('another status than wanted fails with what was answered', async () => {
+test('fails on an unexpected status, and returns the response', async () => {
   const error = await ask({ url: `${base}/x` }).catch((e) => e)
   expect(error.message).toBe(`${base}/x returned status 404, expected 200`)
   expect(error.fields).toMatchObject({ status: 404, content: 'no\nsuch' })
   expect((await ask({ url: `${base}/x`, status_code: [200, 404] })).fields).toMatchObject({ status: 404 })
 })
 
-test('sending is a change, not done in check mode; what is hostile is data', async () => {
+test('a POST reports a change, is skipped in check mode, and sends shell metacharacters verbatim', async () => {
   const args = {
     url: `${base}/json`,
     method: 'post',
@@ -88,14 +88,14 @@ test('sending is a change, not done in check mode; what is hostile is data', asy
   expect(seen).toEqual([`POST /json Basic ${basic} "; rm ${JSON.stringify(args.body)}`])
 })
 
-test('nobody answers', async () => {
+test('fails if the connection is refused, and rejects malformed or non-HTTP URLs', async () => {
   const error = await ask({ url: 'http://127.0.0.1:1/', timeout: 2 }).catch((e) => e)
   expect(error.message).toContain('the request to http://127.0.0.1:1/')
   for (const url of ['file:///etc/shadow', 'http://a b', 'gopher://x'])
     expect(uri.args.safeParse({ url }).success).toBe(false)
 })
 
-test('redirects are followed as far as it is said', async () => {
+test('honours follow_redirects', async () => {
   const none = await ask({ url: `${base}/moved`, follow_redirects: 'none', status_code: [302] })
   expect(none.fields).toMatchObject({ status: 302, redirected: false, location: `${base}/json` })
   const sent = { url: `${base}/moved`, method: 'POST', body: 'x', status_code: [200, 302] }
@@ -105,7 +105,7 @@ test('redirects are followed as far as it is said', async () => {
   expect(seen).toEqual(['POST /moved   x', 'GET /json   '])
 })
 
-test('a form, and methods of all kinds', async () => {
+test('sends a form body, and supports PUT, DELETE and HEAD', async () => {
   seen.length = 0
   const body = { a: 'b c&', list: [1, 2] }
   await ask({ url: `${base}/json`, method: 'PUT', body_format: 'form-urlencoded', body })
@@ -116,7 +116,7 @@ test('a form, and methods of all kinds', async () => {
   expect(uri.args.safeParse({ url: base, user: 'a', url_username: 'a' }).success).toBe(false)
 })
 
-test('what it creates or removes spares the question', async () => {
+test('creates and removes skip the request', async () => {
   seen.length = 0
   const args = { url: `${base}/json`, method: 'POST' }
   expect((await ask({ ...args, creates: '/etc/passwd' })).fields).toMatchObject({
@@ -126,7 +126,7 @@ test('what it creates or removes spares the question', async () => {
   expect(seen).toEqual([])
 })
 
-test('the body goes to a file, once, as it is', async () => {
+test('writes the response body to dest, and is idempotent', async () => {
   const dir = mkdtempSync(join(tmpdir(), 'tsplay-uri-'))
   const args = { url: `${base}/json`, dest: dir, mode: '0600' }
   expect((await ask(args, false)).change?.summary).toEqual([`create ${dir}/json`])
@@ -142,7 +142,7 @@ test.each([false, true])('src is sent as the body, with remote_src %s', async (r
   expect(seen.at(-1)).toBe('PUT /json   a\0b\n')
 })
 
-test('a src that the host lacks is not sent as an empty body', async () => {
+test('fails on a missing remote src instead of sending an empty body', async () => {
   const request = {
     url: `${base}/json`,
     method: 'PUT',
@@ -152,7 +152,7 @@ test('a src that the host lacks is not sent as an empty body', async () => {
   await expect(ask(request)).rejects.toThrow('cannot read')
 })
 
-test('authorized_key takes keys from a URL, and nothing else that it answers', async () => {
+test('authorized_key fetches keys from a URL, and rejects other content', async () => {
   const path = join(temporaryFolder(), 'keys')
   const authorize = (url: string) =>
     runModule(

@@ -4,7 +4,7 @@ import { keyOne, keyTwo } from '../../../support/openpgp.js'
 
 const fingerprints = (text: string) => readKeys(text, 'x').map(({ fingerprint }) => fingerprint)
 
-test('the fingerprints that gpg tells', () => {
+test('computes the same fingerprints as gpg', () => {
   expect(fingerprints(keyOne.text)).toEqual([keyOne.fingerprint])
   expect(fingerprints(`about\n${keyOne.text}\nand\n${keyTwo.text}`)).toEqual([
     keyOne.fingerprint,
@@ -12,7 +12,7 @@ test('the fingerprints that gpg tells', () => {
   ])
 })
 
-test('headers and line ends make no difference', () => {
+test('ignores armor headers and CRLF line endings', () => {
   const withHead = keyOne.text.replace('BLOCK-----\n', 'BLOCK-----\nVersion: rpm-4.18\nComment: a=b\n')
   expect(fingerprints(withHead.replaceAll('\n', '\r\n'))).toEqual([keyOne.fingerprint])
 })
@@ -22,6 +22,6 @@ test.each([
   ['<html>', 'x has no armored OpenPGP key'],
   [keyOne.text.slice(0, 300), 'x has no armored OpenPGP key'],
   [keyOne.text.replace(/^AQIe.*\n/m, ''), 'x has an incomplete OpenPGP key'],
-])('%j is no key', (text, message) => {
+])('rejects %j', (text, message) => {
   expect(() => readKeys(text, 'x')).toThrow(message)
 })

@@ -30,7 +30,7 @@ const spec = (more: Partial<PackageSpec>): PackageSpec => ({
   ...more,
 })
 
-test('what apt-get foretells', () => {
+test('plans an upgrade from the simulation output of apt-get', () => {
   const state = readPackages(
     [
       'manager apt',
@@ -51,7 +51,7 @@ test('what apt-get foretells', () => {
   })
 })
 
-test('a host without any, and one without the one that is asked for', () => {
+test('fails if the host has no package manager, or lacks the requested one', () => {
   const none = readPackages('manager none\n')
   expect(() => planPackages(spec({ names: ['x'] }), none)).toThrow(
     'none of the supported package managers: apt, ',
@@ -61,7 +61,7 @@ test('a host without any, and one without the one that is asked for', () => {
   )
 })
 
-test('without lists, what is newest is found out by fetching them', () => {
+test('updates missing package lists for state: latest only', () => {
   const state = readPackages(
     'manager dnf\nlists 0 200\npackage installed k3s-selinux 1.4-1.el9 noarch\nblind\n',
   )
@@ -100,10 +100,10 @@ describe('commands', () => {
     ['apk', { names: ['a'], state: 'absent', purge: true }, /^apk del --purge a$/],
   ] as const)('%s %j', (manager, more, words) => expect(main(manager, more)[0]).toMatch(words))
 
-  test('pacman has one version of each', () => expect(() => main('pacman', {})).toThrow('b=1.2'))
+  test('pacman rejects a pinned version', () => expect(() => main('pacman', {})).toThrow('b=1.2'))
 })
 
-test('what dnf5 lists below its headings', async () => {
+test('parses the upgrades that dnf5 lists under headings', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'tsplay-dnf5-'))
   // Output of dnf5 5.4.6. Version 5.2 omits the first line.
   const listed = `Upgrades
@@ -129,7 +129,7 @@ new.noarch 1-1 local
   expect(all.pending.map(({ name }) => name)).toEqual(['hellotool', 'a-package-with-a-long-name'])
 })
 
-test('packages and versions that apt does not find are known without installing anything', async () => {
+test('detects packages and versions unknown to apt without installing anything', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'tsplay-apt-'))
   // Output of apt 2.6.
   const errors = `E: Unable to locate package nosuch
@@ -150,7 +150,7 @@ E: Version '99' for 'curl' was not found`
   expect(missing).toEqual(['package:nosuch', 'package:gone', 'package:curl=99'])
 })
 
-test('another run of the package manager is waited for as long as lock_timeout says', async () => {
+test('retries a locked package manager until lock_timeout expires', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'tsplay-lock-'))
   const tries = join(folder, 'tries')
   writeFileSync(
@@ -176,7 +176,7 @@ exit 100
   expect(commands.filter((command) => !command.includes('DPkg::Lock::Timeout=0'))).toEqual([])
 })
 
-describe.each(shells())('the database of apk under $name', ({ argv, env, close }) => {
+describe.each(shells())('the apk database under $name', ({ argv, env, close }) => {
   const folder = mkdtempSync(join(tmpdir(), 'tsplay-apk-'))
   afterAll(() => {
     close()
@@ -198,7 +198,7 @@ describe.each(shells())('the database of apk under $name', ({ argv, env, close }
   )
   const host = localHost(argv, { ...env, PATH: `${folder}:${env.PATH}` })
 
-  test('what is installed, what stands for it, what is newer', async () => {
+  test('finds installed packages, provided names and available upgrades', async () => {
     const state = await probePackages(
       host,
       spec({
@@ -217,7 +217,7 @@ describe.each(shells())('the database of apk under $name', ({ argv, env, close }
     expect(state.blind).toBe(true)
   })
 
-  test('a database that cannot be read is a failure', async () => {
+  test('fails if the database is unreadable', async () => {
     await expect(
       probePackages(host, spec({ use: 'apk', names: ['curl'] }), join(folder, 'none')),
     ).rejects.toThrow()
@@ -244,7 +244,7 @@ test.each([
   [pacman, { name: 'a', extra_args: ['x'] }],
   [apk, { name: 'a', repository: '--root' }],
   [apt, { name: 'a', dpkg_options: 'force-all --root=/' }],
-])('refused: %#', (module, raw) => expect(module.args.safeParse(raw).success).toBe(false))
+])('rejects invalid arguments: %#', (module, raw) => expect(module.args.safeParse(raw).success).toBe(false))
 
 test.each([
   [apt, { upgrade: true }],
@@ -257,9 +257,9 @@ test.each([
   [dnf, { name: '*', state: 'latest', exclude: ['kernel*'] }],
   [zypper, { state: 'dist-upgrade' }],
   [packageModule, { name: ['*'], state: 'latest' }],
-])('taken: %#', (module, raw) => expect(module.args.safeParse(raw).error).toBeUndefined())
+])('accepts valid arguments: %#', (module, raw) => expect(module.args.safeParse(raw).error).toBeUndefined())
 
-describe('what apt-get is told', () => {
+describe('apt-get command lines', () => {
   /** Returns the script variables, including the command lines, that `apply` would run with. */
   const lines = async (raw: object, state = 'manager apt\nlists 100 90000\n') => {
     const args = apt.args.parse(raw)
@@ -278,7 +278,7 @@ describe('what apt-get is told', () => {
   test.each([
     ['0 upgraded, 0 newly installed, 0 to remove and 7 not upgraded.\n', false],
     ['1 upgraded, 0 newly installed, 0 to remove and 7 not upgraded.\nSetting up a (2) ...\n', undefined],
-  ])('fetched lists alone are no change where packages are named: %j', async (printed, changed) => {
+  ])('updating the lists alone is not a change if packages are named: %j', async (printed, changed) => {
     const args = apt.args.parse({ name: 'a', state: 'latest', update_cache: true })
     const change = apt.diff(args, readPackages('manager apt\npackage installed a 1 amd64\n'))!
     const stdout = Buffer.from(`Reading package lists...\n${printed}`)
@@ -286,14 +286,14 @@ describe('what apt-get is told', () => {
     expect((await apt.apply({ run } as never, args, change)).changed).toBe(changed)
   })
 
-  test('everything that is installed, as * and as upgrade', async () => {
+  test('name: * with state: latest equals upgrade: safe', async () => {
     const pending = 'manager apt\nlists 100 90000\nwill Inst a [1] (2 Debian:12 [amd64])\n'
     const { main } = await lines({ name: '*', state: 'latest' }, pending)
     expect(main).toMatch(/^work apt-get [^\n]* --with-new-pkgs upgrade \|\| exit 1$/)
     expect((await lines({ upgrade: 'safe' }, pending)).main).toBe(main)
   })
 
-  test('dpkg’s options, and those that force stands for', async () => {
+  test('passes dpkg_options, and expands force to the --allow options', async () => {
     const { main, repair } = await lines({ name: 'a', dpkg_options: 'force-confnew', force: true })
     expect(main).toContain('-o Dpkg::Options::=--force-confnew ')
     expect(main).not.toContain('confold')
@@ -302,7 +302,7 @@ describe('what apt-get is told', () => {
     expect(repair).toContain('dpkg --force-confnew --configure -a')
   })
 
-  test('cache_valid_time alone means update_cache, as in Ansible', async () => {
+  test('cache_valid_time implies update_cache, as in Ansible', async () => {
     expect(await lines({ name: 'a', cache_valid_time: 3600 })).toMatchObject({
       retries: '5',
       max_delay: '12',
@@ -312,7 +312,7 @@ describe('what apt-get is told', () => {
     expect((await lines({ name: 'a' })).update).toBe('')
   })
 
-  test('what was fetched goes last, after what was installed', async () => {
+  test('cleans the cache after installing, and skips cleaning an empty cache', async () => {
     const { main } = await lines({ name: 'a', clean: true }, 'manager apt\nfetched 0\n')
     expect(main!.indexOf('install')).toBeLessThan(main!.indexOf(' clean'))
     expect(await lines({ clean: true }, 'manager apt\nfetched 0\n')).toEqual({})

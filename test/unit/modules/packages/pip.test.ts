@@ -26,9 +26,9 @@ test.each([
   ['2.3', '~=2.2', true],
   ['1.0+abc', '==1.0', true],
   ['1.0', '@ x', undefined],
-])('%s meets %s: %s', (version, rules, met) => expect(meetsAll(version, rules)).toBe(met))
+])('%s satisfies %s: %s', (version, rules, met) => expect(meetsAll(version, rules)).toBe(met))
 
-test('rules with commas belong to the name before them', () => {
+test('comma-separated version specifiers belong to the preceding name', () => {
   const list = pip.args.parse({ name: 'django>1.11.1,<1.11.3,ipaddress,x[a,b]' }).name!
   expect(requirementsOf(list).map(({ text }) => text)).toEqual([
     'django>1.11.1,<1.11.3',
@@ -64,7 +64,7 @@ describe.each(shellNames)('under %s', (name) => {
     runModule(pip, { virtualenv, ...args }, { host, controller: {} as never }, apply)
   const summary = async (args: object, apply = false) => (await play(args, apply)).change?.summary
 
-  test('what is there, what pip would do, and what it did', async () => {
+  test('compares installed packages, predicts with a dry run, and reports the result', async () => {
     const create = `create the virtual environment ${virtualenv}`
     expect(await summary({ name: 'one' })).toEqual([create, 'install one'])
     expect(existsSync(virtualenv)).toBe(false)
@@ -93,7 +93,7 @@ function writeWheel(name: string, metadata = ''): void {
   execFileSync('python3', ['-m', 'zipfile', '-c', join(root, `${name}-1-py3-none-any.whl`), info])
 }
 
-test('a real environment', { timeout: 300_000 }, async () => {
+test('installs and removes packages in a real virtual environment', { timeout: 300_000 }, async () => {
   const { argv, env } = available[0]!
   const virtualenv = join(root, 'real')
   const host = localHost(argv, env)

@@ -21,10 +21,10 @@ describe('lines of sources.list', () => {
     ['deb [arch=amd64] http://a stable main', 'deb http://a stable main', false],
     ['deb http://a stable main', 'deb-src http://a stable main', false],
     ['deb http://a ./', 'deb http://a ./', true],
-  ])('%s and %s', (left, right, same) => expect(sameSource(left, right)).toBe(same))
+  ])('compares %s with %s', (left, right, same) => expect(sameSource(left, right)).toBe(same))
 
   const repo = 'deb http://a stable main'
-  test('in their place', () => {
+  test('adds, uncomments and removes a source in place', () => {
     expect(withSource(['# note', '#deb  http://a stable main', 'x'], repo)).toEqual(['# note', repo, 'x'])
     const lines = [`${repo} # kept`]
     expect(withSource(lines, repo)).toBe(lines)
@@ -35,10 +35,10 @@ describe('lines of sources.list', () => {
   test.each([
     ['deb http://deb.debian.org/debian bookworm-backports main', 'deb_debian_org_debian'],
     ['deb [arch=amd64] https://user:secret@repo.example.org/apt/ stable main', 'repo_example_org_apt'],
-  ])('the file of %s', (line, file) => expect(sourceFileName(line)).toBe(file))
+  ])('derives the file name from %s', (line, file) => expect(sourceFileName(line)).toBe(file))
 })
 
-test('a stanza, with a key in it', () => {
+test('renders a deb822 stanza with an inline key', () => {
   const key = '-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nmQ==\n-----END PGP PUBLIC KEY BLOCK-----\n'
   const fields = {
     Enabled: true,
@@ -66,4 +66,4 @@ test.each([
   [yumRepository, { name: '../x', description: 'x', baseurl: 'file:///a' }],
   [yumRepository, { name: 'x', description: 'x' }],
   [yumRepository, { name: 'x', description: 'a\n[b]', baseurl: 'file:///a' }],
-])('refused: %#', (module, raw) => expect(module.args.safeParse(raw).success).toBe(false))
+])('rejects invalid arguments: %#', (module, raw) => expect(module.args.safeParse(raw).success).toBe(false))

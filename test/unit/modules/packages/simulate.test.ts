@@ -19,7 +19,7 @@ it.each([
   expect(asked(manager)).toBe(words)
 })
 
-it('does not ask dnf where it is to skip what cannot be installed', () => {
+it('does not simulate dnf with --skip-broken', () => {
   expect(asked('dnf', ['--skip-broken'])).toBeUndefined()
 })
 

@@ -41,7 +41,7 @@ describe.each(shellNames)('under %s', (name) => {
     return text
   }
 
-  test('npm', async () => {
+  test('npm installs, upgrades and removes packages', async () => {
     writeFileSync(join(STATE, 'list'), '{}')
     const play = (args: object, apply = false) => runModule(npm, { global: true, ...args }, on, apply)
     expect((await play({ name: 'one' })).change?.summary).toEqual(['npm install one'])
@@ -58,7 +58,7 @@ describe.each(shellNames)('under %s', (name) => {
     expect(log()).toBe('install one@1.0.0\n')
   })
 
-  test('zypper_repository', async () => {
+  test('zypper_repository adds a repository from a URL or a .repo file', async () => {
     const args = {
       name: 'a',
       repo: 'https://example.org/$releasever/',
@@ -81,7 +81,7 @@ describe.each(shellNames)('under %s', (name) => {
   })
 })
 
-test('a repository of zypper that is as asked, changed, or there twice', () => {
+test('zypper_repository detects unchanged, changed and duplicate repositories', () => {
   // The file that `zypper addrepo` writes.
   const text =
     '[a]\nname=a\nenabled=1\nautorefresh=1\nbaseurl=https://example.org/a/\ntype=NONE\ngpgcheck=1\n'

@@ -25,7 +25,7 @@ test.each([
   expect(plan({ state }, 'there', line)?.data.verb).toBe(verb)
 })
 
-test('the runlevel that is asked for, not another', () => {
+test('changes only the requested runlevel', () => {
   expect(plan({ enabled: true }, 'there', 'status 0', 'runlevel boot')).toMatchObject({
     summary: ['add sshd to default'],
     differences: [{ before: 'started\nboot\n', after: 'started\nboot default\n' }],
@@ -36,11 +36,11 @@ test('the runlevel that is asked for, not another', () => {
   expect(plan({ enabled: true, runlevel: 'boot' }, 'there', 'status 0', 'runlevel boot')).toBeUndefined()
 })
 
-test('one that is not there', () => {
+test('requires a missing service only if it must be started', () => {
   expect(plan({ state: 'stopped', enabled: false }, 'absent')).toBeUndefined()
   expect(plan({ state: 'started' }, 'absent')?.requires).toEqual(['file:/etc/init.d/sshd'])
 })
 
-test('asks the host for its service manager where Ansible names a module that does', () => {
+test('treats use: service as auto-detection', () => {
   expect(service.args.parse({ name: 'x', use: 'service' }).use).toBe('auto')
 })

@@ -4,13 +4,13 @@ import { service } from '../../../../runner/modules/services/service.js'
 const problems = (args: object) =>
   service.args.safeParse(args).error?.issues.map(({ path, message }) => `${path.join('.')} ${message}`)
 
-test('a name is only left out to reload unit files', () => {
+test('requires name unless the task only sets daemon_reload', () => {
   expect(problems({ daemon_reload: true })).toBeUndefined()
   expect(problems({ daemon_reload: true, state: 'started' })).toEqual(['name is required'])
   expect(problems({})).toEqual(['name is required'])
 })
 
-test('arguments of systemd are taken, as Ansible passes them on', () => {
+test('accepts systemd arguments, which Ansible also passes through', () => {
   const args = {
     name: 'x',
     state: 'started',

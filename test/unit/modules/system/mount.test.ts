@@ -52,7 +52,7 @@ test.each([
     { fstype: 'ext4', src: 'UUID=1c2d' },
     { src: '/dev/sda1', fstype: 'ext4' },
   ],
-])('%j is mounted as %j', (args, mounted) => {
+])('%j matches the mount %j', (args, mounted) => {
   expect(stepsWith(args, mounted)).toBeUndefined()
 })
 
@@ -63,11 +63,11 @@ test.each([
     { fstype: 'ext4', src: 'UUID=1c2d' },
     { src: '/dev/sda1', fstype: 'xfs' },
   ],
-])('%j is not mounted as %j', (args, mounted) => {
+])('%j does not match the mount %j', (args, mounted) => {
   expect(stepsWith(args, mounted)).toEqual(['mount /mnt/data'])
 })
 
-test('what cannot be mounted gets no line in fstab, which would stop the next boot', async () => {
+test('does not write fstab if mounting fails, because the entry would break the next boot', async () => {
   const dir = temporaryFolder()
   const fstab = join(dir, 'fstab')
   writeFileSync(fstab, 'UUID=1 / ext4 defaults 0 1\n')

@@ -15,7 +15,7 @@ const fstab = [
   '#/swap none swap sw 0 0',
 ]
 
-test('lines of fstab', () => {
+test('comments out, removes and adds swap lines in fstab', () => {
   expect(stopSwapLines(fstab, false)).toEqual([
     ...fstab.slice(0, 2),
     '# /dev/sda2  none\tswap sw 0 0',
@@ -28,7 +28,7 @@ test('lines of fstab', () => {
   expect(addSwapLine(fstab, '/dev/sda2')).toBe(fstab)
 })
 
-test('what a host tells: a partition, a file with a space, zram and its units', () => {
+test('parses active swaps, including a path with a space, and zram units', () => {
   expect(
     readSwapState(
       [
@@ -69,7 +69,7 @@ describe.each(available.filter(({ name }) => name !== 'busybox'))('under $name',
     controller: localController('/nowhere'),
   }
 
-  test('a swap file is made, turned on and kept', async () => {
+  test('creates and enables a swap file, and adds it to fstab', async () => {
     const table = join(folder, 'fstab')
     const path = join(folder, 'swapfile')
     writeFileSync(table, 'UUID=1 / ext4 defaults 0 1\n')
@@ -90,7 +90,7 @@ describe.each(available.filter(({ name }) => name !== 'busybox'))('under $name',
     expect((await runModule(swap, { state: 'absent', fstab: table }, on, false)).change).toBeUndefined()
   })
 
-  test('a unit is masked by its whole name, with the backslashes that systemd puts into it', async () => {
+  test('masks a unit whose name contains systemd escapes', async () => {
     const unit = 'dev-disk-by\\x2dlabel-data.swap'
     const systemctl = `#!/bin/sh
 printf 'systemctl %s\\n' "$*" >>'${log}'
@@ -110,7 +110,7 @@ const swaps = () => readFileSync('/proc/swaps', 'utf8').trim().split('\n').slice
 const isFree = process.getuid?.() === 0 && swaps().length === 0 && !existsSync('/run/systemd/system')
 if (!isFree) console.warn('skipped: swap for real needs root, and a machine without swap and systemd')
 
-describe.skipIf(!isFree).each(available)('for real under $name', ({ argv, env }) => {
+describe.skipIf(!isFree).each(available)('with real swap under $name', ({ argv, env }) => {
   const folder = mkdtempSync(join(tmpdir(), 'tsplay-swapped-'))
   const path = join(folder, 'swapfile')
   afterAll(() => {
@@ -120,7 +120,7 @@ describe.skipIf(!isFree).each(available)('for real under $name', ({ argv, env })
   const on = { host: localHost(argv, env), controller: localController('/nowhere') }
   const table = join(folder, 'fstab')
 
-  test('a swap file is swapped to, settles, grows, and goes', async () => {
+  test('enables, grows and removes a swap file idempotently', async () => {
     writeFileSync(table, '')
     const args = { state: 'present', size: '1M', path, fstab: table }
     await runModule(swap, args, on, true)
@@ -141,4 +141,4 @@ test.each([
   { state: 'present', size: '2' },
   { state: 'present', size: '1G', path: '/a b' },
   {},
-])('refused: %j', (raw) => expect(swap.args.safeParse(raw).success).toBe(false))
+])('rejects %j', (raw) => expect(swap.args.safeParse(raw).success).toBe(false))

@@ -12,7 +12,7 @@ test.each([
   ['Debian 12', ['run/systemd/system'], '99-sysctl.conf', own],
   ['Debian 13', ['run/systemd/system'], undefined, '/etc/sysctl.d/99-sysctl.conf'],
   ['Alpine', [], undefined, own],
-])('the file that the next boot reads: %s', (_system, folders, link, expected) => {
+])('chooses a file that is read at boot on %s', (_system, folders, link, expected) => {
   const root = temporaryFolder()
   for (const folder of ['etc/sysctl.d', 'usr/lib/sysctl.d', ...folders])
     mkdirSync(join(root, folder), { recursive: true })

@@ -23,8 +23,8 @@ afterAll(() => {
 
 const note = { fields: { cmd: 'x' }, limit: 20 }
 
-describe.each(kinds)('jobs under $name', ({ argv, env }) => {
-  it('start, run, and tell how they ended', async () => {
+describe.each(kinds)('an async job under $name', ({ argv, env }) => {
+  it('runs in the background, and reports its exit code and output', async () => {
     const host = localHost(argv, { ...env, HOME: temporaryFolder() })
     const job = newJobId()
     expect((await askJob(host, job)).state).toBe('absent')
@@ -45,7 +45,7 @@ describe.each(kinds)('jobs under $name', ({ argv, env }) => {
     expect(() => jobFields(job, report)).toThrow('non-zero return code')
   })
 
-  it('are kept by a script that runs under it', () => {
+  it('has its exit code and output recorded by the supervisor script', () => {
     const home = temporaryFolder()
     const folder = join(home, '.tsplay_async', 'j1')
     execFileSync('mkdir', ['-p', folder])
@@ -58,7 +58,7 @@ describe.each(kinds)('jobs under $name', ({ argv, env }) => {
     expect(readFileSync(join(folder, 'stdout'), 'utf8')).toBe('0027\nout\n')
   })
 
-  it('reports a job as lost if its supervisor died', async () => {
+  it('is reported as lost if its supervisor died', async () => {
     const home = temporaryFolder()
     const host = localHost(argv, { ...env, HOME: home })
     const folder = await startJob(host, 'j1', { body: 'sleep 5' }, note)
@@ -70,11 +70,11 @@ describe.each(kinds)('jobs under $name', ({ argv, env }) => {
   })
 })
 
-describe('the answer of a host', () => {
+describe('readJob', () => {
   const answer = (stdout: string) =>
     readJob({ code: 0, stdout: Buffer.from(stdout), stderr: Buffer.alloc(0), truncated: false })
 
-  it('keeps what a job printed as it is, empty lines and all', () => {
+  it('keeps the output of a job verbatim, including empty lines', () => {
     const head = `state finished\nfolder /f\nstarted 1\nended 2\ncode 0\nabout ${JSON.stringify(note)}\n\n`
     const report = answer(`${head}\nstate lost\n\n`)
     expect(report).toMatchObject({ state: 'finished', startMs: 1000, endMs: 2000, note })

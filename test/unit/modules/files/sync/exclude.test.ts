@@ -20,11 +20,11 @@ test.each([
   ['[!a]?', 'ac', false, false],
   ['*', 'a/b', false, true],
   ['$(id)', '$(id)', false, true],
-])('%s and %s (a folder: %s): %s', (pattern, path, isFolder, expected) => {
+])('the pattern %s excludes %s (directory: %s): %s', (pattern, path, isFolder, expected) => {
   expect(isExcluded(path, isFolder, [pattern])).toBe(expected)
 })
 
-test('no other option of rsync', () => {
+test('accepts only --exclude among the rsync options', () => {
   expect(excludesOf(['--exclude=a', '--exclude=b c'])).toEqual(['a', 'b c'])
   expect(excludesOf(['--exclude=a', '--rsh=sh'])).toBeUndefined()
   expect(excludesOf(['--exclude='])).toBeUndefined()

@@ -14,7 +14,7 @@ const file = (content: string, size = content.length) => ({
   stream: () => Readable.from([Buffer.from(content)]),
 })
 
-test('names are numbers, sizes hold', async () => {
+test('names entries by index, and preserves their sizes', async () => {
   const { entries } = await readTar(tarOf([file(''), file('a'), file('b'.repeat(512))]).stream, () => true)
   expect(entries.map(({ path, size, kind }) => [path, size, kind])).toEqual([
     ['0', 0, 'file'],
@@ -23,7 +23,7 @@ test('names are numbers, sizes hold', async () => {
   ])
 })
 
-test('what octal digits cannot tell', async () => {
+test('uses base-256 for a size that does not fit the octal field', async () => {
   const size = 8 ** 11 + 5
   const one = { ...file('', size), stream: () => Readable.from(endless()) }
   const pieces = tarOf([one]).stream[Symbol.asyncIterator]()
@@ -39,11 +39,11 @@ async function* endless() {
 test.each([
   ['shorter', 5],
   ['longer', 2],
-])('a file that got %s while it was read', async (_, size) => {
+])('fails if a file became %s while it was read', async (_, size) => {
   await expect(buffer(tarOf([file('abc', size)]).stream)).rejects.toThrow('x was changed while it was read')
 })
 
-test('files are opened when it is their turn', async () => {
+test('opens files lazily', async () => {
   let open = 0
   const counted = (content: string) => ({
     ...file(content),
