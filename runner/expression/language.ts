@@ -1,28 +1,28 @@
 import type { SourceFile } from '../source.js'
 
-/** Files whose expressions and templates are in Jinja; all others are in JavaScript and EJS. Kept as long as the file is. */
+/** The files whose expressions and templates use Jinja. All other files use JavaScript and EJS. */
 const jinjaFiles = new WeakSet<SourceFile>()
 
 export function markJinja(file: SourceFile): void {
   jinjaFiles.add(file)
 }
 
-/** Whether the texts of a file are in Jinja, as its role or playbook is. */
+/** Whether a file uses Jinja. A file inherits the language of its role or playbook. */
 export const isJinja = (file: SourceFile): boolean => jinjaFiles.has(file)
 
-/** What a text says of the language that it is in. */
+/** Detects the language of a text from its template tags. */
 export function languageIn(text: string): 'javascript' | 'jinja' | undefined {
   if (text.includes('<%')) return 'javascript'
   return /\{\{|\{%/.test(text) ? 'jinja' : undefined
 }
 
-/** The language that a line such as `# tsplay: jinja` names. */
+/** Returns the language declared by a line such as `# tsplay: jinja`. */
 export const markedLanguage = ({ text }: SourceFile): 'javascript' | 'jinja' | undefined =>
   /^# tsplay: (javascript|jinja)\s*$/m.exec(text)?.[1] as 'javascript' | 'jinja' | undefined
 
 /**
- * Signs of a language, the strongest first. `code` is an error in the other language, `text` is a tag that Jinja would leave as it
- * is, and `style` is valid in both.
+ * Evidence for a language, strongest first. `code` is invalid in the other language, `text` is a tag that Jinja would
+ * treat as literal text, and `style` is valid in both languages but typical of one.
  */
 export const signs = [
   'javascript code',
@@ -43,7 +43,7 @@ const conditionSigns: readonly (readonly [RegExp, Sign])[] = [
   [/(?<!\w)(?!(?:lookup|query|q|range|get|split|count|keys|values|items)\()\w+\(/, 'javascript style'],
 ]
 
-/** The sign of a condition without braces, outside of its strings. */
+/** Returns the language evidence in a bare condition, ignoring the contents of string literals. */
 export function signOfCondition(condition: string): Sign | undefined {
   const code = condition.replace(/"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'/g, (text) =>
     text.length > 2 ? "'x'" : "''",
@@ -53,7 +53,7 @@ export function signOfCondition(condition: string): Sign | undefined {
 
 const withoutOwnTemplates = new WeakMap<SourceFile, boolean>()
 
-/** Whether a file may have been written for Ansible: it is in Jinja, or has no templates that show its language. */
+/** Whether a file may have been written for Ansible: it uses Jinja, or nothing in it indicates JavaScript. */
 export function mayBeAnsible(file: SourceFile): boolean {
   if (isJinja(file)) return true
   const may =

@@ -1,14 +1,14 @@
 import type { Span } from '../source.js'
 
-/** Turns offsets in a text into a span of the file that the text was read from. */
+/** Maps offsets in a string to a span of its source file. */
 export type Locate = (start: number, end: number) => Span
 
 /**
- * Where a part of `text` stands, when `text` was read from `span`. Quotes, escapes and folding change the text; where
- * it does not stand in the file as it is, the answer is the whole scalar.
+ * Creates a `Locate` for a YAML scalar whose value is `text` and whose source is `span`. Quotes, escapes and folding make
+ * the value differ from the source. If an offset cannot be mapped, the result is the whole scalar.
  */
 export function locator(text: string, span: Span): Locate {
-  // Most texts have no mistake, and nobody asks where anything of them stands.
+  // Built lazily, because locations are needed only for errors.
   let locate: Locate | undefined
   return (start, end) => {
     locate ??= locatorOf(text, span)
@@ -30,8 +30,8 @@ function locatorOf(text: string, span: Span): Locate {
 }
 
 /**
- * Folding, indentation and quotes change white space only, and escapes that stand for themselves: the other characters
- * stand in the file in the same order. Where they do not, the answer is the whole scalar.
+ * Maps offsets by counting non-whitespace characters, which folding, indentation, quotes and simple escapes preserve.
+ * Falls back to the whole scalar if those characters differ between the value and the source.
  */
 function wordLocator(text: string, source: string, span: Span): Locate {
   let found: { readonly inText: readonly number[]; readonly inSource: readonly number[] } | undefined
@@ -46,13 +46,13 @@ function wordLocator(text: string, source: string, span: Span): Locate {
   }
 }
 
-/** Where a scalar's content begins, and its quote. */
+/** Returns the offset at which a scalar's content starts, and its quote character. */
 function contentOf(source: string): [start: number, quote: string] {
   const head = /^(?:[|>][^\n]*\n|["'])/.exec(source)?.[0] ?? ''
   return [head.length, head.length === 1 ? head : '']
 }
 
-/** The offsets of the characters that are no white space; of an escape, that of the character it stands for. */
+/** Returns the offsets of all non-whitespace characters. For an escape, the offset is that of the escaped character. */
 function visible(text: string, start: number, quote: string): number[] {
   const offsets: number[] = []
   for (let at = start; at < text.length; at++) {

@@ -1,2 +1,2 @@
-/** The value of the variable `omit`: the argument, key or item that holds it is left out. */
+/** The value of the `omit` variable. An argument, key or list item with this value is dropped. */
 export const omit: unique symbol = Symbol('omit')

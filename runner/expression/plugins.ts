@@ -2,19 +2,19 @@ export type PluginKind = 'filter' | 'test' | 'lookup'
 
 type Named = Readonly<Record<string, unknown>>
 
-/** What a lookup can read of the task that calls it. */
+/** The search path and the variables that a lookup can read from the calling task. */
 export interface LookupPlace {
   readonly folders: readonly string[]
   variable(name: string): { readonly value: unknown } | undefined
   names(): Iterable<string>
 }
 
-/** Filters, tests and lookups of the user's Ansible. They start Python; those that run a plugin throw a PluginError. */
+/** The filters, tests and lookups of the user's Ansible. Methods start Python, and throw a PluginError if a plugin fails. */
 export interface JinjaPlugins {
   has(kind: PluginKind, name: string): boolean
-  /** Whether the project has its own of this name, which wins over tsplay's. It does not start Python. */
+  /** Whether the project defines a plugin with this name, which overrides the built-in one. Does not start Python. */
   isOwn(kind: PluginKind, name: string): boolean
-  /** What to install or repair for one that is not there. */
+  /** Returns a hint on how to install or repair a missing plugin. */
   remedy(name: string): string | undefined
   call(
     kind: 'filter' | 'test',
@@ -24,9 +24,9 @@ export interface JinjaPlugins {
     named: Named,
   ): unknown
   lookup(name: string, terms: readonly unknown[], options: Named, place: LookupPlace): unknown
-  /** `ansible_playbook_python`; undefined without Ansible. */
+  /** Returns the value of `ansible_playbook_python`, or undefined if Ansible is not installed. */
   interpreter(): string | undefined
-  /** Whether the run has Python modules or cached facts, which may have any name. */
+  /** Whether the run uses Python modules or cached facts, either of which can define facts with any name. */
   hasModules(): boolean
 }
 

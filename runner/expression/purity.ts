@@ -5,7 +5,7 @@ export type CallKind = 'lookup' | 'filter' | 'test' | 'global' | 'helper'
 
 const names = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/))
 
-/** Their results depend only on their arguments, variables and the environment. Only these may run before their task's turn. */
+/** Functions that depend only on their arguments, variables and the environment. Only these may be called before their task. */
 const pure: Readonly<Record<CallKind, ReadonlySet<string>>> = {
   lookup: names(`
     cartesian dict env flattened indexed_items inventory_hostnames items list merge_variables nested sequence subelements
@@ -34,7 +34,7 @@ const pure: Readonly<Record<CallKind, ReadonlySet<string>>> = {
     toBool toJson toYaml unique versionCompare`),
 }
 
-/** They change nothing, but read files, the clock or random numbers. */
+/** Functions that have no side effects but read files, the clock or random numbers. */
 const volatile: Readonly<Record<CallKind, ReadonlySet<string>>> = {
   lookup: names('file fileglob first_found ini random_choice random_string template unvault'),
   filter: names('fileglob password_hash random realpath shuffle strftime'),
@@ -45,12 +45,12 @@ const volatile: Readonly<Record<CallKind, ReadonlySet<string>>> = {
   helper: names('readFile'),
 }
 
-/** Call it before a function runs. One that is not listed above counts as having effects. @throws if the scope forbids the call */
+/** Call this before running a function. Unlisted functions are assumed to have effects. @throws if the scope forbids the call */
 export function beforeCall(scope: Scope, kind: CallKind, name: string): void {
   if (!pure[kind].has(name)) beforeImpure(scope, volatile[kind].has(name) ? 'volatile' : 'effect')
 }
 
-/** @throws if the scope forbids such calls */
+/** @throws if the scope forbids this kind of impure call */
 export function beforeImpure(scope: Scope, impurity: Impurity): void {
   markVolatile()
   scope.effects?.before(impurity)

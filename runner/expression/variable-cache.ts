@@ -2,31 +2,31 @@ import { type Compiled, type Known, knownAs, type Scope } from './compiled.js'
 import { isLazy } from './data.js'
 import { hostVarsName } from './javascript/names.js'
 
-// The one cache of variables. A value is stored with the values that it was computed from. Nothing invalidates it: before each use,
-// those values are read again, and the value is computed again if one differs.
+// The variable cache. Each value is stored with the inputs that it was computed from. There is no invalidation: before each
+// use, the inputs are read again, and the value is recomputed if any of them changed.
 
-/** A variable of the host itself, and the value that it had. */
+/** A read of one of the current host's variables, with the value at that time. */
 interface OwnRead {
   readonly name: string
   readonly was: unknown
 }
 
-/** The same through `hostvars`. */
+/** A read of a variable through `hostvars`. */
 export interface HostRead extends OwnRead {
   readonly host: string
-  /** Only whether it is defined was asked. */
+  /** True if the read only tested whether the variable is defined. */
   readonly isPresence?: true
 }
 
 /** Consecutive reads through `hostvars` are one dependency. */
 type Dependency = OwnRead | HostRead[]
 
-/** The reads of one computation. */
+/** Records the reads of one computation. */
 interface Watch {
-  /** Other scopes watch the reads for their own values. */
+  /** The scope whose reads are recorded. Other scopes track their reads separately. */
   readonly scope: Scope
   readonly dependencies: Dependency[]
-  /** Whether the dependencies are complete. */
+  /** Whether the dependencies are complete. False after a volatile read. */
   isWhole: boolean
 }
 
@@ -35,25 +35,25 @@ interface Remembered {
   readonly dependencies: readonly Dependency[]
 }
 
-/** Values by their source, such as a variable. */
+/** Cached values, keyed by their source, such as a variable definition. */
 export type Memory = WeakMap<object, Remembered>
 
-/** The cache as one host uses it. */
+/** One host's view of the cache. */
 export interface Cache {
   readonly own: Memory
-  /** The last values of any host: most of what roles compute is the same on many hosts, and is then computed once. */
+  /** The most recent entries from any host. Most values are the same on many hosts, so they are computed only once. */
   readonly latest?: Memory
-  /** Replaces `readsAreCurrent`, where it has an answer. */
+  /** A shortcut for `readsAreCurrent`. Returns undefined if it cannot decide. */
   confirm?(reads: readonly HostRead[]): boolean | undefined
 }
 
-/** The value of a name that nothing defines. */
+/** The value recorded for an undefined name. */
 const nothing = Symbol('nothing')
 
 let watch: Watch | undefined
 let volatileCalls = 0
 
-/** The result of `compute`, from an earlier scope if all that it was computed from is the same in this one. */
+/** Returns the cached result of `compute` if all its inputs are unchanged in this scope, and recomputes it otherwise. */
 export function remembered(cache: Cache, key: object, scope: Scope, compute: () => unknown): Known {
   const outer = watch
   try {
@@ -65,7 +65,7 @@ export function remembered(cache: Cache, key: object, scope: Scope, compute: () 
     } else cache.own.delete(key)
     return entry.known
   } catch (error) {
-    // Otherwise each variable of a chain would meet the error twice, once to compare and once to compute.
+    // Evict the entry, or each variable in a chain would hit the error twice: once to validate and once to recompute.
     cache.own.delete(key)
     cache.latest?.delete(key)
     throw error
@@ -93,7 +93,7 @@ function newEntry(
   return own.isWhole && !isLazy(value) ? { known, dependencies: own.dependencies } : { known }
 }
 
-/** A template or condition that names `hostvars` may read all hosts. It is cached like a variable, unless it is part of one. */
+/** Caches a template or condition that uses `hostvars`, as it may read every host. Not cached inside a cached computation. */
 export function cachedIfOfHosts<C extends Compiled | undefined>(compiled: C, text: string): C {
   if (!compiled || compiled.constant || !text.includes(hostVarsName)) return compiled
   const { evaluate } = compiled
@@ -104,7 +104,7 @@ export function cachedIfOfHosts<C extends Compiled | undefined>(compiled: C, tex
   return Object.assign(compiled, { evaluate: cached })
 }
 
-/** A scope was asked for a name. */
+/** Records a variable lookup as a dependency of the current computation. */
 export function looked(scope: Scope, name: string, known: Known | undefined): void {
   if (watch?.scope !== scope) return
   const { dependencies } = watch
@@ -112,14 +112,14 @@ export function looked(scope: Scope, name: string, known: Known | undefined): vo
     dependencies.push({ name, was: valueIn(known) })
 }
 
-/** The value that is being computed has read a variable through `hostvars`. */
+/** Records a `hostvars` read as a dependency of the current computation. */
 export function lookedElsewhere(read: HostRead): void {
   const last = watch?.dependencies.at(-1)
   if (Array.isArray(last)) last.push(read)
   else watch?.dependencies.push([read])
 }
 
-/** The computation has read something that may differ each time: the time, a file, the list of names. */
+/** Marks the current computation as uncacheable because it read volatile state, such as the time, a file or the name list. */
 export function markVolatile(): void {
   volatileCalls++
   if (watch) watch.isWhole = false
@@ -132,7 +132,7 @@ export function isVolatile(work: () => void): boolean {
   return volatileCalls !== before
 }
 
-/** Reads in the original order, so that it reads nothing that the computation would not read. */
+/** Checks the dependencies in their original order, so that it reads nothing that the computation would not read. */
 function isValid({ dependencies }: Remembered, scope: Scope, cache: Cache): boolean {
   try {
     return dependencies.every((each) =>
@@ -145,7 +145,7 @@ function isValid({ dependencies }: Remembered, scope: Scope, cache: Cache): bool
   }
 }
 
-/** Repeats the reads. @throws what a variable throws */
+/** Repeats the reads and returns whether all values are unchanged. @throws if evaluating a variable throws */
 export function readsAreCurrent(reads: readonly HostRead[], hostvars: unknown): boolean {
   const hosts = hostvars as Readonly<Record<string, Readonly<Record<string, unknown>>>>
   return reads.every(({ host, name, was, isPresence }) =>
@@ -157,7 +157,7 @@ function valueIn(known: Known | undefined): unknown {
   return known ? (known.exact ?? known.value) : nothing
 }
 
-/** The same value, or lists of the same values. */
+/** Compares by identity, or element by element for lists. */
 function isSame(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true
   if (!Array.isArray(a) || !Array.isArray(b) || a.length !== b.length) return false

@@ -13,7 +13,7 @@ import { isJinja, markJinja } from './language.js'
 const keyrings = new WeakMap<SourceFile, Keyring>()
 const hint = 'give it with --vault-password-file FILE, --vault-id LABEL@FILE or -J'
 
-/** Files that are decrypted when they are read, and whose `!vault` values are when they are used. */
+/** Wraps `files` so that vault files are decrypted when read, and `!vault` values when used. */
 export function vaultedFiles(files: Files, keyring: Keyring): Files {
   const known = new WeakMap<SourceFile, SourceFile>()
   const open = (path: string, text: string): Buffer => openVault(path, text, keyring)
@@ -23,7 +23,7 @@ export function vaultedFiles(files: Files, keyring: Keyring): Files {
     if (isJinja(file)) markJinja(clear)
     return clear
   }
-  /** By path: a file that has changed is another one, in the same language. */
+  /** The latest version of each path. A changed file is a new object, which inherits the language of the previous one. */
   const latest = new Map<string, SourceFile>()
   const readClear = (path: string): SourceFile | undefined => {
     const file = files.read(path)
@@ -47,7 +47,7 @@ export function vaultedFiles(files: Files, keyring: Keyring): Files {
   return { ...files, read, openVaulted: open, openSops, adopt: (file) => void keyrings.set(file, keyring) }
 }
 
-/** The vault passwords of the run that read this file. */
+/** Returns the vault passwords of the run that read this file. */
 export const keyringFor = (file: SourceFile): Keyring => keyrings.get(file) ?? new Keyring([])
 
 /** @throws InputError if no password decrypts the text */
@@ -59,7 +59,7 @@ export function openVault(path: string, text: string, keyring: Keyring): Buffer 
   }
 }
 
-/** Decrypted content as a text file. Its values are secrets from now on. @throws InputError if it is not UTF-8 */
+/** Wraps decrypted content in a source file and registers its values as secrets. @throws InputError if it is not UTF-8 */
 export function decrypted(path: string, content: Buffer, keyring: Keyring): SourceFile {
   const text = withoutByteOrderMark(decodeUtf8(path, content))
   const file = withholdValues({ path, text })
@@ -69,7 +69,7 @@ export function decrypted(path: string, content: Buffer, keyring: Keyring): Sour
   return file
 }
 
-/** All strings in a value, except those with the given tag. */
+/** Returns all strings in a value, except those with the given tag. */
 export function textsOf(node: Node, except: ScalarNode['mark'] = 'vault'): string[] {
   if (node.kind === 'scalar')
     return typeof node.value === 'string' && node.mark !== except ? [node.value] : []
@@ -92,14 +92,14 @@ export function hasVaultTag(node: Node): boolean {
     : node.entries.some(({ value }) => hasVaultTag(value))
 }
 
-/** A value after one of Ansible's tags. */
+/** Compiles a value tagged `!vault` or `!unsafe`. */
 export function compileMarked(node: ScalarNode): Compiled {
   if (node.mark === 'vault') return compileVaulted(node)
   const { value, span } = node
   return { names: new Set(), span, written: { __ansible_unsafe: value }, evaluate: () => value }
 }
 
-/** A value after `!vault`: it is decrypted only when something uses it, and is a secret from then on. */
+/** Compiles a `!vault` value. It is decrypted only when used, and is then registered as a secret. */
 function compileVaulted({ value, span }: ScalarNode): Compiled {
   return {
     names: new Set(),

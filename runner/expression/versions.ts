@@ -3,15 +3,15 @@ import { EvaluationError } from './compiled.js'
 interface Version {
   readonly numbers: readonly number[]
   readonly prerelease: readonly string[]
-  /** The N of `+k3sN`; 0 where there is none. */
+  /** The N of `+k3sN`, or 0 if there is no such suffix. */
   readonly build: number
 }
 
 /**
- * Compare two versions as k3s numbers its releases: by semver, and then by the number of `+k3sN`, which semver itself
- * would ignore. A leading `v` and missing parts do not matter.
+ * Compares two versions in k3s release order: by semver, then by the N of `+k3sN`, which semver ignores. A leading `v` is
+ * ignored, and missing parts count as 0.
  * @returns -1, 0 or 1
- * @throws EvaluationError if one is not a version
+ * @throws EvaluationError if either is not a version
  */
 export function versionCompare(a: unknown, b: unknown): -1 | 0 | 1 {
   const [x, y] = [parse(a), parse(b)]
@@ -38,7 +38,7 @@ function parse(text: unknown): Version {
   }
 }
 
-/** semver 11: a release is newer than its prereleases; numbers compare as numbers and are older than words. */
+/** Semver rule 11: a release is newer than its prereleases. Numeric identifiers compare as numbers and sort before others. */
 function comparePrereleases(a: readonly string[], b: readonly string[]): -1 | 0 | 1 {
   if (a.length === 0 || b.length === 0) return sign(b.length === 0 ? (a.length === 0 ? 0 : -1) : 1)
   for (let i = 0; i < Math.max(a.length, b.length); i++) {

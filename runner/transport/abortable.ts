@@ -1,8 +1,8 @@
 import { ConnectError } from './transport.js'
 
 /**
- * Waits for something that is being opened, until the signal at most. What is opened later than that is closed at once: so
- * nothing stays open that nobody knows of.
+ * Waits for a resource to open, unless the signal aborts first. A resource that opens after the abort is closed
+ * immediately, so that it does not leak.
  * @throws ConnectError 'closed' once the signal is aborted
  */
 export function abortable<T>(

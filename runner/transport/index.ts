@@ -7,34 +7,34 @@ import { matchCommands } from './ssh/config/match-exec.js'
 import type { SshTransport } from './ssh/transport.js'
 import type { Ask, Connection, Target, Transport } from './transport.js'
 
-/** What a run gives its transport; the rest is what tests shorten. */
+/** The transport options of a run. Some exist only so that tests can shorten timeouts. */
 export interface TransportOptions extends ConnectionOptions {
-  /** Asks for the passphrase of a key, once a run. Without it, or where it throws, an encrypted key is of no use. */
+  /** Prompts for a key's passphrase, once per run. If it is absent or throws, encrypted keys cannot be used. */
   readonly ask?: Ask | undefined
-  /** Told what ssh_config says that cannot be done, and of hosts that cannot be locked; each text once. */
+  /** Receives warnings about unsupported ssh_config settings and hosts that cannot be locked. Duplicates are suppressed. */
   readonly warn?: ((text: string) => void) | undefined
-  /** A link that answers nothing for `keepaliveCount` times this long counts as cut. Default 15 s, 3 times. */
+  /** The keepalive interval. The connection is considered lost after `keepaliveCount` missed replies. Defaults: 15 s and 3. */
   readonly keepaliveMs?: number
   readonly keepaliveCount?: number
   /** How long connections stay open for the next run. By default they are closed. */
   readonly keepMs?: number | undefined
-  /** Whose ~/.ssh is read. */
+  /** The home directory that contains .ssh. */
   readonly home?: string
 }
 
-/** The transport of a run: each target over SSH or, with connection local, on the controller itself. */
+/** Creates the transport of a run. It connects over SSH, or runs commands on the controller for `connection: local`. */
 export function createTransport(options: TransportOptions = {}): Transport {
   const login = loginName()
-  // A dry run has no lock, and removes nothing.
+  // A dry run takes no lock and removes no stale files.
   const session = { ...options, sweeps: options.lock !== undefined }
   const warn = onceEach(options.warn ?? (() => undefined))
   let ssh: Promise<SshTransport> | undefined
   return {
     async connect(target: Target, signal?: AbortSignal): Promise<Connection> {
-      // The controller is no host of one run alone.
+      // Never lock the controller: several runs may use it at once.
       if (target.connection === 'local')
         return new HostConnection(localRemote(), login, { ...session, lock: undefined })
-      // Loaded here, so that a program that does not connect does not pay for it.
+      // Import lazily to keep startup fast for commands that do not connect.
       ssh ??= import('./ssh/transport.js').then(({ sshTransport }) =>
         sshTransport({
           keepMs: options.keepMs,

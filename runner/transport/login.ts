@@ -1,6 +1,6 @@
 import { userInfo } from 'node:os'
 
-/** The name of the user on the controller. In a container, the uid may have no entry in /etc/passwd. */
+/** Returns the user name on the controller. In a container, the uid may have no entry in /etc/passwd. */
 export function loginName(): string {
   try {
     return userInfo().username

@@ -1,11 +1,11 @@
 import type { Secret } from '../secrets/secret.js'
 
-/** A value held NUL, which no argument, variable or file name on a POSIX host can carry. */
+/** A value contained NUL, which cannot occur in an argument, variable or file name on a POSIX host. */
 export class QuoteError extends Error {}
 
 /**
- * The one function that makes a value a word of POSIX sh: single quotes around it, `'` as `'\''`. Bytes pass as they
- * are, whatever the host's locale.
+ * Quotes a value as one POSIX sh word: wraps it in single quotes and writes `'` as `'\''`. All shell quoting goes through
+ * here. Bytes are preserved regardless of the host's locale.
  * @throws QuoteError on NUL
  */
 export function quote(value: string | Buffer | Secret): Buffer {
@@ -15,7 +15,7 @@ export function quote(value: string | Buffer | Secret): Buffer {
 /** Printable ASCII without `'`, as most values are. */
 const plainText = /^[ -&(-~]*$/
 
-/** The same as text of one character a byte: what is put together of many words is faster so. */
+/** Like `quote`, but returns a latin1 string (one character per byte), which is faster to concatenate than buffers. */
 export function quoteLatin1(value: string | Buffer | Secret): string {
   if (typeof value === 'string' && plainText.test(value)) return `'${value}'`
   const text = latin1(value)
@@ -23,7 +23,7 @@ export function quoteLatin1(value: string | Buffer | Secret): string {
   return `'${text.replaceAll("'", "'\\''")}'`
 }
 
-/** The UTF-8 bytes of a text, or bytes as they are, one character each. */
+/** Returns a string with one character per byte. Text is encoded as UTF-8 first. */
 export function latin1(value: string | Buffer | Secret): string {
   if (typeof value !== 'string')
     return Buffer.isBuffer(value) ? value.toString('latin1') : latin1(value.reveal())

@@ -16,7 +16,7 @@ import { fail, type Mapping, toList } from './values/values.js'
 
 const letters = 'abcdefghijklmnopqrstuvwxyz'
 
-/** Python's names for sets of characters. */
+/** The character sets of Python's `string` module. */
 const sets: Readonly<Record<string, string>> = {
   ascii_letters: letters + letters.toUpperCase(),
   ascii_lowercase: letters,
@@ -28,8 +28,8 @@ const sets: Readonly<Record<string, string>> = {
 }
 
 /**
- * `lookup('password', 'FILE length=20 chars=ascii_letters,digits')`: the password in a file of the controller, which is made with
- * a random one if it is not there. `/dev/null` keeps none.
+ * Implements `lookup('password', 'FILE length=20 chars=ascii_letters,digits')`. Returns the password stored in a file on
+ * the controller, creating the file with a random password if needed. With `/dev/null`, nothing is stored.
  */
 export function storedPassword(file: string, options: Mapping, keyring: Keyring, folder = '.'): string {
   markVolatile()
@@ -52,7 +52,7 @@ export function storedPassword(file: string, options: Mapping, keyring: Keyring,
   return encrypt === null ? password : passwordHash(password, toText(encrypt), { salt: salted })
 }
 
-/** `,,` is a comma. */
+/** Expands the `chars` option into the allowed characters. `,,` is a literal comma. */
 function alphabet(chars: unknown): string {
   const text = typeof chars === 'string' ? chars : undefined
   const parts =

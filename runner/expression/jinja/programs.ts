@@ -2,10 +2,10 @@ import { execFileSync } from 'node:child_process'
 import { checkUse } from '../../disk.js'
 import { fail } from './values/values.js'
 
-/** As long as Ansible lets a lookup of a URL take unless told. */
+/** Ansible's default timeout for the `url` lookup. */
 const usualSeconds = 10
 
-/** What a command prints on the controller: `lookup('pipe', …)`. @throws ValueError if it fails */
+/** Runs a command on the controller and returns its stdout, for `lookup('pipe', …)`. @throws ValueError if it fails */
 export function outputOf(command: string, folder: string | undefined): string {
   checkUse(folder ?? '.', 'program')
   try {
@@ -28,7 +28,7 @@ export interface WebRequest {
   readonly checksCertificate: boolean
 }
 
-/** Templates are evaluated at once, and Node.js reads the web only with time: another process of it does that. */
+/** Templates are evaluated synchronously and Node.js has no synchronous HTTP client, so a child process runs this script. */
 const reader = `
 const { url, headers, seconds } = JSON.parse(require('fs').readFileSync(0, 'utf8'))
 fetch(url, { headers, signal: AbortSignal.timeout(seconds * 1000) }).then(async (answer) => {
@@ -39,7 +39,7 @@ fetch(url, { headers, signal: AbortSignal.timeout(seconds * 1000) }).then(async 
   process.exitCode = 1
 })`
 
-/** What a URL answers: `lookup('url', …)`. @throws ValueError */
+/** Fetches a URL and returns the response body, for `lookup('url', …)`. @throws ValueError */
 export function answerOf({ url, headers, seconds = usualSeconds, checksCertificate }: WebRequest): string {
   try {
     return execFileSync(process.execPath, ['--no-warnings', '-e', reader], {

@@ -7,7 +7,7 @@ import { fail, type Mapping, truth } from './values/values.js'
 const lower = 'abcdefghijklmnopqrstuvwxyz'
 const special = '!"#$%&\'()*+,-./:;<=>?@[\\]^_`{|}~'
 
-/** `lookup('community.general.random_string', length=12, special=false)`; with a seed the text that Ansible makes of it. */
+/** Implements the `community.general.random_string` lookup. With a seed, the result is the same as Ansible's. */
 export function randomString(options: Mapping): string {
   markVolatile()
   const seed = options.seed ?? null
@@ -26,10 +26,10 @@ export function randomString(options: Mapping): string {
 }
 
 interface CharacterSet {
-  /** The option that asks for some of them. */
+  /** The name of the option that sets the minimum count for this set. */
   readonly least: string
   readonly characters: string
-  /** The characters, if the option for them is on. */
+  /** The characters if the set is enabled, otherwise ''. */
   readonly own: string
 }
 
@@ -50,7 +50,7 @@ function characterSets(options: Mapping): CharacterSet[] {
   ]
 }
 
-/** What there must be of each set, in the order in which Ansible draws it. */
+/** Returns the characters and the minimum count of each required set, in the order in which Ansible draws them. */
 function leastOf(sets: readonly CharacterSet[], options: Mapping): [string, number][] {
   return ['min_numeric', 'min_lower', 'min_upper', 'min_special'].flatMap((least) => {
     const count = Number(toText(options[least] ?? 0))

@@ -12,16 +12,16 @@ import type { IncludeResult } from './include.js'
 import { compileTags } from './render.js'
 
 export interface TemplateOptions {
-  /** Where included templates are read from; without it, `include` is an error. */
+  /** The source of included templates. If absent, `include` is an error. */
   readonly files?: Files | undefined
 }
 
 const compileOnce = reportingMemo<SourceFile, Compiled | undefined>((file) => file)
 
 /**
- * A template file, in EJS or Jinja, compiled once. Includes are followed here, so that their mistakes and names are known before a
- * run; they stay inside the template's own folder.
- * @returns `undefined` if it has a mistake; all of them are reported
+ * Compiles an EJS or Jinja template file and caches the result. EJS includes are resolved here, so that their errors and
+ * variables are known before the run. They must be inside the template's directory.
+ * @returns `undefined` after reporting all errors, if there are any
  */
 export function compileTemplate(
   file: SourceFile,
@@ -34,7 +34,10 @@ export function compileTemplate(
   })
 }
 
-/** In a task in Jinja, every template is in Jinja but an `.ejs` file without it. Elsewhere a `.j2` file is, unless it has only `<%`. */
+/**
+ * Whether a template file uses Jinja. In a Jinja task, all templates do, except `.ejs` files without Jinja tags. In other
+ * tasks, `.j2` files do, unless they contain only EJS tags.
+ */
 export function isJinjaTemplate(file: SourceFile, isTaskInJinja: boolean): boolean {
   if (isJinja(file)) return true
   if (file.path.endsWith('.ejs')) return isTaskInJinja && findJinja(file.text) !== undefined

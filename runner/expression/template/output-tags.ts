@@ -6,7 +6,7 @@ import { explainError } from '../javascript/run.js'
 import type { Locate } from '../locate.js'
 import { printable } from './printable.js'
 
-/** One `<%= … %>` of a text, with the offsets of the tag and of its code. */
+/** A `<%= … %>` tag, with the offsets of the tag and of its code. */
 interface Print {
   readonly start: number
   readonly end: number
@@ -15,8 +15,8 @@ interface Print {
 }
 
 /**
- * The tags of a text, if all of them are `<%= … %>` without anything that only EJS reads: escapes, trimming tags,
- * statements. Most texts of a playbook are so, and need no template engine.
+ * Returns the tags of a string if all are plain `<%= … %>` tags, without escapes, whitespace trimming or statements.
+ * Most strings in a playbook qualify and can bypass EJS.
  */
 export function plainPrints(text: string): Print[] | undefined {
   const prints: Print[] = []
@@ -34,8 +34,8 @@ export function plainPrints(text: string): Print[] | undefined {
 }
 
 /**
- * A text with such tags in it, printed.
- * @returns `undefined` if it has a mistake; all of them are reported
+ * Compiles a string that contains only plain output tags.
+ * @returns `undefined` after reporting all errors, if there are any
  */
 export function compilePrints(
   text: string,

@@ -2,8 +2,8 @@ import { Secret } from '../../secrets/secret.js'
 import { EvaluationError } from '../compiled.js'
 
 /**
- * What `<%= %>` prints. No escaping: a configuration file is not HTML.
- * @throws EvaluationError for what has no one text: nothing, lists, objects
+ * Converts a value to the text that `<%= %>` prints. Nothing is escaped, because configuration files are not HTML.
+ * @throws EvaluationError for values without an obvious text form: undefined, null, lists, functions and objects
  */
 export function printable(value: unknown): string {
   if (typeof value === 'string') return value

@@ -11,18 +11,18 @@ import type { IncludeFile } from './include.js'
 import { printable } from './printable.js'
 import { findTags, type Generated, generate, type Tag } from './tags.js'
 
-/** A text with tags in it, and where it comes from. */
+/** The source text of a template and its location. */
 export interface TemplateText {
   readonly text: string
   readonly span: Span
   readonly locate: Locate
-  /** The templates that may be included, by the name that is written; nothing where including makes no sense. */
+  /** Resolves `include()` calls. Absent where includes are not allowed. */
   readonly include?: IncludeFile | undefined
 }
 
 /**
- * A text with `<% %>` tags as a function that prints. Its mistakes are reported at their places.
- * @returns `undefined` if it has any
+ * Compiles a text with `<% %>` tags. Errors are reported with their locations.
+ * @returns `undefined` if the text has errors
  */
 export function compileTags(template: TemplateText, report: Report): Compiled | undefined {
   const { text, locate } = template
@@ -65,17 +65,17 @@ function parseGenerated(generated: Generated, text: string, fail: Fail): AnyNode
   }
 }
 
-/** `__line = 7`, by which generated code remembers where it is. */
+/** Matches `__line = 7`, which the generated code uses to track the current line. */
 function isOwnAssignment(node: AnyNode): boolean {
   if (node.type !== 'AssignmentExpression' || node.left.type !== 'Identifier') return false
   return node.left.name === '__line' && node.right.type === 'Literal'
 }
 
-/** The included templates by the name that is written, and the variables that they read and are not given. */
+/** The included templates by name, and the variables that they read but do not receive as arguments. */
 interface Included {
   readonly templates: Map<string, Compiled>
   readonly names: Set<string>
-  /** Where a name that an included template reads stands in it. */
+  /** Returns the location of a name in the included template that reads it. */
   place(name: string): Span | undefined
 }
 
@@ -156,7 +156,7 @@ function fromSource(
     : { names, span, place, evaluate }
 }
 
-/** The first tag's code that holds the name: good enough for a message, where acorn's node is gone. */
+/** Locates a name by searching the code of the tags. The first match is precise enough for an error message. */
 function nameSpan({ locate, span }: TemplateText, tags: readonly Tag[], name: string): Span {
   const pattern = new RegExp(`(?<![\\w$.])${name.replaceAll('$', '\\$')}(?![\\w$])`)
   for (const { code, codeStart } of tags) {
@@ -166,7 +166,7 @@ function nameSpan({ locate, span }: TemplateText, tags: readonly Tag[], name: st
   return span
 }
 
-/** The tag that was printing, if only one begins on that line; the line otherwise. */
+/** Locates a runtime error: the tag on that line if there is exactly one, otherwise the whole line. */
 function lineSpan(
   { text, locate }: TemplateText,
   tags: readonly Tag[],

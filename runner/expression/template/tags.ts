@@ -1,6 +1,6 @@
 import ejs from 'ejs'
 
-/** One piece of a template: text, a tag's bracket, or the code between. */
+/** A token of a template: literal text, a tag delimiter, or the code inside a tag. */
 interface Token {
   readonly text: string
   readonly start: number
@@ -23,7 +23,7 @@ export interface TagProblem {
   readonly end: number
 }
 
-/** What EJS's own scanner makes of a template. The types of `ejs` leave these members out; 7.0.2 has them. */
+/** Members of the EJS `Template` class that exist in 7.0.2 but are missing from its type declarations. */
 interface EjsTemplate {
   parseTemplateText(): string[]
   generateSource(): void
@@ -40,7 +40,7 @@ const kinds: Readonly<Record<string, Tag['kind']>> = {
   '<%#': 'comment',
 }
 
-/** The tags of a template as EJS cuts them, and what is wrong with them. */
+/** Finds the tags of a template with the EJS scanner, along with any syntax errors. */
 export function findTags(text: string): { tags: Tag[]; problems: TagProblem[] } {
   const tags: Tag[] = []
   const problems: TagProblem[] = []
@@ -79,21 +79,21 @@ function scan(text: string): Token[] {
   })
 }
 
-/** Code that EJS generates, and where the tags' code stands in it. */
+/** The code that EJS generates, with a mapping back to the template. */
 export interface Generated {
   readonly source: string
-  /** The offset in the template of an offset in the source. */
+  /** Maps an offset in the generated source to an offset in the template. */
   toTemplate(offset: number): number
 }
 
-/** What EJS writes before a tag's code. No text can forge it: in the source, text stands in strings on one line. */
+/** The prefix that EJS emits before a tag's code. Template text cannot forge it: EJS emits text as one-line string literals. */
 const prefixes: Readonly<Record<Tag['kind'], string>> = {
   print: '    ; __append(escapeFn(',
   run: '    ; ',
   comment: '',
 }
 
-/** Let EJS turn a template into JavaScript statements that call `__append`, `escapeFn` and set `__line`. */
+/** Uses EJS to translate a template into JavaScript statements that call `__append` and `escapeFn` and set `__line`. */
 export function generate(text: string, tags: readonly Tag[]): Generated {
   const template = new Template(text, { strict: true, compileDebug: true, rmWhitespace: false })
   template.generateSource()

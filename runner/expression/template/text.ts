@@ -12,16 +12,16 @@ import { findTags } from './tags.js'
 
 export interface TextOptions {
   /**
-   * What `{{ … }}` is in this file: a mistake whose hint is the same in JavaScript (`error`, playbooks and roles), an
-   * expression (`inventory`: inventories and files of variables), or text. With `data`, `<% … %>` is text too.
+   * How to treat `{{ … }}`. `error` (playbooks and roles) rejects it and suggests the JavaScript equivalent. `inventory`
+   * (inventories and variable files) evaluates it. `text` keeps it literal, and `data` keeps `<% … %>` literal as well.
    */
   readonly jinja?: 'error' | 'inventory' | 'text' | 'data' | undefined
 }
 
 /**
- * A string of a YAML file. Without tags it is itself; exactly one `<%= … %>` keeps the type of its value; anything else
- * prints text.
- * @returns `undefined` if it has a mistake; all of them are reported
+ * Compiles a string from a YAML file. A string without tags is a constant. A string that is exactly one `<%= … %>` keeps
+ * the type of the value. Any other string renders to text.
+ * @returns `undefined` after reporting all errors, if there are any
  */
 export function compileText(
   text: string,
@@ -46,7 +46,7 @@ export function compileText(
     : compilePrints(text, prints, span, locate, report)
 }
 
-/** Tags that EJS alone understands; one printing tag (`<%= x -%>`) keeps the type nevertheless. */
+/** Compiles a string whose tags need EJS. A single output tag such as `<%= x -%>` still keeps the type of its value. */
 function compileOther(template: TemplateText, report: Report): Compiled | undefined {
   const { text, span, locate } = template
   const { tags, problems } = findTags(text)
@@ -67,7 +67,7 @@ function compileSingle(
   return compiled && defined(compiled, code.trim(), span)
 }
 
-/** A value that is `undefined` is a misspelt member more often than not: it must be asked for. */
+/** Makes an `undefined` result an error, because it usually comes from a misspelled member. */
 function defined(compiled: Compiled, code: string, span: Span): Compiled {
   const { evaluate } = compiled
   const demand: Compiled['evaluate'] = (scope) => {

@@ -12,8 +12,8 @@ import { compileMarked, markedInJson } from '../vault.js'
 import { compileText, type TextOptions } from './text.js'
 
 /**
- * A YAML value with templates anywhere in it, evaluated as a whole. A key or an item whose value is `omit` is left
- * out. Mistakes are reported; a string that has one stands for nothing.
+ * Compiles a YAML value that may contain templates at any depth. Entries and items that evaluate to `omit` are dropped.
+ * Errors are reported, and a string with an error compiles to null.
  */
 export function compileNode(node: Node, report: Report, options: TextOptions = {}): Compiled {
   // Do not cache constants.
@@ -22,7 +22,7 @@ export function compileNode(node: Node, report: Report, options: TextOptions = {
   return compiled[options.jinja ?? 'error'](node, report, (each) => compileOnce(node, each, options))
 }
 
-/** To Python, and so to Jinja, `8.0` is not 8. */
+/** Preserves whole-number floats for Jinja, which, like Python, distinguishes `8.0` from `8`. */
 function scalarValue({ value, raw, style, span }: ScalarNode, { jinja }: TextOptions): unknown {
   const isFloat =
     typeof value === 'number' && style === 'plain' && Number.isInteger(value) && raw.includes('.')
@@ -77,10 +77,10 @@ function compileEntries(node: Node & { kind: 'mapping' }, report: Report, option
   return compound(node, values, build)
 }
 
-/** Constants read no variables. */
+/** An empty scope for evaluating constants. */
 const nowhere: Scope = { lookup: () => undefined, names: () => [] }
 
-/** A list or an object: plain data if all its parts are. */
+/** Compiles a list or an object. The result is constant if all its parts are. */
 function compound(node: Node, parts: readonly Compiled[], build: (scope: Scope) => unknown): Compiled {
   if (parts.every((part) => part.constant)) {
     const hasFloats = parts.some((part) => part.constant?.exact !== undefined)

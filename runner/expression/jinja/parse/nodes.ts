@@ -1,4 +1,4 @@
-/** An expression; `at` is its offset in the template. */
+/** An expression node. `at` is its offset in the template. */
 export type Expression = { readonly at: number } & (
   | {
       readonly kind: 'constant'
@@ -8,7 +8,7 @@ export type Expression = { readonly at: number } & (
       readonly isInCondition?: boolean
     }
   | { readonly kind: 'name'; readonly name: string }
-  /** What a filter or call block is applied to. */
+  /** A placeholder for the rendered body of a block, used as the operand of the block's filters. */
   | { readonly kind: 'piped' }
   | { readonly kind: 'attribute'; readonly object: Expression; readonly key: string }
   | { readonly kind: 'item'; readonly object: Expression; readonly key: Expression }
@@ -60,12 +60,12 @@ export interface Parameter {
 }
 
 export interface Branch {
-  /** None: `else`. */
+  /** Undefined for the `else` branch. */
   readonly test: Expression | undefined
   readonly body: readonly Statement[]
 }
 
-/** A part of a template. */
+/** A statement node. */
 export type Statement = { readonly at: number } & (
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'print'; readonly value: Expression }

@@ -12,7 +12,7 @@ const escapes: Readonly<Record<string, string>> = {
   '\n': '',
 }
 
-/** The value of a string literal as Python reads it: a backslash before any other character stays. */
+/** Returns the value of a string literal. As in Python, an unknown escape keeps its backslash. */
 export function unquote(literal: string, hasEscapes: boolean): string {
   const text = literal.slice(1, -1)
   if (!text.includes('\\')) return text

@@ -12,10 +12,10 @@ export function parseTemplate(source: string, given: Delimiters): readonly State
   return body
 }
 
-/** A condition: an expression without `{{ }}` around it. @throws JinjaSyntaxError */
+/** Parses a bare expression, without `{{ }}`, such as a condition. @throws JinjaSyntaxError */
 export function parseExpression(source: string, delimiters: Delimiters): Expression {
   const open = delimiters.variable_start_string
-  // Without the blanks, a sign at either end would be read as white space control.
+  // Pad with spaces, or a `-` or `+` at either end would be parsed as whitespace control.
   const { tokens } = tokenize(`${open} ${source} ${delimiters.variable_end_string}`, delimiters)
   const shifted = tokens
     .slice(1)
@@ -29,12 +29,12 @@ export function parseExpression(source: string, delimiters: Delimiters): Express
 
 type StatementReader = (this: TemplateParser, at: number) => readonly Statement[]
 
-/** Reads the statements of a template. */
+/** Parses the statements of a template. */
 class TemplateParser extends ExpressionParser {
-  /** The number of `for` statements around this place. */
+  /** The number of enclosing `for` loops. */
   private loops = 0
 
-  /** Statements up to one that begins with one of these words, which is left for the caller. */
+  /** Parses statements until a tag starts with one of the keywords in `ends`. That keyword is not consumed. */
   statements(ends: readonly string[]): Statement[] {
     const found: Statement[] = []
     for (;;) {
@@ -67,7 +67,7 @@ class TemplateParser extends ExpressionParser {
     return reader.call(this, at)
   }
 
-  /** The body of a statement, whose own tag ends here. */
+  /** Consumes the end of the opening tag, then parses the body. */
   private body(...ends: string[]): Statement[] {
     this.expect('close')
     return this.statements(ends)
@@ -75,7 +75,7 @@ class TemplateParser extends ExpressionParser {
 
   private end(word: string): void {
     this.expect('name', word)
-    // `{% endmacro name %}`
+    // Skip the optional name, as in `{% endmacro name %}`.
     if (this.token.type === 'name') this.index++
     this.expect('close')
   }
@@ -198,7 +198,7 @@ class TemplateParser extends ExpressionParser {
     return [{ kind: 'import', template, as: undefined, names, at }]
   }
 
-  /** Without `extends`, a block is printed where it is. */
+  /** Template inheritance is not supported, so a block is rendered in place. */
   readBlock(): readonly Statement[] {
     this.expect('name')
     const body = this.body('endblock')
@@ -213,13 +213,13 @@ class TemplateParser extends ExpressionParser {
     return body
   }
 
-  /** `missing`, `with context`, `without context` */
+  /** Skips the modifiers `missing`, `with context` and `without context`. */
   private skipContextWords(): void {
     while (this.token.type === 'name') this.index++
     this.expect('close')
   }
 
-  /** `a, b` or `(a, b)` */
+  /** Parses assignment targets: `a, b` or `(a, b)`. */
   private targets(): string[] {
     const isParenthesized = this.take('(')
     const names = [this.expect('name').value]

@@ -10,7 +10,7 @@ import type { Frame, Options } from './frame.js'
 
 const collections = /^(?:ansible\.(?:builtin|legacy|utils|netcommon|posix)|community\.general)\./
 
-/** `ansible.builtin.combine` is `combine`. */
+/** Strips a known collection prefix: `ansible.builtin.combine` becomes `combine`. */
 export const shortName = (name: string): string => name.replace(collections, '')
 
 export function callFilter(
@@ -38,11 +38,11 @@ export function missingFunction(kind: 'filter' | 'test', name: string, plugins?:
   return new ValueError(`unknown ${kind} ${name}`, meant ? `did you mean ${meant}?` : plugins?.remedy(name))
 }
 
-/** `default`, `is defined` and their like. */
+/** Whether the filter or test accepts an undefined operand, as `default` and `is defined` do. */
 export const takesUndefined = (kind: 'filter' | 'test', name: string): boolean =>
   (kind === 'filter' ? filters : tests).get(shortName(name))?.takesUndefined === true
 
-/** With `plugins`, a name that tsplay lacks starts Python. */
+/** Whether a filter or test exists. If `plugins` is given, checking a name that is not built in starts Python. */
 export const hasFunction = (kind: 'filter' | 'test', name: string, plugins?: JinjaPlugins): boolean =>
   (kind === 'filter' ? filters : tests).has(shortName(name)) || (plugins?.has(kind, name) ?? false)
 
@@ -60,7 +60,7 @@ function call(
     frame.context.isOwn?.(kind, name) || needsPython(short, positional, named) ? undefined : table.get(short)
   const definition = native ?? pluginOf(frame, kind, name)
   if (!definition.takesUndefined) {
-    // An error only where it is used: `ternary` may drop it.
+    // Defer the error until the value is used, because `ternary` may discard it.
     if (kind === 'filter' && value instanceof Undefined && !(value instanceof Missing)) return value
     if (!(value instanceof Missing)) defined(value)
   }
@@ -71,7 +71,7 @@ function call(
 const needsPython = (name: string, [kind]: readonly unknown[], { hashtype = kind }: Options): boolean =>
   name === 'password_hash' && typeof hashtype === 'string' && !isHashKind(hashtype)
 
-/** @throws ValueError if the user's Ansible does not have it either */
+/** Returns a filter or test from the user's Ansible installation. @throws ValueError if there is none */
 function pluginOf({ context }: Frame, kind: 'filter' | 'test', name: string): Definition {
   const plugins = context.plugins?.()
   if (!plugins?.has(kind, name))
@@ -86,7 +86,7 @@ function pluginOf({ context }: Frame, kind: 'filter' | 'test', name: string): De
   }
 }
 
-/** What filters such as `map` and `from_yaml` ask of their surroundings. */
+/** Provides the services that filters such as `map` and `from_yaml` need. */
 class FrameHost implements Host {
   constructor(private readonly frame: Frame) {}
 

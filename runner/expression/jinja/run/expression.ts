@@ -23,12 +23,12 @@ import { RecursiveLoop } from './loop-members.js'
 import { member, slice } from './members.js'
 import { calculate, compare, negate } from './operators.js'
 
-/** An expression as a function: made once, called for each host. No code is generated. */
+/** An expression compiled to a closure, which is built once and called for each host. No code is generated. */
 export type Evaluate = (frame: Frame) => unknown
 
 type Of<Kind extends Expression['kind']> = Extract<Expression, { readonly kind: Kind }>
 
-/** The name under which a filter block finds the text that it is applied to. */
+/** The internal variable that passes the rendered body of a block to its filters. */
 export const pipedName = '|'
 
 const makers: { readonly [Kind in Expression['kind']]: (node: Of<Kind>) => Evaluate } = {
@@ -141,7 +141,7 @@ const makers: { readonly [Kind in Expression['kind']]: (node: Of<Kind>) => Evalu
   },
 }
 
-/** An error of a call knows where in the template the call is. */
+/** Runs a call and attaches its template offset to any `ValueError` that has none. */
 function located<T>(at: number, run: () => T): T {
   try {
     return run()
@@ -167,7 +167,7 @@ function nameValue(frame: Frame, name: string): unknown {
 
 const nothing = { positional: [], named: {} } as const
 
-/** What comes of something undefined is undefined, too, where that is asked for: `(hosts | first).name | default('none')`. */
+/** Compiles an operand so that it yields `Undefined` instead of throwing, as in `(hosts | first).name | default('none')`. */
 function makeTolerant(node: Expression): Evaluate {
   const evaluate = makeExpression(node)
   return (frame) => {
@@ -181,7 +181,7 @@ function makeTolerant(node: Expression): Evaluate {
   }
 }
 
-/** A text in a template may itself be one as a term of a lookup, as Ansible has it. Values never are. */
+/** Compiles a lookup term. As in Ansible, a string literal may itself be a template. Runtime values are never rendered. */
 function makeTerm(node: Expression): Evaluate {
   if (node.kind === 'list') {
     const items = node.items.map(makeTerm)
@@ -211,7 +211,7 @@ function makeArguments(
   })
 }
 
-/** A path as it was written, for errors. */
+/** Formats an expression as source text for error messages. */
 function shown(node: Expression): string {
   switch (node.kind) {
     case 'name':

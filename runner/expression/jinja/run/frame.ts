@@ -5,36 +5,36 @@ import { ValueError } from '../values/values.js'
 
 export type Options = Readonly<Record<string, unknown>>
 
-/** A lookup plugin: terms and options in, a list out. */
+/** A lookup plugin, which maps terms and options to a list. */
 export interface Lookup {
-  /** All other options are refused. Absent where the lookup checks them itself. */
+  /** The accepted options. Absent if the lookup validates its options itself. */
   readonly options?: readonly string[]
   run(terms: readonly unknown[], options: Options): readonly unknown[]
 }
 
-/** Where a template's names come from, and what it may ask the controller for. */
+/** The environment of a template: its variables and its access to the controller. */
 export interface Context {
   variable(name: string): { readonly value: unknown } | undefined
   /** @throws if the function must not run now */
   beforeCall?(kind: CallKind, name: string): void
-  /** The text must contain no values: the task may have `no_log`. */
+  /** Shows a warning. The text must not contain values, because the task may have `no_log`. */
   warn?(text: string): void
   lookup?(name: string): Lookup | undefined
   isOwn?(kind: 'filter' | 'test', name: string): boolean
-  /** Call it only for a name that tsplay lacks. @throws if Python must not run now */
+  /** Returns the Python plugins. Call it only for a name that is not built in. @throws if Python must not run now */
   plugins?(): JinjaPlugins | undefined
-  /** The text of a template that is included or imported. */
+  /** Returns the source of an included or imported template. */
   readTemplate?(name: string): string | undefined
-  /** Renders a text that stands in a template: `lookup('url', 'https://{{ host }}/')`. */
+  /** Renders a string literal that contains a template, as in `lookup('url', 'https://{{ host }}/')`. */
   readonly renderText?: (text: string) => unknown
   readonly parseYaml: (text: string) => unknown
   readonly controller: Controller
 }
 
-/** More rounds of loops and calls of macros than any template of a person takes. */
+/** The limit on loop iterations and calls, far above what a real template needs. */
 const maxSteps = 1_000_000
 
-/** The names that a block of a template sees. */
+/** The lexical scope of a template block. */
 export class Frame {
   constructor(
     readonly context: Context,
@@ -47,7 +47,7 @@ export class Frame {
     return new Frame(this.context, this, names)
   }
 
-  /** A name that the template itself set. */
+  /** Looks up a name that the template itself has set. */
   find(name: string): { readonly value: unknown } | undefined {
     let frame: Frame | undefined = this
     while (frame) {
@@ -57,7 +57,7 @@ export class Frame {
     return undefined
   }
 
-  /** @throws ValueError where the template runs for too long */
+  /** Counts one step. @throws ValueError if the step limit is exceeded */
   step(): void {
     if (++this.budget.steps > maxSteps)
       throw new ValueError(`the template does not end: it was stopped after ${maxSteps} steps`)

@@ -19,7 +19,7 @@ import type { Frame } from './frame.js'
 
 const maxRange = 1_000_000
 
-/** Functions that every template has. */
+/** The global functions available in every template. */
 const functions: Readonly<Record<string, Callable>> = {
   range(positional, named) {
     checkOptions('range', named, [])
@@ -45,7 +45,7 @@ const functions: Readonly<Record<string, Callable>> = {
   undef: (positional, named) => new Undefined(toText(positional[0] ?? named.hint ?? 'undef()')),
 }
 
-/** A mapping, or a list of pairs. */
+/** Converts a mapping or a list of pairs to an object. */
 const asObject = (value: unknown = {}): object =>
   isMapping(value)
     ? value
@@ -59,7 +59,7 @@ const asObject = (value: unknown = {}): object =>
           ),
       )
 
-/** `now(utc=False, fmt='%Y-%m-%d')`; without a format, as Python prints a time. */
+/** Implements `now(utc=False, fmt='%Y-%m-%d')`. The default format is that of Python's `str(datetime)`. */
 function now(positional: readonly unknown[], named: Readonly<Record<string, unknown>>): string {
   checkOptions('now', named, ['utc', 'fmt'])
   const isUtc = truth(positional[0] ?? named.utc ?? false)
@@ -67,7 +67,7 @@ function now(positional: readonly unknown[], named: Readonly<Record<string, unkn
   return formatTime(new Date(), format, isUtc)
 }
 
-/** `lookup('file', …)`, `query(…)` and `q(…)`. */
+/** Implements `lookup(…)`, `query(…)` and `q(…)`. */
 function lookupFunction(frame: Frame, isQuery: boolean): Callable {
   return ([plugin, ...terms], { wantlist = false, errors = 'strict', ...options }) => {
     const name = toText(plugin)
@@ -75,7 +75,7 @@ function lookupFunction(frame: Frame, isQuery: boolean): Callable {
     if (!find) throw new ValueError(`unknown lookup ${name}`, frame.context.plugins?.()?.remedy(name))
     if (!['strict', 'warn', 'ignore'].includes(toText(errors)))
       fail('lookup: errors must be one of strict, warn, ignore')
-    // Outside of `attempt`: an unsupported option must not become an empty result.
+    // Check outside of `attempt`, so that an unsupported option cannot turn into an empty result.
     if (find.options) checkOptions(`the lookup ${name}`, options, find.options)
     const items = attempt(() => find.run(terms, options), errors !== 'strict')
     if (!items && errors === 'warn')
@@ -97,7 +97,7 @@ function attempt<T>(run: () => T, ignoresErrors: boolean): T | undefined {
   }
 }
 
-/** Names that templates have without a variable. */
+/** Returns the global function with this name, or undefined if there is none. */
 export function globalOf(frame: Frame, name: string): unknown {
   if (name === 'lookup') return lookupFunction(frame, false)
   if (name === 'query' || name === 'q') return lookupFunction(frame, true)

@@ -1,7 +1,7 @@
 import { isEqual } from '../values/compare.js'
 import { type Callable, fail, Members, Undefined } from '../values/values.js'
 
-/** `loop` inside of `{% for %}`. Its members are made when they are asked for: most loops ask for none. */
+/** The `loop` variable in `{% for %}`. Its members are computed on access, because most loops use none. */
 export class Loop extends Members {
   constructor(
     private readonly items: readonly unknown[],
@@ -50,7 +50,7 @@ export class Loop extends Members {
   }
 }
 
-/** `loop` of a recursive loop can also be called, with the items of the next level. */
+/** The `loop` variable of a recursive loop. It can also be called with the items of the next level. */
 export class RecursiveLoop extends Loop {
   constructor(
     readonly repeat: (items: unknown) => unknown,
@@ -60,7 +60,7 @@ export class RecursiveLoop extends Loop {
   }
 }
 
-/** `loop.changed(x)`: whether it was called with something else the last time. */
+/** Creates `loop.changed(x)`, which returns whether its arguments differ from those of the previous call. */
 export function changedFunction(): Callable {
   let last: readonly unknown[] | undefined
   return (values) => {

@@ -10,7 +10,7 @@ export class Jump {
   constructor(readonly isBreak: boolean) {}
 }
 
-/** `{% for … %}` with `loop`, a condition, `else` and recursion. */
+/** Compiles `{% for … %}`, including the `loop` variable, the `if` filter, `else` and recursion. */
 export function makeLoop(node: Extract<Statement, { readonly kind: 'for' }>, makeBody: MakeBody): Print {
   const items = makeExpression(node.items)
   const filter = node.filter && makeExpression(node.filter)

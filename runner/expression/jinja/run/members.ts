@@ -5,17 +5,17 @@ import { keyOf } from '../values/compare.js'
 import { defined, isMapping, Members, numberOf, toList, Undefined } from '../values/values.js'
 
 /**
- * `object.key` or `object[key]`. Of a mapping, the first is its method if it has one of that name (`d.items`), the second
- * its value.
+ * Evaluates `object.key` or `object[key]`. If a mapping has both a method and a key with that name (such as `items`), dot
+ * access returns the method and subscript access returns the value.
  */
 export function member(object: unknown, key: unknown, isAttribute: boolean, shown: string): unknown {
-  // A member of what is undefined is undefined, too, and named by where it began.
+  // A member of an undefined value is also undefined. Errors name the first undefined part of the path.
   if (object instanceof Undefined) return object
   const found = object instanceof Members ? object.member(keyOf(key)) : itemOrMethod(object, key, isAttribute)
   return found === undefined ? new Undefined(shown) : found
 }
 
-/** An item may be null. */
+/** Returns an item or a method. A null item exists, so it does not fall back to a method. */
 function itemOrMethod(object: unknown, key: unknown, isAttribute: boolean): unknown {
   const method = () => (typeof key === 'string' ? methodOf(object, key) : undefined)
   if (isAttribute) return method() ?? itemOf(object, key)
@@ -31,11 +31,11 @@ function itemOf(object: unknown, key: unknown): unknown {
   }
   if (!isMapping(object)) return undefined
   const name = keyOf(key)
-  // A lazy view is asked for the member itself: it may answer that it cannot be known yet.
+  // Read a lazy view directly, without `hasOwn`: the read may report that the value is not known yet.
   return types.isProxy(object) || Object.hasOwn(object, name) ? object[name] : undefined
 }
 
-/** `items[from:to:step]` */
+/** Evaluates `items[from:to:step]`. */
 export function slice(object: unknown, bounds: readonly unknown[]): unknown {
   const items = typeof defined(object) === 'string' ? [...(object as string)] : toList(object)
   const [from, to, step = 1] = bounds.map((bound) => (bound === null ? undefined : numberOf(bound)))

@@ -5,7 +5,7 @@ import { contains, isEqual, order } from '../values/compare.js'
 import { toText } from '../values/text.js'
 import { defined, Float, fail, float, numberOf, typeName } from '../values/values.js'
 
-/** Longer than any text or list that a template has a use for. */
+/** The maximum length of a repeated string or list, far above what a real template needs. */
 const maxLength = 10_000_000
 
 export function compare(operator: string, a: unknown, b: unknown): boolean {
@@ -29,7 +29,7 @@ export function compare(operator: string, a: unknown, b: unknown): boolean {
   }
 }
 
-/** `+`, `~`, `*` and the others that compute with both sides. */
+/** Evaluates a binary operator such as `+`, `~` or `*`. */
 export function calculate(operator: string, a: unknown, b: unknown): unknown {
   defined(a)
   defined(b)
@@ -52,7 +52,7 @@ export function calculate(operator: string, a: unknown, b: unknown): unknown {
   return (isInexact ? exactly(operator, bigOf(a), bigOf(b)) : undefined) ?? result
 }
 
-/** The same for integers beyond 2^53. */
+/** Performs exact arithmetic on integers beyond 2^53. */
 function exactly(operator: string, x: bigint | undefined, y: bigint | undefined): unknown {
   if (x === undefined || y === undefined || (operator === '**' && y < 0)) return undefined
   const rest = (): bigint => ((x % y) + y) % y
@@ -81,7 +81,7 @@ function arithmetic(operator: string, x: number, y: number, isFloat: boolean): u
     '*': () => x * y,
     '/': () => x / y,
     '//': () => Math.floor(x / y),
-    // The sign is that of the divisor.
+    // As in Python, the result has the sign of the divisor.
     '%': () => ((x % y) + y) % y,
     '**': () => x ** y,
   }[operator]!()

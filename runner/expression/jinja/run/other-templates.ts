@@ -9,7 +9,7 @@ import type { MakeBody, Print } from './printing.js'
 
 type Of<Kind extends Statement['kind']> = Extract<Statement, { readonly kind: Kind }>
 
-/** Templates that include each other end here. */
+/** The include depth limit, which stops recursive includes. */
 const maxDepth = 50
 let depth = 0
 

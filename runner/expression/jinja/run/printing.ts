@@ -4,14 +4,14 @@ import { toText } from '../values/text.js'
 import { fail, Missing, toList } from '../values/values.js'
 import type { Frame } from './frame.js'
 
-/** Adds what a part of a template prints, piece by piece. */
+/** Appends the output of a template node to `pieces`. */
 export type Print = (frame: Frame, pieces: unknown[]) => void
 
 export type MakeBody = (statements: readonly Statement[]) => Print
 
 /**
- * The value of what was printed: of a single piece it keeps the type, several are text, and nothing at all is null. This is
- * how ansible-core 2.19 makes values.
+ * Renders a body and combines its output as ansible-core 2.19 does: a single piece keeps its type, several pieces are
+ * joined into a string, and no output is null.
  */
 export function joined(print: Print, frame: Frame): unknown {
   const pieces: unknown[] = []
@@ -25,7 +25,7 @@ export function joined(print: Print, frame: Frame): unknown {
   return pieces.some((piece) => piece !== null) ? '' : null
 }
 
-/** Sets one name, or several from a list. */
+/** Assigns a value to one name, or unpacks a list into several names. */
 export function assign(frame: Frame, targets: readonly string[], value: unknown): void {
   if (targets.length === 1) return void frame.names.set(targets[0]!, value)
   const items = toList(value)

@@ -61,7 +61,7 @@ const makers: { readonly [Kind in Statement['kind']]: (node: Of<Kind>) => Print 
     const make = makeMacro(node.parameters, node.body)
     const { call } = node
     if (call.kind !== 'call') return () => fail('{% call %} needs a macro that is called: {% call name() %}')
-    // The macro finds the block as `caller`.
+    // Pass the block to the macro as `caller`.
     const caller = { kind: 'name', name: callerName, at: node.at } as const
     const args = { ...call.args, named: [...call.args.named, ['caller', caller] as const] }
     const value = makeExpression({ ...call, args })
@@ -117,7 +117,7 @@ function makeMacro(
       const fallback = fallbacks[index]
       frame.names.set(name, isGiven ? given : fallback ? fallback(frame) : new Undefined(name, true))
     }
-    // What a macro prints is text, whatever it is made of.
+    // A macro always returns a string, even if its output is a single value of another type.
     const pieces: unknown[] = []
     print(frame, pieces)
     return pieces.map((piece) => (piece === null ? 'None' : toText(piece))).join('')

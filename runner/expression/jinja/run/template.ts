@@ -8,7 +8,7 @@ import { type Context, Frame } from './frame.js'
 import { joined } from './printing.js'
 import { makeBody } from './statement.js'
 
-/** A template or condition that was read: its tree, for static checks, and the function that gives its value. */
+/** A parsed template or condition: its syntax tree for static checks, and a function that evaluates it. */
 export interface Template<Tree> {
   readonly tree: Tree
   /** @throws UndefinedError, ValueError */
@@ -17,7 +17,7 @@ export interface Template<Tree> {
 
 const newlinesAtEnd = (text: string): number => /\n*$/.exec(text)![0].length
 
-/** A text with Jinja, or a template file. Line breaks at its end stay. @throws JinjaSyntaxError */
+/** Parses a Jinja string or template file. Rendering preserves trailing newlines. @throws JinjaSyntaxError */
 export function readTemplate(
   source: string,
   options: Partial<Delimiters> = {},
@@ -37,7 +37,7 @@ export function readTemplate(
   }
 }
 
-/** A condition: Jinja without braces around it. @throws JinjaSyntaxError */
+/** Parses a condition, which is a Jinja expression without braces. @throws JinjaSyntaxError */
 export function readCondition(source: string): Template<Expression> {
   const tree = parseExpression(source, ansibleDelimiters)
   if (source.includes('{{')) markStrings(tree)
@@ -45,7 +45,7 @@ export function readCondition(source: string): Template<Expression> {
   return { tree, render: (context) => toData(value(new Frame(context))) }
 }
 
-/** Marks the strings of a condition, at any depth of its tree. */
+/** Sets `isInCondition` on every string literal in the tree. */
 function markStrings(node: unknown): void {
   if (node === null || typeof node !== 'object') return
   if ('kind' in node && node.kind === 'constant' && 'value' in node && typeof node.value === 'string')
@@ -53,7 +53,7 @@ function markStrings(node: unknown): void {
   else for (const part of Object.values(node)) markStrings(part)
 }
 
-/** The interpreter's value as plain data. @throws UndefinedError, ValueError */
+/** Converts an interpreter value to plain data. @throws UndefinedError, ValueError */
 function toData(value: unknown): unknown {
   if (value === null || typeof value !== 'object') {
     return typeof value === 'function' ? fail('the result is a function: call it with ()') : value
@@ -61,9 +61,9 @@ function toData(value: unknown): unknown {
   if (value instanceof Float) return value
   defined(value)
   if (value instanceof Members) return fail('the result is an object, not plain data: use one of its members')
-  // What is frozen came from a variable: it is plain data already.
+  // A frozen value came from a variable, so it is already plain data.
   if (Object.isFrozen(value)) return value
-  // What is omitted is left out of what holds it.
+  // Drop list items and mapping entries whose value is `omit`.
   if (Array.isArray(value)) return value.filter((item) => item !== omit).map(toData)
   if (!isMapping(value)) return value
   const entries = Object.entries(value).filter(([, inner]) => inner !== omit)

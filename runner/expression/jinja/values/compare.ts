@@ -2,7 +2,7 @@ import { LargeInteger } from '../../float.js'
 import { toText } from './text.js'
 import { defined, fail, isMapping, Members, numberOf, typeName } from './values.js'
 
-/** Numbers compare by value, two dates or two durations by their milliseconds. */
+/** Returns the numbers to compare: the numeric values, or the milliseconds of two dates or two durations. */
 function magnitudes(a: unknown, b: unknown): (number | undefined)[] {
   const isAlike = a instanceof Members && b instanceof Members && a.constructor === b.constructor
   return isAlike && 'ms' in a && 'ms' in b ? [numberOf(a.ms), numberOf(b.ms)] : [numberOf(a), numberOf(b)]
@@ -26,8 +26,8 @@ export function isEqual(a: unknown, b: unknown): boolean {
 }
 
 /**
- * Below zero where `a` comes first.
- * @throws ValueError for values that Python does not order, such as text and a number
+ * Compares two values. The result is negative if `a` sorts first.
+ * @throws ValueError for values that Python cannot order, such as a string and a number
  */
 export function order(a: unknown, b: unknown): number {
   defined(a)
@@ -56,10 +56,10 @@ export function contains(container: unknown, item: unknown): boolean {
   return fail(`'in' needs a list, a mapping or text on its right side, not ${typeName(container)}`)
 }
 
-/** Keys of mappings are text here, whatever they were in YAML. */
+/** Converts a value to a mapping key. Keys are always strings, whatever their type was in YAML. */
 export const keyOf = (value: unknown): string => (typeof value === 'string' ? value : toText(value))
 
-/** Items without those that were there before. */
+/** Removes duplicates, keeping the first occurrence. */
 export function unique(
   items: readonly unknown[],
   by: (item: unknown) => unknown = (item) => item,
@@ -68,7 +68,7 @@ export function unique(
   const others: unknown[] = []
   return items.filter((item) => {
     const value = defined(by(item))
-    // A list of a thousand names is compared by a set, not name by name.
+    // Use a Set for strings, to avoid quadratic time on long lists of names.
     if (typeof value === 'string') return !plain.has(value) && plain.add(value) !== undefined
     return !others.some((other) => isEqual(other, value)) && others.push(value) > 0
   })

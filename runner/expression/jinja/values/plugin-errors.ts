@@ -1,7 +1,7 @@
 import { PluginError, type PluginKind } from '../../plugins.js'
 import { ValueError } from './values.js'
 
-/** Calls into Python; its failure becomes an error of the template. */
+/** Calls into Python and converts a plugin failure to a template error. */
 export function inPython<T>(kind: PluginKind | 'variable', name: string, call: () => T): T {
   try {
     return call()

@@ -4,9 +4,9 @@ import { fail } from './values.js'
 const kept = new Map<string, RegExp>()
 
 /**
- * A regular expression of Python's as JavaScript's.
- * @param flags of `i`, `m`, `s`, and JavaScript's `g` and `y`
- * @throws ValueError where it is none
+ * Translates a Python regular expression to JavaScript.
+ * @param flags any of `i`, `m`, `s`, and JavaScript's `g` and `y`
+ * @throws ValueError if the pattern is invalid
  */
 export function toRegex(source: unknown, flags = ''): RegExp {
   const text = toText(source)
@@ -34,7 +34,7 @@ function translate(text: string, flags: string): RegExp {
     .replace(/\(\?P=(\w+)\)/g, '\\k<$1>')
     .replace(/\\A/g, '(?<![\\s\\S])')
     .replace(/\\Z/g, '(?![\\s\\S])')
-    // Python's `$` also stands before a line break at the end.
+    // In Python, `$` also matches before a trailing newline.
     .replace(/(?<!\\)\$$/, all.includes('m') ? '$' : '(?=\\n?(?![\\s\\S]))')
   try {
     return new RegExp(pattern, [...new Set(all)].join(''))
@@ -43,7 +43,7 @@ function translate(text: string, flags: string): RegExp {
   }
 }
 
-/** A replacement as Python writes it (`\1`, `\g<name>`) as JavaScript's. */
+/** Translates a Python replacement string (`\1`, `\g<name>`) to JavaScript. */
 export function toReplacement(text: string): string {
   return text.replace(
     /\$|\\(?:g<(\w+)>|(\d{1,2})|([\s\S]))/g,

@@ -32,7 +32,7 @@ export function numberText(value: number): string {
   if (!Number.isFinite(value)) return value > 0 ? 'inf' : '-inf'
   const size = Math.abs(value)
   if (Number.isInteger(value)) return size >= 1e21 ? BigInt(value).toString() : String(value)
-  // Python writes an exponent with two digits, and from a smaller number on than JavaScript.
+  // Python switches to exponent notation below 1e-4, earlier than JavaScript, and pads the exponent to two digits.
   return size < 1e-4 ? value.toExponential().replace(/e([-+])(\d)$/, 'e$10$2') : String(value)
 }
 

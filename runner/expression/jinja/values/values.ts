@@ -2,33 +2,33 @@ import { types } from 'node:util'
 import { Float, LargeInteger } from '../../float.js'
 
 /**
- * Python's values as Jinja computes with them. Text, true and false, null, lists and mappings are JavaScript's own; a whole
- * number is a `number`, and a `Float` if Python would print it as `2.0`.
+ * The representation of Python values in Jinja. Strings, booleans, null, lists and mappings are native JavaScript values.
+ * A whole number is a `number`, or a `Float` if Python would print it as `2.0`.
  */
 export { Float }
 
-/** A name or member that does not exist. It may be asked for (`default`, `is defined`); using it is an error. */
+/** A missing variable or member. `default` and `is defined` can test for it; any other use is an error. */
 export class Undefined {
   constructor(
-    /** What was asked for, as the error names it. */
+    /** The missing name, as shown in error messages. */
     readonly name: string,
-    /** Whether `name` is a variable, not a member of one. */
+    /** Whether `name` is a variable rather than a member. */
     readonly isVariable = false,
-    /** For a variable that exists: the error of its template, which uses something undefined. */
+    /** The original error, if the variable exists but its template uses an undefined value. */
     readonly cause?: Error,
   ) {}
 }
 
-/** The value of `x if false`: it prints as nothing, is false and empty, and is an error anywhere else. */
+/** The value of `x if false`. It prints as '', is falsy and iterates as empty. Any other use is an error. */
 export class Missing extends Undefined {
   constructor() {
     super('the missing else branch')
   }
 }
 
-/** `loop`, `namespace()`, an imported template: something with members that is no data. */
+/** An object that has members but is not plain data, such as `loop`, `namespace()` or an imported template. */
 export abstract class Members {
-  /** `undefined` where it has no such member. */
+  /** Returns `undefined` if there is no such member. */
   abstract member(name: string): unknown
 }
 
@@ -45,7 +45,7 @@ export class Namespace extends Members {
 /** A macro, a method, or a function such as `range`. */
 export type Callable = (positional: readonly unknown[], named: Readonly<Record<string, unknown>>) => unknown
 
-/** Something undefined was used. */
+/** An undefined value was used. */
 export class UndefinedError extends Error {
   constructor(readonly undefinedValue: Undefined) {
     super(
@@ -56,7 +56,7 @@ export class UndefinedError extends Error {
   }
 }
 
-/** An operation that its operands do not allow. */
+/** An operation received invalid operands. */
 export class ValueError extends Error {
   /** The offset in the template of the filter, test or call that failed. */
   at: number | undefined
@@ -73,7 +73,7 @@ export function fail(message: string): never {
   throw new ValueError(message)
 }
 
-/** @throws UndefinedError for what is undefined */
+/** @throws UndefinedError if the value is an `Undefined` */
 export function defined<T>(value: T): T {
   if (value instanceof Undefined) throw new UndefinedError(value)
   return value
@@ -81,14 +81,14 @@ export function defined<T>(value: T): T {
 
 export const float = (value: number): number | Float => (Number.isInteger(value) ? new Float(value) : value)
 
-/** The number that a value is in a computation: true is 1. */
+/** Returns the numeric value of a number or a boolean (true is 1), and undefined for other types. */
 export function numberOf(value: unknown): number | undefined {
   if (typeof value === 'number') return value
   if (typeof value === 'boolean') return Number(value)
   return value instanceof Float ? value.value : undefined
 }
 
-/** @throws ValueError if it is no number */
+/** @throws ValueError if the value is not a number */
 export function toNumber(value: unknown): number {
   return numberOf(defined(value)) ?? fail(`expected a number, not ${typeName(value)} ${brief(value)}`)
 }
@@ -102,14 +102,14 @@ export function isMapping(value: unknown): value is Mapping {
   return prototype === Object.prototype || prototype === null
 }
 
-/** @throws ValueError if it is no mapping */
+/** @throws ValueError if the value is not a mapping */
 export function toMapping(value: unknown): Mapping {
   return isMapping(defined(value))
     ? (value as Mapping)
     : fail(`expected a mapping, not ${typeName(value)} ${brief(value)}`)
 }
 
-/** What a `for` loop goes over: items, the keys of a mapping, or characters. @throws ValueError */
+/** Returns the items that a `for` loop iterates over: list items, mapping keys or characters. @throws ValueError */
 export function toList(value: unknown): readonly unknown[] {
   if (Array.isArray(value)) return value
   if (value instanceof Missing) return []
@@ -119,7 +119,7 @@ export function toList(value: unknown): readonly unknown[] {
   return fail(`expected a list, not ${typeName(value)} ${brief(value)}`)
 }
 
-/** Python's name of the type, as `type_debug` prints it. */
+/** Returns the Python type name, as `type_debug` prints it. */
 export function typeName(value: unknown): string {
   if (value === null) return 'NoneType'
   if (typeof value === 'string') return 'str'
@@ -131,13 +131,13 @@ export function typeName(value: unknown): string {
   return typeof value === 'function' ? 'function' : 'dict'
 }
 
-/** A value in an error message: short, and nothing of what a mapping or list holds. */
+/** Formats a short scalar for an error message. Long strings, lists and mappings are omitted. */
 function brief(value: unknown): string {
   if (typeof value === 'string') return value.length <= 40 ? JSON.stringify(value) : ''
   return typeof value === 'number' || typeof value === 'boolean' ? String(value) : ''
 }
 
-/** Python's truth: what is empty or zero is false. */
+/** Python's truthiness: empty and zero values are false. */
 export function truth(value: unknown): boolean {
   if (typeof value === 'boolean') return value
   if (value instanceof Missing) return false
@@ -148,7 +148,7 @@ export function truth(value: unknown): boolean {
   return Boolean(value)
 }
 
-/** A mapping of these entries. A key such as `__proto__` is one like any other. */
+/** Creates a mapping from entries. `__proto__` is treated as an ordinary key. */
 export function mappingOf(entries: Iterable<readonly [string, unknown]>): Record<string, unknown> {
   return Object.fromEntries(entries)
 }
