@@ -25,9 +25,9 @@ import { connectionPasswords, hideVariables } from './task/redact.js'
 import { taskScope } from './variables/scope.js'
 
 /**
- * Runs every play. Everything that can be refused without a host is refused first: patterns that match nothing,
- * questions that nobody can answer.
- * @throws InputError before the first task, or before a play for which an earlier one has written `vars_files` with a mistake
+ * Runs every play. Errors that can be detected without a host are reported first, such as a pattern that matches nothing
+ * or a prompt that cannot be answered.
+ * @throws InputError before the first task, or before a play if an earlier play wrote invalid `vars_files` for it
  */
 export async function executeRun(whole: Run, files: Files): Promise<ExitCode> {
   const started = performance.now()
@@ -63,7 +63,7 @@ export async function executeRun(whole: Run, files: Files): Promise<ExitCode> {
   return exitCode
 }
 
-/** The hosts and limits of each play, and the answers to all prompts. @throws InputError */
+/** Resolves the hosts and limits of each play, and shows all prompts. @throws InputError */
 export async function beforeRun(run: Run) {
   const { plays } = run.plan
   const hosts = inputErrors(() => plays.map((_, index) => knownHosts(run, index)))
@@ -75,12 +75,12 @@ export async function beforeRun(run: Run) {
 }
 
 /**
- * The hosts of a play as far as they are known before the run. Nothing where a name is unknown that an earlier play may
- * bring: by `add_host`, `group_by`, a new look at the inventory, or a file of tasks that is only known in the run.
+ * Resolves the hosts of a play before the run. Returns undefined if the pattern has an unknown name that an earlier play
+ * may add, through `add_host`, `group_by`, `refresh_inventory` or a dynamic include.
  */
 function knownHosts(run: Run, index: number): readonly string[] | undefined {
   const { plays } = run.plan
-  // Shards refuse what changes the inventory.
+  // A sharded run cannot change the inventory.
   const mayGrow =
     !run.options.shard &&
     plays.slice(0, index).some((play) => [...play.nodes, ...play.handlers].some(changesInventory))
@@ -124,7 +124,7 @@ async function runPlays(
     if (run.stop.aborted) return { played, isComplete: false }
     if (names.length === 0) {
       const pattern = patternOf(run, play)
-      // An empty list asks for no host: a group that an earlier play could have filled.
+      // No warning for an empty pattern: it is a host list that an earlier play was free to leave empty.
       if (pattern !== '' && !isLimitedAway(run, pattern))
         run.emit({ type: 'message', level: 'warning', text: `no host matches '${pattern}': play skipped` })
       continue
@@ -141,7 +141,7 @@ async function runPlays(
   return { played, isComplete: true }
 }
 
-/** Whether the pattern has hosts, and --limit is the reason that none is left. */
+/** Whether the pattern matches hosts that `--limit` excludes. */
 function isLimitedAway({ options, inventory }: Run, pattern: string): boolean {
   try {
     return (
@@ -154,7 +154,10 @@ function isLimitedAway({ options, inventory }: Run, pattern: string): boolean {
   }
 }
 
-/** An earlier play may have written its `vars_files`. A mistake in them fails its hosts: exit code 1 would say that none was touched. */
+/**
+ * Reloads a play's `vars_files`, which an earlier play may have written. An error is returned so that it fails the play's
+ * hosts. Throwing it would exit with code 1, which promises that no host was changed.
+ */
 function currentPlay(play: Play, files: Files): { readonly play: Play; readonly problem?: EvaluationError } {
   try {
     return { play: withCurrentVars(play, files) }
@@ -164,12 +167,12 @@ function currentPlay(play: Play, files: Files): { readonly play: Play; readonly 
   }
 }
 
-/** Whether a host has failed or could not be reached: then no further playbook begins (Ansible's rule). */
+/** Whether any of these hosts failed or was unreachable. As in Ansible, no further playbook starts in that case. */
 function hasFailed(run: Run, names: ReadonlySet<string>): boolean {
   return [...names].some((name) => ['failed', 'unreachable'].includes(run.hosts.get(name)?.state ?? ''))
 }
 
-/** Names the playbooks after the one that failed. */
+/** Warns about the playbooks that are skipped because an earlier one failed. */
 function reportSkipped({ plan, emit }: Run, failed: number): void {
   const { playbook } = plan.plays[failed]!
   const rest = new Set(plan.plays.slice(failed).map((play) => play.playbook))
@@ -178,7 +181,7 @@ function reportSkipped({ plan, emit }: Run, failed: number): void {
   emit({ type: 'message', level: 'warning', text: `${playbook} failed: ${[...rest].join(', ')} skipped` })
 }
 
-/** The inventory may have grown since: a name that is still unknown then matches no host. */
+/** Returns a play's hosts, resolving them again if the inventory has changed. An unknown name then matches no host. */
 function hostsByNow(run: Run, play: Play, known: readonly string[] | undefined): readonly string[] {
   if (known && !run.inventory.hasChanged) return known
   try {
@@ -189,7 +192,7 @@ function hostsByNow(run: Run, play: Play, known: readonly string[] | undefined):
   }
 }
 
-/** Passwords of connections, and the variables that a role calls secret, are masked wherever they appear from now on. */
+/** Registers connection passwords and the roles' secret variables, so that all further output masks them. */
 function hideSecrets(run: Run, play: Play, names: readonly string[]): void {
   for (const name of names) {
     const batch = { ...batchOf(play), allHosts: names }

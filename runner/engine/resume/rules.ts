@@ -5,27 +5,27 @@ import type { Redactor } from '../../secrets/redact.js'
 import { neverChanges } from '../task/keywords.js'
 import type { StepRecord } from './records.js'
 
-/** What became of a task on a host, and how the run stood then. */
+/** How a task ended on a host. */
 export interface Ending {
   readonly failed: boolean
-  /** The host could not be reached, or its failure ends the play. */
+  /** True if the host runs nothing further, because it is unreachable or its failure ends the play. */
   readonly isLast: boolean
-  /** The run was interrupted meanwhile. */
+  /** True if the run was interrupted while the task ran. */
   readonly isInterrupted: boolean
 }
 
-/** Whether a resumed run continues after this task. An interrupted loop may have left out items. */
+/** Whether the task is complete, so that a resumed run can skip it. An interrupted loop may have unprocessed items. */
 export function isOver(task: Pick<Task, 'loop'>, { failed, isLast, isInterrupted }: Ending): boolean {
   return !isLast && !(isInterrupted && (failed || task.loop !== undefined))
 }
 
-/** What a resumed run does in the place of a task that is done: put back what it left, evaluate it again, or run it again. */
+/** How a resumed run handles a completed task: restore its results, re-evaluate it silently, or run it again. */
 export type Recall = 'restore' | 'evaluate' | 'run'
 
-/** What these set is in the memory of the run, and they reach no host. */
+/** Modules that only change the run's in-memory state and never contact a host. */
 const inMemory = new Set(['include_vars', 'add_host', 'group_by', 'set_stats', 'set_summary'])
 
-/** A secret is not recorded: what gave it is asked again, unless that could change the host. */
+/** Chooses the `Recall` for a task. Secrets are not recorded, so a task that set one repeats unless it may change the host. */
 export function recallOf(task: Task, { hidden }: Pick<StepRecord, 'hidden'>): Recall {
   const { module, kind } = task.action
   if (inMemory.has(module.name)) return 'evaluate'
@@ -40,7 +40,7 @@ export function mayChange(task: Pick<Task, 'action' | 'changedWhen'>): boolean {
   return action.kind !== 'control' && !(action.module as AnyModule).neverChanges && !neverChanges(task)
 }
 
-/** The values that may be recorded, and the names of the others: secrets, and what is no plain data. */
+/** Splits variables into the values that may be recorded and the names of the rest: secrets and non-JSON data. */
 export function splitValues(
   redactor: Pick<Redactor, 'clean'>,
   task: Pick<Task, 'keywords'>,
@@ -61,7 +61,7 @@ export function splitValues(
   }
 }
 
-/** JSON gives it back as it is. */
+/** Whether the value survives a JSON round trip unchanged. */
 function isPlain(value: unknown): boolean {
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return true
   if (typeof value === 'number') return Number.isFinite(value)

@@ -1,26 +1,26 @@
 import { createHash } from 'node:crypto'
 import type { ProgressLine } from './records.js'
 
-/** What a run was asked for: the first line of its record. */
+/** The first line in the record of a run: the options that the run was started with. */
 export interface StartLine {
   readonly type: 'start'
   readonly v: number
   readonly playbooks: readonly string[]
-  /** Absolute paths, or lists of hosts. */
+  /** Absolute paths or inline host lists. */
   readonly inventories: readonly string[]
-  /** All hosts, groups and variables, in a few characters. */
+  /** A short hash of all hosts, groups and variables. */
   readonly inventory: string
   readonly limit?: string | undefined
-  /** `I/N` */
+  /** The shard, as `INDEX/COUNT`. */
   readonly shard?: string | undefined
   readonly tags: readonly string[]
   readonly skipTags: readonly string[]
   readonly startAtTask?: string | undefined
-  /** Of the variables of `-e`: a check of each value, too short to tell it. */
+  /** A checksum of each `-e` value, too short to reveal the value. */
   readonly extraVars: Readonly<Record<string, string>>
 }
 
-/** A file that tasks read, as it was then. */
+/** A file that tasks read, with its stamp at the time of reading. */
 export interface FileLine {
   readonly type: 'file'
   readonly path: string
@@ -30,7 +30,7 @@ export interface FileLine {
 export interface EndLine {
   readonly type: 'end'
   readonly exitCode: number
-  /** Whether a host was changed. */
+  /** Whether any host was changed. */
   readonly changed: boolean
 }
 
@@ -42,7 +42,7 @@ export function checksOf(extraVars: ReadonlyMap<string, unknown>): Record<string
   return Object.fromEntries([...extraVars].map(([name, value]) => [name, checkOf(value)]))
 }
 
-/** One byte of a digest: it detects nearly every change, but does not reveal the value. */
+/** Returns one byte of a digest, which detects nearly every change without revealing the value. */
 function checkOf(value: unknown): string {
   return createHash('sha256')
     .update(JSON.stringify(value) ?? '')
@@ -51,8 +51,8 @@ function checkOf(value: unknown): string {
 }
 
 /**
- * Options that chose hosts and tasks, or set variables, and are others now: what to give so that the run can be continued.
- * @param hidden variables that the record does not have: `-e` may give them
+ * Compares the host selection, task selection and extra variables of two runs. Returns the options needed to resume `run`.
+ * @param hidden variables that are missing from the record, which the user may supply with `-e`
  */
 export function differentOptions(run: StartLine, now: StartLine, hidden: ReadonlySet<string>): string[] {
   const choices = [

@@ -10,9 +10,9 @@ import { readProblems, resultsOf } from './results.js'
 const mostShown = 5
 
 /**
- * Refuses the plays that would mean something else in shards. It looks at all selected hosts, so all shards decide alike.
+ * Rejects plays that would behave differently when sharded. It checks all selected hosts, so every shard gets the same result.
  * @returns warnings
- * @throws InputError with the places
+ * @throws InputError with the location of each problem
  */
 export function checkShards(run: Run, place: ShardPlace, files: Files): Diagnostic[] {
   const { plan, options } = run
@@ -37,7 +37,7 @@ export function checkShards(run: Run, place: ShardPlace, files: Files): Diagnost
   return orderWarnings(selected)
 }
 
-/** Undefined where only the run can tell. */
+/** Returns the hosts of a play, or undefined if they are only known at run time. */
 function hostsOf(run: Run, play: Play): readonly string[] | undefined {
   try {
     return playHosts(run, play)
@@ -47,7 +47,7 @@ function hostsOf(run: Run, play: Play): readonly string[] | undefined {
   }
 }
 
-/** Tasks inherit keywords, so most places are found many times. */
+/** Deduplicates and truncates the problems. Tasks inherit keywords, so the same location is often reported many times. */
 export function shortened(problems: readonly Diagnostic[]): Diagnostic[] {
   const keyOf = ({ message, span }: Diagnostic) => `${message} ${span?.file.path} ${span?.start}`
   const distinct = [...new Map(problems.map((problem) => [keyOf(problem), problem])).values()]
@@ -56,7 +56,7 @@ export function shortened(problems: readonly Diagnostic[]): Diagnostic[] {
   return [...distinct.slice(0, mostShown), { code: 'shard', message }]
 }
 
-/** Each host keeps its own order of plays. A play for further hosts may rely on more than that. */
+/** Warns if a play has hosts that the previous play lacks. Shards keep the order of plays only per host, not across hosts. */
 function orderWarnings(
   plays: readonly { readonly play: Play; readonly hosts: readonly string[] | undefined }[],
 ): Diagnostic[] {

@@ -12,8 +12,9 @@ function refuse({ message, hint }: Diagnostic): never {
 }
 
 /**
- * Refuses during the run what check.ts cannot know. Hosts of the same shard are refused too, so the split does not decide the outcome.
- * @param hosts those of each play, in all shards
+ * Creates the run-time checks for problems that check.ts cannot find statically. Reads from hosts of the same shard are
+ * rejected too, so that the outcome does not depend on how the hosts are split.
+ * @param hosts the hosts of each play, across all shards
  */
 export function createShardGuard(
   { plan, options }: Run,
@@ -35,7 +36,7 @@ export function createShardGuard(
       if (other === reader.name || !selected.has(other)) return run
       const checkRead = (name: string): void => {
         if (name === allNames) refuse(foreignResult('hostvars', other))
-        // The names that tasks compute are known from the host that reads.
+        // Computed variable names are not known statically, so look for them among the reading host's own variables.
         if (results.has(name) || reader.variables.has(name) || reader.included.has(name))
           refuse(foreignResult(name, other))
       }

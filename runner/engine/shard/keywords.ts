@@ -34,7 +34,7 @@ const reasons = {
   delegate_facts: 'other shards would not get the facts',
 }
 
-/** A keyword counts unless it is known to be off. */
+/** Reports each keyword that is set, unless its value is a constant false. */
 function keywordProblems(
   values: { readonly [K in keyof typeof reasons]?: Compiled | undefined },
 ): Diagnostic[] {
@@ -46,10 +46,10 @@ function keywordProblems(
   })
 }
 
-/** The keywords of the play that tie its hosts to each other. */
+/** Reports the play keywords that require coordination between hosts. */
 export function playProblems({ serial, maxFailPercentage, keywords, span }: Play): Diagnostic[] {
   return keywordProblems({ ...keywords, serial: serial[0], max_fail_percentage: maxFailPercentage }).map(
-    // ansible.cfg can set a keyword.
+    // A keyword from ansible.cfg has no span.
     (problem) => ({ ...problem, span: problem.span ?? span }),
   )
 }
@@ -73,7 +73,7 @@ const podReasons: Readonly<Record<string, string>> = {
   set_summary: 'each pod would have its own summary',
 }
 
-/** The tasks that tie hosts to each other. An include with a computed name is checked when it is read. */
+/** Reports the tasks that require coordination between hosts. A dynamic include is checked later, when it is loaded. */
 export function nodeProblems(nodes: readonly PlanNode[], place: ShardPlace): Diagnostic[] {
   return allNodes(nodes).flatMap((node): Diagnostic[] => {
     if (node.kind === 'block') return []
@@ -97,7 +97,7 @@ function taskProblems(task: Task, place: ShardPlace): Diagnostic[] {
     : []
 }
 
-/** The keyword that sends a task to the controller. */
+/** Returns the `delegate_to` or `connection` value that makes a task run on the controller, if any. */
 function onController({ delegate_to: delegate, connection }: Keywords): Compiled | undefined {
   if (localNames.has(String(delegate?.constant?.value))) return delegate
   return /(?:^|\.)local$/.test(String(connection?.constant?.value)) ? connection : undefined

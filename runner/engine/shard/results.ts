@@ -12,7 +12,7 @@ import type { Layer } from '../../vars/layers.js'
 import { stackOf } from '../../vars/stack.js'
 import { refusal } from './keywords.js'
 
-/** The variables that these tasks give a host. A shard has them only for its own hosts. */
+/** Returns the variables that these tasks set on a host. A shard has their values only for its own hosts. */
 export function resultsOfTasks(tasks: readonly Task[]): string[] {
   return [
     ...namesSetBy(tasks),
@@ -28,7 +28,7 @@ export function resultsOf(plays: readonly Play[]): Set<string> {
 export const foreignResult = (name: string, host = 'another host', span?: Diagnostic['span']): Diagnostic =>
   refusal(`reading '${name}' of ${host}`, 'a shard has the facts and results of its own hosts only', span)
 
-/** The magic variables that leave out failed hosts. */
+/** The magic variables that exclude failed hosts. */
 const liveHosts = ['ansible_play_hosts', 'ansible_play_batch', 'play_hosts']
 
 export const liveHostsProblem = (name: string, span?: Diagnostic['span']): Diagnostic => ({
@@ -36,11 +36,11 @@ export const liveHostsProblem = (name: string, span?: Diagnostic['span']): Diagn
   hint: 'ansible_play_hosts_all has the hosts of all shards',
 })
 
-/** `hostvars[HOST].NAME`, `hostvars[HOST]['NAME']`, `hostvars.HOST.NAME` and `map('extract', hostvars, 'NAME')`. */
+/** Matches `hostvars[HOST].NAME`, `hostvars[HOST]['NAME']`, `hostvars.HOST.NAME` and `map('extract', hostvars, 'NAME')`. */
 const member =
   /\bhostvars(?:\.\w+|\[(?!\s*inventory_hostname\s*\])(?:[^[\]]|\[[^\]]*\])+\]|(?<=extract['"],\s*hostvars),\s*\[?(?=\s*['"]))(?:\??\.|\[?\s*['"])(\w+)/g
 
-/** The variables that a value may read. Jinja lists only those that it certainly reads, so its text is searched. */
+/** Returns the variables that a value may read. Jinja's `names` lists only unconditional reads, so this scans the source. */
 function namesIn({ names, span, constant }: Compiled): ReadonlySet<string> {
   if (constant || !span) return names
   const text = span.file.text.slice(span.start, span.end)
@@ -48,7 +48,7 @@ function namesIn({ names, span, constant }: Compiled): ReadonlySet<string> {
   return new Set([...names, ...(code.match(/(?<![\w.'"])[a-z_]\w*/gi) ?? [])])
 }
 
-/** What a value reads of other hosts, as far as its text tells. The guard of the run finds the rest. */
+/** Reports the reads of other hosts' state that are visible in a value's source. The run-time guard catches the rest. */
 function readsOfValue(value: Compiled, results: ReadonlySet<string>): Diagnostic[] {
   const { span, place } = value
   const names = namesIn(value)
@@ -66,7 +66,7 @@ function readsOfValue(value: Compiled, results: ReadonlySet<string>): Diagnostic
   return problems
 }
 
-/** The places where the tasks of a play, their templates, and the variables that they use read the results of other hosts. */
+/** Reports reads of other hosts' results in a play's tasks, in their templates and in the variables that they use. */
 export function readProblems(
   play: Play,
   { inventory }: Plan,
@@ -91,7 +91,7 @@ export function readProblems(
   })
 }
 
-/** The values that are not constant, by name. */
+/** Collects the non-constant values of the layers, by variable name. */
 function templatesIn(layers: Iterable<Layer>): Map<string, Compiled[]> {
   const found = new Map<string, Compiled[]>()
   for (const [name, { value }] of [...layers].flatMap(({ vars }) => [...vars])) {

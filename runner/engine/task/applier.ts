@@ -1,7 +1,7 @@
 import type { AnyModule, ApplyHost, Change, ResultFields } from '../../modules/kit/module.js'
 import type { Task } from '../../plan/plays.js'
 
-/** Carries a change out. */
+/** Applies a change to a host. */
 export type Applier = (
   module: AnyModule,
   host: ApplyHost,
@@ -9,14 +9,14 @@ export type Applier = (
   change: Change<unknown>,
 ) => Promise<ResultFields>
 
-/** Gives the way to apply, or nothing where the task is only to be predicted. */
+/** Provides the applier for a task, or undefined if the task runs in check mode. */
 export interface Appliers {
   for(checkMode: boolean, task: Task): Applier | undefined
 }
 
 /**
- * The only place that holds on to `apply`. In check mode every task gets `undefined`, whatever it does, but for those
- * that say `check_mode: false`: there is no flag to forget.
+ * This is the only place that calls a module's `apply`. In check mode, a task gets no applier unless it sets
+ * `check_mode: false`, so a forgotten flag check cannot change a host.
  */
 export function createAppliers(): Appliers {
   const apply: Applier = (module, host, args, change) => module.apply(host, args, change)

@@ -8,22 +8,22 @@ import type { Applier } from './applier.js'
 import { asCount, type Effective } from './keywords.js'
 import type { Planned } from './module.js'
 
-/** `async` and `poll` of a task: its script goes on by itself on the host. */
+/** The `async` and `poll` settings of a task whose script runs as a background job on the host. */
 export interface Background {
-  /** Whole seconds until it is stopped. */
+  /** The job's time limit, in whole seconds. */
   readonly limit: number
-  /** Seconds between two looks; 0: nobody waits for it. */
+  /** The polling interval in seconds. With 0, the task does not wait for the job. */
   readonly poll: number
 }
 
-/** Ansible's `poll` where none is given. */
+/** Ansible's default for `poll`. */
 const defaultPoll = 15
-/** Seconds between the first two looks; they double until they are what `poll` says: short jobs are not waited for. */
+/** The first polling interval in seconds. It doubles up to `poll`, so that short jobs return quickly. */
 const firstPause = 0.1
-/** Seconds that a job may take to end after its limit (TERM, a few seconds, KILL), and a host to be reached again. */
+/** Extra seconds after the time limit, for the job to exit (TERM, then KILL) and for reconnecting to the host. */
 const grace = 15
 
-/** Nothing for a module that cannot go on by itself: it is waited for like that of any task. */
+/** Evaluates `async` and `poll`. Returns undefined without `async`, or if the module cannot run in the background. */
 export function backgroundOf(task: Task, scope: Scope): Background | undefined {
   const { action } = task
   if (action.kind !== 'module' || !action.module.canDetach) return undefined
@@ -32,7 +32,7 @@ export function backgroundOf(task: Task, scope: Scope): Background | undefined {
   return limit > 0 ? { limit: Math.ceil(limit), poll } : undefined
 }
 
-/** For such a module, `async` is a `timeout`. */
+/** Treats `async` as a `timeout` for a module that cannot run in the background. */
 export function withAsyncLimit(effective: Effective, task: Task, scope: Scope): Effective {
   const isWaitedFor = task.async && task.action.kind === 'module' && !task.action.module.canDetach
   const limitMs = isWaitedFor ? 1000 * (asCount(task.async, 'async', scope) ?? 0) : 0
@@ -41,7 +41,7 @@ export function withAsyncLimit(effective: Effective, task: Task, scope: Scope): 
     : effective
 }
 
-/** Carries a change out as a job on the host: waits for its end, or with `poll: 0` for its start alone. */
+/** Wraps an applier to run its script as a background job. Waits for the job to finish, unless `poll` is 0. */
 export function inBackground(
   apply: Applier,
   background: Background,
@@ -66,7 +66,7 @@ interface Job extends Background {
   readonly note: jobs.JobMetadata
 }
 
-/** The job was started and nobody waits: there is nothing more to apply. */
+/** Thrown to leave the module's `apply` once a `poll: 0` job has started. */
 class LeftRunning extends Error {
   constructor(readonly fields: Readonly<Record<string, unknown>>) {
     super('left running')
@@ -79,7 +79,7 @@ function leave(host: ApplyHost, { id, note }: Job): ApplyHost['run'] {
   }
 }
 
-/** Runs a script as a job, and looks at it until it has ended. A connection that is lost meanwhile is opened again. */
+/** Runs a script as a job and polls until it finishes. Reconnects if the connection is lost. */
 function waitFor(host: ApplyHost, job: Job, kill: AbortSignal): ApplyHost['run'] {
   return async (script) => {
     const until = Date.now() + 1000 * (job.limit + grace)
@@ -94,7 +94,7 @@ function waitFor(host: ApplyHost, job: Job, kill: AbortSignal): ApplyHost['run']
   }
 }
 
-/** Starts it; where the connection was lost meanwhile, the host itself tells whether it runs. */
+/** Starts a job. If the connection is lost meanwhile, queries the host to find out whether the job started. */
 async function start(
   host: ApplyHost,
   job: Pick<Job, 'id' | 'note'>,
@@ -111,7 +111,7 @@ async function start(
   }
 }
 
-/** How it stands; as before where the host cannot be reached, as long as the job may run. */
+/** Polls a job. If the host is unreachable and the deadline has not passed, returns the previous report. */
 async function look(
   host: ApplyHost,
   id: string,
@@ -128,7 +128,7 @@ async function look(
   throw new ModuleFailure(`job ${id} still runs after its time limit`, { ansible_job_id: id })
 }
 
-/** @throws ModuleFailure where it was stopped at its limit, or has vanished */
+/** Returns the output of a finished job. @throws ModuleFailure if the job hit its time limit or disappeared */
 function endOf(report: jobs.JobReport, job: Job): Completed {
   if (report.state === 'finished' && !report.expired) return report.completed
   jobs.jobFields(job.id, report)

@@ -9,10 +9,9 @@ import { connectionOf, type Effective, environmentOf, readsOnly } from './keywor
 import type { TaskRun } from './task-run.js'
 
 /**
- * The host that a task works on: its own, or the one it is delegated to. A delegate is entered with its own
- * connection variables; the task's variables stay those of the original host (Ansible's rule). A module that waits for
- * a host connects by itself.
- * @param quiet what its scripts print is not shown as it comes
+ * Connects to the task's host or its delegate. As in Ansible, a delegate uses its own connection variables, while the task
+ * keeps the variables of the original host. For a module that waits for a host, connecting is left to the module.
+ * @param quiet if true, script output is not streamed
  * @throws ConnectError
  */
 export async function openHost(
@@ -54,13 +53,13 @@ export async function openHost(
   })
 }
 
-/** The variables that say how a host is entered: the task's, or those of its delegate. */
+/** Returns the scope that provides the connection variables: the task's scope, or the delegate's. */
 export function scopeOfTarget({ run, batch, host, task }: TaskRun, scope: Scope, name: string): Scope {
   if (name === host.name) return scope
   return taskScope(run, batch, run.hosts.get(name) ?? createHostRun(name), { role: task.role })
 }
 
-/** A script that must answer in time has no more time to connect. */
+/** Caps the target's connect timeout at the script's timeout. */
 function within(target: Target, ms: number | undefined): Target {
   if (ms === undefined) return target
   return { ...target, connectTimeoutMs: Math.min(ms, target.connectTimeoutMs ?? ms) }

@@ -1,17 +1,17 @@
 import { existsSync } from 'node:fs'
 
-/** Files that decide how the host tells the state of others: names of owners, SELinux contexts. */
+/** Files that affect the reported state of other files, through owner names and SELinux contexts. */
 const decisive = /\/(?:passwd|group|nsswitch\.conf|selinux)(?:\/|$)/
 
 /**
- * The names by which it can be told that files are different ones, whatever links lead to their directories.
- * On some file systems, case does not count.
+ * Returns the lowercased base names of the paths. Files with different base names are distinct even if their directories
+ * are symlinked. The names are lowercased because some file systems are case-insensitive.
  */
 export const namesOf = (paths: readonly string[]): readonly string[] =>
   paths.map((path) => path.slice(path.lastIndexOf('/') + 1).toLowerCase())
 
-/** The names of files that a task has written; undefined where that may decide more than their own state. */
+/** Returns the names of the files that a task wrote, or undefined if the writes may affect more than those files. */
 export function writtenNames(paths: readonly string[] | undefined): readonly string[] | undefined {
-  // What is there on this machine, too, may be the same file, and templates of later tasks may read it.
+  // A path that also exists on the controller may be the same file, which the templates of later tasks may read.
   return paths?.some((path) => decisive.test(path) || existsSync(path)) ? undefined : paths && namesOf(paths)
 }

@@ -10,8 +10,8 @@ import { failedItem } from './item.js'
 import type { ItemOutcome, Notification, TaskRun } from './task-run.js'
 
 /**
- * Remembers the handlers that a changed task calls: by name, by `role : name`, or by a topic they listen to.
- * @throws EvaluationError where there is none
+ * Marks the handlers of a changed task as notified. They match by name, by `role : name`, or by a `listen` topic.
+ * @throws EvaluationError if no handler matches
  */
 export function notify(
   run: Run,
@@ -35,7 +35,7 @@ export function notify(
 export const handlersOf = ({ play, includedHandlers }: Batch): readonly Handler[] =>
   includedHandlers.length > 0 ? [...play.handlers, ...includedHandlers] : play.handlers
 
-/** The handlers that a name or topic calls, without the caller itself; undefined if none answers to it. */
+/** Returns the handlers that a name or topic notifies, excluding `caller`. Returns undefined if none matches. */
 function handlersFor(run: Run, batch: Batch, host: HostRun, wanted: string, caller?: Task) {
   const nameOf = (handler: Task) => nameNow(run, batch, handler, host)
   const matches = handlersOf(batch)
@@ -44,14 +44,14 @@ function handlersFor(run: Run, batch: Batch, host: HostRun, wanted: string, call
   if (matches.length === 0) return undefined
   const others = matches.filter((handler) => handler !== caller)
   const listeners = others.filter(({ listen }) => listen.includes(wanted))
-  // In Ansible, listeners with the same name count once.
+  // In Ansible, only one of several listeners with the same name runs.
   const isHidden = (handler: Task, name = isJinja(handler.span.file) && nameOf(handler)): boolean =>
     Boolean(name) && laterSourceWins(listeners.filter((other) => nameOf(other) === name)) !== handler
   const named = laterSourceWins(others.filter((handler) => !listeners.includes(handler)))
   return [...listeners.filter((handler) => !isHidden(handler)), ...(named ? [named] : [])]
 }
 
-/** Adds the handlers of an included role. Ansible looks for handlers when it flushes, so they also answer earlier notifications. */
+/** Adds the handlers of an included role. Ansible resolves handlers at flush time, so earlier notifications match too. */
 export function addHandlers(run: Run, batch: Batch, handlers: readonly Handler[], around: Layer[]): void {
   const called = (host: HostRun): Task[] =>
     [...host.notifications].flatMap((name) => handlersFor(run, batch, host, name) ?? [])
@@ -63,7 +63,7 @@ export function addHandlers(run: Run, batch: Batch, handlers: readonly Handler[]
   for (const host of batch.hosts) for (const handler of called(host)) host.notified.add(handler)
 }
 
-/** With the handlers that a changed item of a loop calls by names with the item in them; without them it has failed. */
+/** Adds the `notify` names that depend on the loop item to a changed outcome. Fails the item if one cannot be evaluated. */
 export function withNotifications({ task }: TaskRun, scope: HostScope, outcome: ItemOutcome): ItemOutcome {
   const names = task.notify.filter((name) => dependsOnItem(task, name))
   if (outcome.status !== 'changed' || names.length === 0) return outcome
@@ -88,7 +88,7 @@ function answersTo(handler: Task, nameOf: (handler: Task) => string | undefined,
   return name !== undefined && (name === wanted || `${handler.role?.name} : ${name}` === wanted)
 }
 
-/** Names are templates, filled in where they are looked for; one that cannot be is nobody's (Ansible's rule). */
+/** Renders a handler's name for a host. As in Ansible, a name that cannot be rendered matches nothing. */
 function nameNow(
   run: Run,
   batch: Batch,
@@ -104,15 +104,15 @@ function nameNow(
   }
 }
 
-/** Two handlers of one name: a later source (role, then play) wins; within one source the first does. */
+/** Picks among handlers with the same name. The last source wins (roles, then the play); within it, the first handler. */
 function laterSourceWins(handlers: readonly Task[]): Task | undefined {
   const last = handlers.at(-1)
   return handlers.find(({ role, around }) => role === last?.role && around === last?.around)
 }
 
 /**
- * The notified handlers in the order in which they run: that of their definition, each once. One that is notified by a
- * handler defined after it waits for the next flush (Ansible's rule): so handlers that notify each other come to an end.
+ * Yields each notified handler once, in definition order. As in Ansible, a handler notified by a later handler waits for the
+ * next flush, so handlers that notify each other cannot loop forever.
  */
 export function* takeNotified(
   handlers: readonly Handler[],

@@ -5,7 +5,7 @@ import { mergeDeeply } from '../../vars/scope.js'
 import { includeVariables } from '../host/host.js'
 import type { TaskRun } from './task-run.js'
 
-/** `include_vars`: what the files say holds for the host; gives their paths. @throws ModuleFailure */
+/** Implements `include_vars`: loads the files' variables into the host and returns their paths. @throws ModuleFailure */
 export function includeVars(
   context: TaskRun,
   args: Parameters<Control['includeVariables']>[0],
@@ -21,7 +21,7 @@ export function includeVars(
   return paths
 }
 
-/** A variable over the value that its name has now. */
+/** Returns a variable whose value is deep-merged over the current value of the same name. */
 function mergedInto(before: Known | undefined, variable: Variable): Variable {
   if (!before) return variable
   const { names, span } = variable.value
@@ -30,7 +30,7 @@ function mergedInto(before: Known | undefined, variable: Variable): Variable {
   return { ...variable, value: { names, span, evaluate } }
 }
 
-/** All of them as one mapping; each is evaluated when it is asked for. */
+/** Wraps the variables in one mapping whose entries are evaluated lazily. */
 function together(vars: ReadonlyMap<string, Variable>): Variable {
   return {
     value: {

@@ -19,7 +19,7 @@ import { runPython } from './python.js'
 import type { Attempt, ItemOutcome, TaskRun } from './task-run.js'
 import { unknownCause } from './unknown.js'
 
-/** Condition, keywords, arguments, probe and diff of one item: reads only, so items may be begun ahead. */
+/** Evaluates one item's condition, keywords and arguments, then probes and diffs. Read-only, so it can be prefetched. */
 export async function beginItem(context: TaskRun, scope: Scope, label: string | undefined): Promise<Attempt> {
   let effective: Effective | undefined
   try {
@@ -41,22 +41,22 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
     const host = await openHost(context, scope, effective, background !== undefined)
     const homes = effective.delegate === undefined ? context.host.homes : new Map()
     const { file } = context.task.span
-    // Awaited in both languages, so that the probes of tasks leave in their order.
+    // Await in both branches, so that the probes of different tasks are sent in task order.
     const placed = await (mayBeAnsible(file) ? withHostPaths(action.module, values, host) : values)
     const args = validateFor(action, await withHomes(placed, host, homes), isJinja(file))
     const found = await planModule(action.module, args, host, context.controllerFor(scope))
     const direct = context.run.appliers.for(effective.checkMode, context.task)
     const applier = direct && background ? inBackground(direct, background, found, context.kill) : direct
-    // What nobody waits for has no result yet.
+    // A job with `poll: 0` has no result yet.
     const planned = direct && background?.poll === 0 ? { ...found, fields: {} } : found
     return moduleAttempt(context, action.module, { planned, host, applier }, effective, label)
   } catch (error) {
-    // Until here, everything only reads.
+    // Everything above is read-only, so nothing was applied.
     return overAttempt({ ...failedItem(label, error), applied: false, effective }, true)
   }
 }
 
-/** The same before its turn. An item that needs an impure call counts as failed, and is begun again in its turn. */
+/** Runs `beginItem` in advance. If the item needs an impure call, the attempt is marked as failed so that it is redone. */
 export async function prefetchItem(
   context: TaskRun,
   scope: Scope,
@@ -66,7 +66,7 @@ export async function prefetchItem(
   return context.run.effects.count === 0 ? attempt : { ...attempt, failed: true }
 }
 
-// Attempts of many hosts wait in memory: each is made by a function of its own, so that it keeps nothing but what it needs.
+// Many attempts stay in memory at once. Each kind has a separate factory, so its closure retains only the values it needs.
 
 function overAttempt(outcome: ItemOutcome, failed = false): Attempt {
   const { effective } = outcome
@@ -74,7 +74,7 @@ function overAttempt(outcome: ItemOutcome, failed = false): Attempt {
   return failed ? { effective, finish, failed } : { effective, finish, reads: [] }
 }
 
-/** An item without a probe: all of its work happens in its turn. */
+/** Creates the attempt for an item without a probe. All of its work is deferred to `finish`. */
 function deferredAttempt(
   work: (effective: Effective) => Promise<ItemOutcome>,
   effective: Effective,
@@ -84,7 +84,7 @@ function deferredAttempt(
   return { effective, finish: () => guarded(label, effective, finish) }
 }
 
-/** What is to be done to a host, by what, and over which way. */
+/** A planned change, its target host and its applier (undefined in check mode). */
 interface Work {
   readonly planned: Planned
   readonly host: ApplyHost
@@ -105,7 +105,7 @@ function moduleAttempt(
     if (changed && planned.change && !applier)
       context.host.planned.push({ task: context.title, provides: planned.change.provides ?? [] })
     const isApplied = changed && applier !== undefined
-    // A run of many hosts creates many of these, which V8 does several times as fast without a spread object.
+    // No object spread here: large runs create many of these objects, and V8 builds a plain literal several times faster.
     return {
       label,
       status,
@@ -130,12 +130,12 @@ function moduleAttempt(
   }
 }
 
-/** The names of the files that applying a change writes; undefined if it may change more. */
+/** Returns the names of the files that a change writes, or undefined if it may change anything else. */
 function namesWrittenBy(module: AnyModule, { change }: Planned): readonly string[] | undefined {
   return change && writtenNames(module.filesWritten?.(change))
 }
 
-/** What says `run_once` by a template or in a file that is read in the run (the plan's check finds the others). */
+/** Rejects `run_once` outside the linear strategy. The plan check misses templated values and dynamic includes. */
 function refuseAlone({ batch, task }: TaskRun): void {
   const { strategy } = batch.play
   if (strategy === 'linear') return
@@ -163,7 +163,7 @@ async function guarded(
   }
 }
 
-/** Of a task that its conditions leave out. */
+/** Returns the outcome of a task that a false condition skips. */
 export function leftOutItem(condition: Compiled): ItemOutcome {
   return skippedItem(undefined, conditionText(condition))
 }
@@ -181,8 +181,8 @@ export function skippedItem(label: string | undefined, condition: string): ItemO
 }
 
 /**
- * An error as a result: unknown (check mode), locked, unreachable, or failed. Anything that is none of ours is a bug and goes
- * up. A change may have been half done, so later items are probed again.
+ * Converts an error into an unknown (check mode), locked, unreachable or failed outcome. Unexpected error types are bugs and
+ * are rethrown. `applied` is true because a change may be half done, so later items must be probed again.
  */
 export function failedItem(label: string | undefined, error: unknown): ItemOutcome {
   const base = { label, summary: [], differences: [], applied: true }
@@ -194,7 +194,7 @@ export function failedItem(label: string | undefined, error: unknown): ItemOutco
       message: unknown.message,
       result: { unknown_because: unknown.because },
     }
-  // The host was reached: `rescue` and `ignore_errors` apply, as in Ansible.
+  // A become error means that the host is reachable, so `rescue` and `ignore_errors` apply, as in Ansible.
   if (error instanceof ConnectError && error.code === 'become')
     return {
       ...base,
@@ -221,7 +221,7 @@ export function failedItem(label: string | undefined, error: unknown): ItemOutco
     }
   if (error instanceof HostError)
     return { ...base, status: 'failed', message: error.message, result: { msg: error.message } }
-  // A file of the controller that is only read now. Exit code 1 would say that no host was changed.
+  // An error in a controller file that is read at run time. Fail the task, as exit code 1 promises that nothing changed.
   if (error instanceof InputError) {
     const { message, hint } = error.diagnostics[0]!
     return { ...base, status: 'failed', message, hint, result: { msg: message } }
@@ -233,7 +233,7 @@ export function failedItem(label: string | undefined, error: unknown): ItemOutco
   throw error
 }
 
-/** As in Ansible, a command that `check_mode: true` keeps from running is no change: in a real run, its handlers would run. */
+/** Whether `check_mode: true` skips a command in a real run, as in Ansible. A change would wrongly trigger handlers. */
 function isSkippedCommand({ run, task }: TaskRun, values: unknown): boolean {
   if (
     run.options.check ||

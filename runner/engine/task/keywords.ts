@@ -15,19 +15,18 @@ export interface Effective {
   readonly ignoreErrors: boolean
   readonly ignoreUnreachable: boolean
   readonly anyErrorsFatal: boolean
-  /** Milliseconds. */
   readonly timeoutMs: number | undefined
   readonly delegate: string | undefined
-  /** Facts are the delegate's, not the host's. */
+  /** Whether facts are assigned to the delegate instead of the host. */
   readonly delegateFacts: boolean
 }
 
-/** `changed_when: false`: what it does changes nothing. */
+/** Whether the task has a constant `changed_when: false`. */
 export function neverChanges({ changedWhen }: Pick<Task, 'changedWhen'>): boolean {
   return changedWhen?.some(({ constant }) => constant?.value === false) ?? false
 }
 
-/** Whether a task needs no lock on its host. */
+/** Whether a task can run without the host lock. */
 export function readsOnly(task: Task): boolean {
   const { action } = task
   return (action.kind === 'module' && action.module.ignoresLock) || neverChanges(task)
@@ -57,7 +56,7 @@ export function evaluateKeywords(
   }
 }
 
-/** Conditions are booleans: anything else is a mistake, not "truthy" (Ansible 2.19 came to the same rule). */
+/** Requires a condition to be a boolean. As in Ansible 2.19, a merely truthy or falsy value is an error. */
 function asBoolean(value: unknown, what: string, at: Compiled): boolean {
   if (typeof value === 'boolean') return value
   throw new EvaluationError(
@@ -67,14 +66,14 @@ function asBoolean(value: unknown, what: string, at: Compiled): boolean {
   )
 }
 
-/** A keyword that is on or off may be told in Ansible's words: what `-e` and INI inventories give is text. */
+/** Parses a boolean keyword. Accepts Ansible's strings such as `yes`, because `-e` and INI inventories produce strings. */
 export function asFlag(value: unknown, what: string, at: Compiled): boolean {
   const flag = booleanOf(value)
   if (flag !== undefined) return flag
   throw new EvaluationError(`'${what}' must be true or false, not ${describe(value)}`, at.span)
 }
 
-/** A number that is not negative, or nothing. @throws EvaluationError */
+/** Evaluates a keyword to a non-negative number, or undefined if it is unset. @throws EvaluationError */
 export function asCount(compiled: Compiled | undefined, what: string, scope: Scope): number | undefined {
   const value = compiled?.evaluate(scope)
   if (value === undefined || value === null) return undefined
@@ -84,7 +83,7 @@ export function asCount(compiled: Compiled | undefined, what: string, scope: Sco
   throw new EvaluationError(`'${what}' must be a number, 0 or more, not ${describe(value)}`, compiled?.span)
 }
 
-/** The first condition that does not hold; undefined when all hold. */
+/** Returns the first false condition, or undefined if all are true. */
 export function firstFalse(
   conditions: readonly Compiled[],
   scope: Scope,
@@ -93,15 +92,15 @@ export function firstFalse(
   return conditions.find((condition) => !asBoolean(condition.evaluate(scope), what, condition))
 }
 
-/** A condition as it is written, without the quotes of YAML. */
+/** Returns the source text of a condition, without its YAML quotes. */
 export function conditionText({ span }: Compiled): string {
   const text = span ? span.file.text.slice(span.start, span.end) : 'a condition'
   return text.replace(/^(["'])(.*)\1$/s, '$2')
 }
 
 /**
- * A name for the hosts that it is evaluated for. Where it differs between them, cannot be evaluated yet, such as with a
- * loop's item in it, or is under `no_log`, each template in it is `…`.
+ * Renders a name in the given scopes. Each template in it is replaced with `…` if the result differs between the scopes,
+ * if it cannot be evaluated yet (for example, it uses a loop item), or if `no_log` is set.
  */
 export function titleOf(
   name: Compiled | undefined,
@@ -123,7 +122,7 @@ function withoutTemplates(name: Compiled): string {
   return text.replaceAll(/<%[\s\S]*?%>|\{\{[\s\S]*?\}\}|\{%[\s\S]*?%\}/g, '…')
 }
 
-/** Where and as whom a host is entered for a task. */
+/** Resolves the connection target and the become settings for a task. */
 export function connectionOf(
   name: string,
   scope: Scope,
@@ -153,7 +152,7 @@ export function connectionOf(
   return { target, become }
 }
 
-/** `environment` of the play, the blocks and the task, merged; the inner one wins. */
+/** Merges the `environment` of the play, the blocks and the task. The innermost value wins. */
 export function environmentOf(keywords: Keywords, scope: Scope): Record<string, string> {
   const merged: Record<string, string> = {}
   for (const layer of keywords.environment) {
@@ -175,7 +174,7 @@ function optionalText(value: unknown): string | undefined {
   return value === undefined || value === null ? undefined : String(value)
 }
 
-/** A value in a message: its text where it is short, its kind else. */
+/** Describes a value for an error message: its JSON if that is short, otherwise its type. */
 export function describe(value: unknown): string {
   if (value === undefined) return 'undefined'
   const text = JSON.stringify(value) ?? String(value)

@@ -2,7 +2,7 @@ import type { Scope } from '../../expression/compiled.js'
 import type { LoopControl } from '../../plan/plays.js'
 import { asFlag } from './keywords.js'
 
-/** The variables of one round of a loop: the item, its index, and with `extended` all of `ansible_loop`. */
+/** Returns the variables of one loop iteration: the item, its index and, with `extended`, `ansible_loop`. */
 export function loopVariables(
   control: LoopControl,
   items: readonly unknown[],

@@ -5,7 +5,7 @@ import type { Batch, Run } from '../context.js'
 import { type HostRun, isGone, setState, updateHost } from '../host/host.js'
 import { firstFalse } from './keywords.js'
 
-/** Whether its condition left it out, and whether the host takes no further part. */
+/** The outcome of a meta action: whether it was skipped, and whether it removed the host from the play. */
 export interface MetaDone {
   readonly skipped: boolean
   readonly removed: boolean
@@ -18,7 +18,7 @@ const affectsHostOnly: ReadonlySet<Meta['action']> = new Set([
   'end_role',
 ])
 
-/** What the engine does between tasks. @throws EvaluationError for a condition that cannot be told */
+/** Runs a `meta` action. @throws EvaluationError if its condition cannot be evaluated */
 export async function performMeta(
   run: Run,
   batch: Batch,
@@ -43,7 +43,7 @@ export async function performMeta(
   return { skipped: false, removed: isEnd || meta.action === 'end_host' }
 }
 
-/** Hosts of the play that failed or could not be reached take part again, from the next play on (Ansible's rule). */
+/** Clears the errors of the play's failed and unreachable hosts. As in Ansible, they rejoin at the next play. */
 function readmit(run: Run, batch: Batch): void {
   for (const name of batch.allHosts) {
     const host = run.hosts.get(name)

@@ -18,16 +18,16 @@ import type { PlannedChange } from '../host/host.js'
 import type { Applier } from './applier.js'
 import { UnknownError } from './unknown.js'
 
-/** What a module found and what it would do. */
+/** The result of a module's probe, and the change that it plans. */
 export interface Planned {
   readonly args: unknown
   readonly fields: ResultFields
   readonly change: Change<unknown> | undefined
-  /** `Module.filesRead` of what was found. */
+  /** The result of `Module.filesRead` for the probed state. */
   readonly filesRead?: readonly string[] | undefined
 }
 
-/** Prepare, probe, diff. Nothing is written. @throws ModuleFailure, HostError */
+/** Runs a module's prepare, probe and diff phases, none of which writes anything. @throws ModuleFailure, HostError */
 export async function planModule(
   module: AnyModule,
   args: unknown,
@@ -45,10 +45,10 @@ export async function planModule(
 }
 
 /**
- * The arguments as the module's schema has them.
- * @param isAnsible of a task of Ansible's: what the schema refuses is converted as Ansible does
- * @param keepsFloats of a module that sets or shows variables, as they are
- * @throws ModuleFailure naming each wrong one
+ * Parses arguments with the module's schema.
+ * @param isAnsible true for an Ansible task: values that the schema rejects are coerced by Ansible's rules
+ * @param keepsFloats true for a module that sets or prints variables, so floats must not be converted
+ * @throws ModuleFailure listing each invalid argument
  */
 export function validate(
   module: Pick<AnyModule, 'name' | 'args' | 'ansibleDefaults'>,
@@ -72,7 +72,7 @@ export function validate(
 
 const constants = new WeakMap<object, object>()
 
-/** The same for an action. Arguments without a template are alike on all hosts: they are validated once. */
+/** Validates the arguments of an action. Constant arguments are the same on all hosts, so their result is cached. */
 export function validateFor(action: Action, given: unknown, isAnsible: boolean): unknown {
   const isControl = action.kind === 'control'
   if (!action.args.constant || typeof given !== 'object' || given === null)
@@ -83,12 +83,12 @@ export function validateFor(action: Action, given: unknown, isAnsible: boolean):
   return known
 }
 
-/** What became of a planned module on one host: nothing to do, predicted, or applied. */
+/** The outcome of a module on one host: unchanged, predicted or applied. */
 export type ModuleOutcome = Pick<ItemResult, 'status' | 'summary' | 'differences' | 'message'> & {
   readonly fields: ResultFields
 }
 
-/** Apply a change, or predict it where there is no applier. @throws ModuleFailure, HostError, UnknownError */
+/** Applies a change, or predicts it if there is no applier. @throws ModuleFailure, HostError, UnknownError */
 export async function applyOrPredict(
   module: AnyModule,
   planned: Planned,
@@ -99,7 +99,7 @@ export async function applyOrPredict(
   const { change, fields } = planned
   if (!change) {
     const same = { summary: [], differences: [], fields }
-    // What `creates` leaves out counts as skipped in modules that say so.
+    // Some modules report a task that `creates` makes unnecessary as skipped.
     return fields.skipped === true
       ? { ...same, status: 'skipped', message: String(fields.msg) }
       : { ...same, status: 'ok' }
@@ -111,7 +111,7 @@ export async function applyOrPredict(
     return predict(planned, earlier)
   }
   const applied = await applier(module, host, planned.args, change)
-  // A download may turn out to be what was there.
+  // Applying may turn out to change nothing, for example if a download matches the existing file.
   const isSame = change.waits || applied.changed === false
   return {
     status: isSame ? 'ok' : 'changed',
@@ -121,7 +121,7 @@ export async function applyOrPredict(
   }
 }
 
-/** What the host lacks for a change. Why it would fail otherwise may be what an earlier task would put right. */
+/** Returns the resources that a change needs and the host lacks. A failure is unknown if an earlier task might fix it. */
 async function findMissing(
   module: AnyModule,
   args: unknown,
@@ -138,7 +138,7 @@ async function findMissing(
   }
 }
 
-/** In check mode nothing is waited for: whether it would come is unknown. */
+/** Predicts a change in check mode. Check mode never waits, so the outcome of waiting for a condition is unknown. */
 function predict({ change, fields }: Planned, earlier: readonly PlannedChange[]): ModuleOutcome {
   const { summary = [], differences = [], waits } = change ?? {}
   const last = earlier.at(-1)
@@ -150,8 +150,8 @@ function predict({ change, fields }: Planned, earlier: readonly PlannedChange[])
 }
 
 /**
- * What is required and absent must come from an earlier task that check mode only predicted. A task that may bring
- * anything (`*`) leaves it unknown; where no task brings it, applying would fail, and so it fails here.
+ * Checks that each missing resource is provided by an earlier predicted change. If an earlier change may provide anything
+ * (`*`), the result is unknown. If none provides the resource, the task fails, as applying it would.
  */
 function checkRequirements(
   requires: readonly Resource[],
@@ -185,14 +185,14 @@ const kinds: Readonly<Record<string, string>> = {
   profile: 'the application profile',
 }
 
-/** What must not be there: a number that is free, a user that is gone. */
+/** Messages for resources that require something to be absent, such as an unused ID or a removed user. */
 const obstacles: Readonly<Record<string, (name: string) => string>> = {
   uid: (id) => `the UID ${id} belongs to another user`,
   gid: (id) => `the GID ${id} belongs to another group`,
   no_user: (name) => `the group is the primary group of the user ${name}`,
 }
 
-/** Playbooks look in `msg` for how Ansible says that a service is missing. */
+/** Adds Ansible's wording for a missing service, because playbooks match on it in `msg`. */
 function wordsOfAnsible(resource: Resource, reason: string): ResultFields {
   const [, name] = /^unit:(.*?)(?:\.service)?$/.exec(resource) ?? []
   return name === undefined ? {} : { msg: `${reason} (Could not find the requested service ${name}: host)` }

@@ -2,12 +2,12 @@ import type { Effects } from '../../expression/compiled.js'
 import { freshMs } from '../freshness.js'
 import type { Attempt, ItemOutcome } from './task-run.js'
 
-/** At most this many items are begun at once: a bound on memory and on the session's queue. */
+/** The maximum number of items prefetched at once. It bounds memory use and the session's queue. */
 export const maxWindow = 128
 
-/** The items of a loop that were begun before their turn, and whether their probes are still valid. */
+/** Stores the prefetched items of a loop and tracks whether their probes are still valid. */
 export class PrefetchedItems {
-  /** How many items to begin at once: one after a change that made probes stale, then twice as many each time. */
+  /** The number of items to prefetch at once. It drops to 1 when a change makes probes stale, then doubles each time. */
   window = maxWindow
   #attempts = new Map<number, Promise<Attempt>>()
   #written = new Set<string>()
@@ -28,7 +28,7 @@ export class PrefetchedItems {
     return this.#attempts.has(index)
   }
 
-  /** Undefined if the item must be begun again. */
+  /** Returns an item's attempt, or undefined if it is stale or failed and must be redone. */
   async take(index: number): Promise<Attempt | undefined> {
     const attempt = await this.#attempts.get(index)
     if (attempt && this.#isValid(attempt)) return attempt.failed ? undefined : attempt

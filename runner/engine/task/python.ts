@@ -9,7 +9,7 @@ import type { ItemOutcome, TaskRun } from './task-run.js'
 import { UnknownError } from './unknown.js'
 
 /**
- * One item of a task with a Python module. Such a module probes and applies in one call, and predicts by itself in check mode.
+ * Runs one item of a task with a Python module. These modules probe and apply in one call, and handle check mode themselves.
  * @throws ModuleFailure, HostError, ConnectError, EvaluationError, UnknownError
  */
 export async function runPython(
@@ -54,7 +54,7 @@ export async function runPython(
     summary: [],
     differences,
     result: fields,
-    // Also without `changed`: what was probed for later tasks must not rely on the word of foreign code.
+    // True even without `changed`: prefetched probes must not rely on a third-party module reporting changes correctly.
     applied: !checkMode,
     facts:
       facts &&

@@ -4,16 +4,16 @@ import type { Redactor } from '../../secrets/redact.js'
 import type { Run } from '../context.js'
 import type { ItemOutcome } from './task-run.js'
 
-/** Fields of results that hold what was read or printed, not how it went. */
+/** The result fields that contain file content or command output, as opposed to status. */
 const outputFields = ['content', 'text', 'stdout', 'stderr']
 
-/** What a task with `no_log` read or set must not come up elsewhere: in a diff, or in another task's message. */
+/** Masks the output and facts of a `no_log` task, so that they cannot appear in a diff or in another task's message. */
 export function hideOutcome(redactor: Redactor, { result, facts }: ItemOutcome): void {
   for (const field of outputFields) redactor.addOutput(result[field])
   redactor.addOutput(facts)
 }
 
-/** Variables that hold a password whatever a role says of them. */
+/** Variables that are always treated as passwords, even if no role marks them as secret. */
 export const connectionPasswords = [
   'ansible_password',
   'ansible_ssh_pass',
@@ -26,8 +26,8 @@ export const connectionPasswords = [
 ]
 
 /**
- * Masks the values of variables. One whose evaluation has effects is masked when a task computes it. One that cannot be evaluated
- * yet is reported by the task that needs it.
+ * Masks the values of these variables. A variable whose evaluation has side effects is masked later, when a task computes it.
+ * Evaluation errors are ignored here, and reported by the task that uses the variable.
  */
 export function hideVariables(run: Run, scopeIn: (run: Run) => Scope, names: readonly string[]): void {
   if (names.length === 0) return

@@ -6,19 +6,19 @@ import { layerOf } from '../variables/layers.js'
 import type { ItemOutcome, TaskRun } from './task-run.js'
 import { partlyKnown } from './unknown.js'
 
-/** The scope in which `until`, `failed_when` and their kin see the result. */
+/** Adds the registered result to a scope, for conditions such as `until` and `failed_when`. */
 export function withResult(context: TaskRun, scope: HostScope, outcome: ItemOutcome): HostScope {
   const { register } = context.task
   if (!register) return scope
   return scope.extend([layerOf('set-fact', new Map([[register, registered(context, outcome)]]))])
 }
 
-/** Whether something was changed; what failed tells it by a field (a command that ran may have done anything). */
+/** Whether the item changed the host. A failed item, such as a command that ran, reports this in its `changed` field. */
 export function hasChanged({ status, result }: ItemOutcome): boolean {
   return status === 'changed' || (status === 'failed' && result.changed === true)
 }
 
-/** What `register` keeps of one item. In check mode, what applying would have returned is unknown. */
+/** Returns the value that `register` stores for one item. In check mode, the fields that applying would set are unknown. */
 export function registered(context: TaskRun, outcome: ItemOutcome): unknown {
   const { task, title } = context
   const flags = {
@@ -28,18 +28,18 @@ export function registered(context: TaskRun, outcome: ItemOutcome): unknown {
   }
   if (outcome.status === 'unknown')
     return partlyKnown(itemOf(task, outcome), String(outcome.result.unknown_because))
-  // Ansible's playbooks use `check_mode: true` in a real run to read what a module predicts.
+  // Ansible playbooks use `check_mode: true` in a real run to read a module's prediction.
   const isAsked = !context.run.options.check && isJinja(task.span.file)
   if (outcome.predicted && !isAsked) return partlyKnown({ ...itemOf(task, outcome), ...flags }, title)
   return { ...outcome.result, ...flags }
 }
 
-/** The item of a loop is known also where its result is not. */
+/** Returns the loop item field, which is known even if the result is not. */
 function itemOf({ loop, loopControl: { loopVar } }: Task, { result }: ItemOutcome): Record<string, unknown> {
   return loop ? { [loopVar]: result[loopVar] } : {}
 }
 
-/** Playbooks of Ansible ask `result.skipped is defined`: there, these flags are only present where they are true. */
+/** Omits false flags in Jinja files, because Ansible playbooks test `result.skipped is defined`. */
 function rareFlags(
   { span }: Pick<Task, 'span'>,
   flags: Readonly<Record<string, boolean>>,

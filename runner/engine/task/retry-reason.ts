@@ -4,7 +4,7 @@ import type { ItemOutcome } from './task-run.js'
 
 const longest = 160
 
-/** Why a task is tried again, in one line: what failed and what it said last, or the condition of `until` that is false. */
+/** Returns a one-line reason for a retry: the failure and its last line of output, or the false `until` condition. */
 export function retryReason({ status, message, result }: ItemOutcome, unmet: Compiled | undefined): string {
   if (status !== 'failed') return unmet ? `\`${short(conditionText(unmet))}\` is false` : ''
   const said = lastLine(result.stderr) || lastLine(result.stdout)

@@ -8,61 +8,61 @@ import type { Batch, Run } from '../context.js'
 import type { HostRun } from '../host/host.js'
 import type { Effective } from './keywords.js'
 
-/** One task on one host: what all items of its loop share. */
+/** The context of one task on one host, shared by all items of its loop. */
 export interface TaskRun {
   readonly run: Run
   readonly batch: Batch
   readonly host: HostRun
   readonly task: Task
-  /** The task's name as people see it. */
+  /** The task's display name. */
   readonly title: string
-  /** An earlier run may have made its change, and ended before anything followed it up. */
+  /** True if an earlier run may have applied this task's change and ended before acting on it. */
   readonly mayHaveChanged: boolean
-  /** Once it is aborted, no further item and no further try begins. */
+  /** When aborted, no further item or retry starts. */
   readonly stop: AbortSignal
-  /** Once it is aborted, the task's scripts are killed. */
+  /** When aborted, the task's scripts are killed. */
   readonly kill: AbortSignal
   readonly controllerFor: (scope: Scope) => Controller
-  /** Files of variables, read once a run. @throws ModuleFailure with the mistakes in them */
+  /** Reads variable files, with caching. @throws ModuleFailure listing the errors in the files */
   readonly variablesOf: (request: VarsRequest) => IncludedVars
   readonly onOutput?: ((stream: 'stdout' | 'stderr', text: string) => void) | undefined
-  /** It was begun before its turn. */
+  /** The prefetched attempt, if any. */
   readonly begun?: Promise<Attempt> | undefined
-  /** Its conditions were found to leave it out: its result. */
+  /** The task's result, if prefetching already found that it is skipped. */
   readonly leftOut?: ItemOutcome | undefined
 }
 
-/** A handler's name or topic, and where it is written. */
+/** A notified handler name or topic, with its source location. */
 export interface Notification {
   readonly name: string
   readonly span: Span | undefined
 }
 
-/** An item that is over, or one whose change waits to be applied. */
+/** An item that has either finished or has a change ready to apply. */
 export interface Attempt {
   readonly effective?: Effective | undefined
-  /** Already the beginning of it went wrong. */
+  /** True if preparing or probing the item failed. */
   readonly failed?: true
-  /** The names of the files that it depends on, where nothing else on the host decides what it has found. */
+  /** The names of the files that the probe read. Undefined if it may depend on any other host state. */
   readonly reads?: readonly string[] | undefined
-  /** Applying it only waits, and the host may change meanwhile. */
+  /** True if applying only waits. The host may change during the wait. */
   readonly waits?: boolean
-  /** Of a loop that was begun before its turn: its items, and nothing else counts. */
+  /** The prefetched items of a loop. If this is set, the other fields are unused. */
   readonly items?: readonly Promise<Attempt>[]
-  /** Carry it out. Never rejects: a failure is a result. */
+  /** Completes the item. Never rejects: a failure is returned as an outcome. */
   finish(): Promise<ItemOutcome>
 }
 
 export interface ItemOutcome extends ItemResult {
-  /** Something on the host was changed: what was probed for later items may be stale. */
+  /** True if the host may have changed, so the probes of later items may be stale. */
   readonly applied: boolean
-  /** The names of all files that were changed, where nothing else on the host was. */
+  /** The names of the changed files. Undefined if anything else on the host may have changed. */
   readonly wrote?: readonly string[] | undefined
-  /** Check mode only predicted it: what the module would have returned is unknown. */
+  /** True if check mode only predicted the change, so the module's result is unknown. */
   readonly predicted?: boolean
   readonly effective?: Effective | undefined
-  /** Handlers whose names depend on the loop's item, as this item names them. */
+  /** The `notify` names that depend on the loop item, evaluated for this item. */
   readonly notifies?: readonly Notification[] | undefined
-  /** Variables for the host (`set_fact`), or its facts (`setup`). */
+  /** The variables (`set_fact`) or facts (`setup`) to set on the host. */
   readonly facts?: ResultFields | undefined
 }

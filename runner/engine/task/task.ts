@@ -18,23 +18,23 @@ import { retryReason } from './retry-reason.js'
 import type { Attempt, ItemOutcome, Notification, TaskRun } from './task-run.js'
 import { UnknownError } from './unknown.js'
 
-/** What became of a task on a host, and what the strategy needs to know of its keywords. */
+/** The outcome of a task on a host, with the evaluated keywords that the strategy needs. */
 export interface TaskOutcome {
   readonly result: HostTaskResult
-  /** As people may see it: under `no_log`, nothing of what was given or returned. */
+  /** The result for display. With `no_log`, it contains no arguments or output. */
   readonly shown: HostTaskResult
   readonly effective: Effective | undefined
-  /** Something was changed, or may have been. */
+  /** True if the host was changed or may have been. */
   readonly applied: boolean
-  /** The names of all files that were changed, where nothing else on the host was. */
+  /** The names of the changed files. Undefined if anything else on the host may have changed. */
   readonly wrote?: readonly string[] | undefined
-  /** Handlers that items of its loop call by names of their own. */
+  /** The `notify` names that depend on the loop item, for all changed items. */
   readonly notifies: readonly Notification[]
-  /** The variables that its items set. */
+  /** The names of the variables that the task's items set. */
   readonly factNames?: readonly string[]
 }
 
-/** Runs one task on one host, every item of its loop, and registers what came of it. Never rejects but for bugs. */
+/** Runs a task on one host, including all loop items, and registers the result. Rejects only on a bug. */
 export async function runTask(context: TaskRun, includes: readonly Layer[]): Promise<TaskOutcome> {
   const started = performance.now()
   const { run, host } = context
@@ -71,7 +71,7 @@ export async function runTask(context: TaskRun, includes: readonly Layer[]): Pro
   }
 }
 
-/** `ignore_errors` of a task that failed before its keywords were evaluated: in its condition, or in the list of its loop. */
+/** Evaluates `ignore_errors` for a task that failed in its `when` or `loop`, before its keywords were evaluated. */
 function ignoresErrors(context: TaskRun, includes: readonly Layer[]): boolean {
   try {
     const value = context.task.keywords.ignore_errors
@@ -81,7 +81,7 @@ function ignoresErrors(context: TaskRun, includes: readonly Layer[]): boolean {
   }
 }
 
-/** What a task's keywords and arguments can name. */
+/** Returns the scope in which a task's keywords and arguments are evaluated. */
 export function scopeOfTask({ run, batch, host, task }: TaskRun, includes: readonly Layer[]): HostScope {
   return taskScope(run, batch, host, {
     role: task.role,
@@ -97,7 +97,7 @@ async function allItems(context: TaskRun, includes: readonly Layer[]): Promise<I
   const { task, run, batch, host, leftOut } = context
   const { problem } = varsFilesOf(run, batch, host)
   if (problem) return [failedItem(undefined, problem)]
-  // What says how often it is tried may be wrong, and is looked at even so.
+  // `retries` and `delay` are validated even for a skipped task, so it cannot return early if they are set.
   if (leftOut && !task.retries && !task.delay) return [leftOut]
   const scope = scopeOfTask(context, includes)
   try {
@@ -112,14 +112,14 @@ async function allItems(context: TaskRun, includes: readonly Layer[]): Promise<I
   }
 }
 
-/** Begins a task before its turn, with every item of its loop. */
+/** Prefetches an upcoming task, including the items of its loop. */
 export async function beginTask(context: TaskRun, scope: HostScope): Promise<Attempt> {
   if (!context.task.loop) return prefetchItem(context, scope, undefined)
   const items = prefetchLoop(context, scope)
   return { items, finish: () => Promise.reject(new Error('a loop is finished item by item')) }
 }
 
-/** One item, tried again as `until`, `retries` and `delay` say (Ansible: three retries, five seconds). */
+/** Runs one item, retrying according to `until`, `retries` and `delay`. Ansible's defaults are 3 retries and 5 seconds. */
 async function untilDone(
   context: TaskRun,
   scope: HostScope,
@@ -132,13 +132,13 @@ async function untilDone(
   const delayMs = 1000 * (asCount(task.delay, 'delay', scope) ?? 5)
   for (let attempt = 1; ; attempt++) {
     const finished = await (await begunOrNew(context, itemScope, label)).finish()
-    // `changed_when` and its kin may ask for the attempts.
+    // Conditions such as `changed_when` may read `attempts`.
     const counted = retries > 0 ? withAttempts(finished, attempt) : finished
     const outcome = await applyConditions(context, itemScope, counted)
     if (!repeats || outcome.status === 'skipped' || isLost(outcome.status)) return outcome
     let unmet: Compiled | undefined
     try {
-      // What was only predicted has no result to wait for.
+      // A predicted change has no result for `until` to check.
       if (task.until && !outcome.predicted)
         unmet = firstFalse(task.until, withResult(context, itemScope, outcome), 'until')
     } catch (error) {
@@ -171,14 +171,17 @@ const withAttempts = (outcome: ItemOutcome, attempts: number): ItemOutcome => ({
   result: { ...outcome.result, attempts },
 })
 
-/** What went wrong before its turn is tried again in its turn. */
+/** Returns the prefetched attempt, or starts a new one if there is none or it failed. */
 async function begunOrNew(context: TaskRun, scope: HostScope, label: string | undefined): Promise<Attempt> {
-  // Not awaited where there is none: its script must leave before those of later tasks.
+  // Await only if there is an attempt. Otherwise, this task's script must be sent before those of later tasks.
   const begun = context.begun && (await context.begun)
   return begun && !begun.failed ? begun : beginItem(context, scope, label)
 }
 
-/** A task that an earlier run may have carried out counts as changed: its handlers, and what asks for its result, are still to follow. */
+/**
+ * Applies `failed_when` and `changed_when`. A task whose change an interrupted run may have applied is reported as changed,
+ * so that its handlers and the tasks that depend on its result still run.
+ */
 async function applyConditions(
   context: TaskRun,
   scope: HostScope,
@@ -193,7 +196,7 @@ async function applyConditions(
   }
 }
 
-/** `failed_when` and `changed_when` over what the module said. */
+/** Evaluates `failed_when` and `changed_when` against the module's result. */
 async function judge(context: TaskRun, scope: HostScope, outcome: ItemOutcome): Promise<ItemOutcome> {
   const { changedWhen, failedWhen } = context.task
   if ((!changedWhen && !failedWhen) || !['ok', 'changed', 'failed'].includes(outcome.status)) return outcome
@@ -217,7 +220,7 @@ async function judge(context: TaskRun, scope: HostScope, outcome: ItemOutcome): 
   }
 }
 
-/** Whether `changed_when` holds. What failed may lack what it asks for: the failure is then the news. */
+/** Evaluates `changed_when`. Errors are ignored for a failed task, whose result may lack the fields that it reads. */
 function holdsWhere(conditions: readonly Compiled[], scope: Scope, failed: boolean): boolean | undefined {
   try {
     return firstFalse(conditions, scope, 'changed_when') === undefined
@@ -247,13 +250,13 @@ function remember(context: TaskRun, outcomes: readonly ItemOutcome[], status: Ta
   setVariable(host, task.register, constant(task.loop ? loopResult(values, outcomes, status) : values[0]))
 }
 
-/** New facts stand beside those of other groups that were gathered before (Ansible's rule). */
+/** Merges new facts into those gathered earlier, as Ansible does. */
 function gathered(host: HostRun, facts: object, groups: unknown): void {
   updateHost(host, { facts: { ...host.facts, ...facts } })
   if (Array.isArray(groups)) for (const group of groups) host.factGroups.add(group)
 }
 
-/** Whose facts a task sets: its host's; with `delegate_facts` those of the host that it is delegated to. */
+/** Returns the host that receives a task's facts: the delegate with `delegate_facts`, otherwise the task's host. */
 function factsOwner({ run, host }: TaskRun, effective: Effective | undefined): HostRun {
   const name = effective?.delegateFacts ? effective.delegate : undefined
   if (name === undefined || name === host.name) return host
@@ -277,7 +280,7 @@ const loopMessages: Partial<Record<TaskStatus, string>> = {
   skipped: 'All items skipped',
 }
 
-/** What `register` keeps of a loop: every item under `results` (Ansible's shape). */
+/** Returns the value that `register` stores for a loop. As in Ansible, the items are under `results`. */
 function loopResult(values: readonly unknown[], outcomes: readonly ItemOutcome[], status: TaskStatus) {
   const result = {
     results: values,
@@ -287,24 +290,24 @@ function loopResult(values: readonly unknown[], outcomes: readonly ItemOutcome[]
     msg: loopMessages[status] ?? 'All items completed',
     ...(outcomes.length === 0 && { skipped_reason: 'No items in the list' }),
   }
-  // A proxy is left as it is by expressions: what is unknown within stays so.
+  // Expressions pass a proxy through untouched, which keeps the unknown fields inside it unknown.
   return values.some((value) => types.isProxy(value)) ? new Proxy(result, {}) : result
 }
 
-/** The task's status from those of its items: the worst wins, and it is skipped only if every item was. */
+/** Combines the statuses of a task's items. The worst one wins, and the task is skipped only if every item was. */
 function overall(outcomes: readonly ItemOutcome[]): TaskStatus {
   const order: readonly TaskStatus[] = ['locked', 'unreachable', 'failed', 'changed', 'unknown', 'ok']
   return order.find((status) => outcomes.some((outcome) => outcome.status === status)) ?? 'skipped'
 }
 
-/** Differences are reported where diff mode is on: by the command line, or by the task. */
+/** Returns the reported fields of an item. Differences are included only if the command line or the task enables diff. */
 function publicItem(outcome: ItemOutcome): ItemResult {
   const { label, status, message, hint, summary, says, result, effective } = outcome
   const differences = effective?.diff ? outcome.differences : []
   return { label, status, message, hint, summary, differences, says, result }
 }
 
-/** What is shown in the place of what a task with `no_log` printed. */
+/** The placeholder for the output of a `no_log` task. */
 const hidden = 'output hidden (no_log)'
 
 function censor(result: HostTaskResult): HostTaskResult {
@@ -312,7 +315,7 @@ function censor(result: HostTaskResult): HostTaskResult {
     ...result,
     items: result.items.map(({ status, message, hint }) => ({
       status,
-      // A host that was not entered was told nothing.
+      // Connection errors are safe to show, because the task's arguments were never sent.
       ...(isLost(status) && { hint }),
       summary: [],
       differences: [],

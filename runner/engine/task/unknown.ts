@@ -1,4 +1,4 @@
-/** In check mode: what only an earlier task, had it been applied, or waiting would tell. */
+/** Thrown in check mode for a value that is only known after an earlier task is applied, or after waiting. */
 export class UnknownError extends Error {
   constructor(
     readonly because: string,
@@ -9,14 +9,14 @@ export class UnknownError extends Error {
   }
 }
 
-/** The UnknownError that is, or that caused, an error. */
+/** Returns the first `UnknownError` in an error's cause chain, if any. */
 export function unknownCause(error: unknown): UnknownError | undefined {
   for (let current = error; current instanceof Error; current = current.cause)
     if (current instanceof UnknownError) return current
   return undefined
 }
 
-/** A registered result of which only some fields are known; reading or listing others throws UnknownError. */
+/** Returns a partly known result. Reading any other field, or listing the fields, throws `UnknownError`. */
 export function partlyKnown(fields: Readonly<Record<string, unknown>>, because: string): unknown {
   return new Proxy(fields, {
     get(target, key) {

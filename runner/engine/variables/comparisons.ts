@@ -2,27 +2,27 @@ import { type HostRead, isVolatile, readsAreCurrent } from '../../expression/var
 import type { Batch, Run } from '../context.js'
 import { currentRevision, isUnchangedSince } from '../host/revisions.js'
 
-/** Fewer reads are simply repeated. */
+/** Below this number of reads, repeating them is cheaper than sharing the result. */
 const manyReads = 16
 
-/** The result of repeating reads through `hostvars`, and the state that it holds for. */
+/** The result of revalidating `hostvars` reads, and the state that it is valid for. */
 interface Comparison {
   readonly isCurrent: boolean
-  /** The variables that the reads needed, directly or not, on any host. */
+  /** The variables that the reads depend on, directly or indirectly, on any host. */
   readonly names: ReadonlySet<string>
   readonly revision: number
   readonly inventory: Run['inventory']['current']
-  /** Reading a variable masks its value if its name is secret by then. */
+  /** The number of secret names. If it grows, the reads must be repeated, because reading a secret masks its value. */
   readonly secretNames: number
 }
 
-/** `hostvars` is the same for all hosts and tasks of a batch. */
+/** Cached per batch, because `hostvars` is the same for all its hosts and tasks. */
 const comparisons = new WeakMap<Batch['hosts'], WeakMap<readonly HostRead[], Comparison>>()
 
 /**
- * Whether the reads of a cached value still give the same. One host repeats them, and the others of its batch take the result, until
- * a variable that they need changes. Otherwise a value that reads all hosts would cost each host a pass over all hosts.
- * @param hostvarsIn makes new views, which have read nothing yet
+ * Checks whether the `hostvars` reads behind a cached value still return the same results. The hosts of a batch share the
+ * answer until a dependency changes. Otherwise, a value that reads every host would take quadratic time.
+ * @param hostvarsIn creates a fresh `hostvars` view with an empty cache
  */
 export function confirmReads(
   reads: readonly HostRead[],

@@ -2,18 +2,18 @@ import type { Scope } from '../../expression/compiled.js'
 import type { DefaultedName } from '../../expression/jinja/defaults.js'
 import type { Batch, Run } from '../context.js'
 
-/** What the defaults are computed from. */
+/** The inputs for computing the defaults. */
 export interface Sources {
   readonly run: Run
   readonly batch: Batch
   readonly host: string
-  /** The variables of the task, without its `remote_user`. */
+  /** The task's scope, without its `remote_user`. */
   readonly scope: Scope
-  /** The keyword `remote_user` of the task. */
+  /** Evaluates the task's `remote_user` keyword. */
   remoteUser(): unknown
 }
 
-/** The first of these variables that is set. Each connection variable has two names. */
+/** Looks up a connection variable under both of its names, `ansible_NAME` and `ansible_ssh_NAME`. */
 const either = ({ scope }: Sources, name: string): unknown =>
   (scope.lookup(`ansible_${name}`) ?? scope.lookup(`ansible_ssh_${name}`))?.value
 
@@ -27,7 +27,7 @@ function port(sources: Sources): unknown {
   return either(sources, 'port') ?? (configured === undefined ? undefined : Number(configured))
 }
 
-/** The values that Ansible gives its variables where nothing sets them. */
+/** Ansible's default values for variables that are not set. */
 export const ansibleDefaults: Readonly<Record<DefaultedName, (sources: Sources) => unknown>> = {
   ansible_host: host,
   ansible_ssh_host: host,

@@ -3,7 +3,7 @@ import type { HostVarsFile } from '../../plan/plays.js'
 import type { Layer } from '../../vars/layers.js'
 import type { HostRun } from '../host/host.js'
 
-/** What a host's files of variables gave, and why one of them gave nothing. */
+/** The variables loaded from a host's `vars_files`, and the first error, if any. */
 export interface FilesOfHost {
   readonly layers: ReadonlyMap<Layer, Layer>
   readonly problem?: EvaluationError | undefined
@@ -18,8 +18,8 @@ const nothing: FilesOfHost = { layers: new Map() }
 const known = new WeakMap<readonly HostVarsFile[], WeakMap<HostRun, Known>>()
 
 /**
- * The variables of `vars_files` whose names a host gives, by the layers whose places they take. As long as the facts of
- * the host are unknown, a name that needs them is passed over (Ansible's rule); afterwards it is a mistake.
+ * Loads the `vars_files` whose names depend on the host, keyed by the placeholder layer they replace. As in Ansible, a name
+ * that cannot be evaluated is skipped until the host's facts are gathered. After that, it is an error.
  */
 export function filesOfHost(files: readonly HostVarsFile[], host: HostRun, scope: () => Scope): FilesOfHost {
   if (files.length === 0) return nothing

@@ -6,10 +6,10 @@ import { allNames, type HostScope } from '../../vars/scope.js'
 import type { Run } from '../context.js'
 import { createHostRun, type HostRun } from '../host/host.js'
 
-/** The scope of a host as `hostvars` shows it, to Jinja or to JavaScript. */
+/** Returns a host's scope as `hostvars` exposes it to Jinja or to JavaScript. */
 export type ScopeOfHost = (host: HostRun, run: Run, isForJinja: boolean) => HostScope
 
-/** `hostvars[name]`: each host's variables, looked up when they are asked for. */
+/** Creates the `hostvars` object. Each host's variables are looked up lazily. */
 export function hostVariables(run: Run, reader: HostRun, scopeOf: ScopeOfHost): object {
   const newView = (host: HostRun): object =>
     viewOf(run.shard?.lookingAt(run, reader, host) ?? run, host, scopeOf)
@@ -20,7 +20,7 @@ export function hostVariables(run: Run, reader: HostRun, scopeOf: ScopeOfHost): 
       return [...run.hosts.keys()]
     },
     has(name) {
-      // Hosts are added to a run, but never removed.
+      // Hosts can be added but never removed, so only a negative answer can change.
       if (!run.hosts.has(name)) markVolatile()
       return run.hosts.has(name) || name === 'localhost'
     },
@@ -28,7 +28,7 @@ export function hostVariables(run: Run, reader: HostRun, scopeOf: ScopeOfHost): 
       const other = run.hosts.get(name)
       if (!other) {
         markVolatile()
-        // The controller has variables before any play runs on it.
+        // `localhost` has variables even before a play runs on it.
         const implicit = name === 'localhost' ? createHostRun(name) : undefined
         return implicit && newView(implicit)
       }
@@ -39,7 +39,7 @@ export function hostVariables(run: Run, reader: HostRun, scopeOf: ScopeOfHost): 
   })
 }
 
-/** Each read through `hostvars` has a scope of its own, which cannot see a cycle. */
+/** A depth limit detects cycles, because each read through `hostvars` uses a separate scope that cannot see them. */
 const maxDepth = 40
 let depth = 0
 
@@ -80,7 +80,7 @@ function viewOf(run: Run, host: HostRun, scopeOf: ScopeOfHost): object {
     has(key) {
       if (key === withoutPlay) return true
       shard?.checkRead?.(nameIn(key))
-      // So that `'facts' in hostvars[host]` tells whether they were gathered: reading them fails where they were not.
+      // `'facts' in hostvars[host]` must report whether facts were gathered, because reading missing facts throws.
       const isThere = nameIn(key) === 'facts' ? host.facts !== undefined : namesFor(key).has(nameIn(key))
       if (key === 'facts') lookedElsewhere({ host: host.name, name: key, was: isThere, isPresence: true })
       else markVolatile()

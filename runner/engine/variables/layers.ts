@@ -4,7 +4,7 @@ import type { Layer, Variable } from '../../vars/layers.js'
 import { environmentName } from '../../vars/magic.js'
 import type { Run } from '../context.js'
 
-/** Plain data as a layer: never looked into. */
+/** Wraps plain data in a layer. The values are constants and are never evaluated as templates. */
 export function layerOf(name: Layer['name'], values: ReadonlyMap<string, unknown>): Layer {
   const vars = new Map<string, Variable>()
   for (const [key, value] of values) vars.set(key, { value: constant(value), origin: { layer: name } })
@@ -21,7 +21,7 @@ export function extraVarsOf({ options }: Run): Layer {
 
 const environmentLayers = new WeakMap<readonly Compiled[], Layer>()
 
-/** `environment` as a variable: evaluated where it is asked for, so that it may name the item of a loop. */
+/** Exposes `environment` as a variable. It is evaluated lazily, so it can refer to a loop item. */
 export function environmentLayer(environment: readonly Compiled[]): Layer {
   const layer = environmentLayers.get(environment) ?? newEnvironmentLayer(environment)
   environmentLayers.set(environment, layer)

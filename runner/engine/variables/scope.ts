@@ -10,7 +10,7 @@ import { extraVarsOf, layerOf } from './layers.js'
 import { MagicOfPlace, type ScopeParts, scopesOfHosts } from './magic.js'
 import { stackFor } from './stacks.js'
 
-/** Everything that a task on a host can name. */
+/** Creates the scope with all variables that are visible to a task on a host. */
 export function taskScope(run: Run, batch: Batch, host: HostRun, parts: ScopeParts = {}): HostScope {
   return createSharingScope({
     stack: stackFor(run, batch, host, parts, () => playLayers(run, batch, host)),
@@ -33,14 +33,14 @@ export function taskScope(run: Run, batch: Batch, host: HostRun, parts: ScopePar
 
 const latest = new WeakMap<Run['redactor'], Memory>()
 
-/** Computing a value may reveal a secret, which the redactor of the run must be told: other runs do not share it. */
+/** Returns the shared value cache. It is per redactor, because computing a value is what registers it as a secret. */
 function latestOf({ redactor }: Run): Memory {
   const found = latest.get(redactor) ?? new WeakMap()
   latest.set(redactor, found)
   return found
 }
 
-/** The play's layers, with the files of variables that are the host's own. */
+/** Returns the play's layers, with the host-specific `vars_files` filled in. */
 function playLayers(run: Run, batch: Batch, host: HostRun): readonly Layer[] {
   const { layers, varsFilesOfHosts } = batch.play
   if (varsFilesOfHosts.length === 0) return layers
@@ -48,7 +48,7 @@ function playLayers(run: Run, batch: Batch, host: HostRun): readonly Layer[] {
   return layers.map((layer) => own.get(layer) ?? layer)
 }
 
-/** What `vars_files` gives a host: its names see the inventory, the facts, the play's variables and `-e`. */
+/** Loads a host's `vars_files`. Their names can use the inventory, facts, play variables and `-e`. */
 export function varsFilesOf(run: Run, batch: Batch, host: HostRun): FilesOfHost {
   const { varsFilesOfHosts, layers } = batch.play
   return filesOfHost(varsFilesOfHosts, host, () =>

@@ -6,7 +6,7 @@ import type { HostRun } from '../host/host.js'
 import { environmentLayer, extraVarsOf, layerOf } from './layers.js'
 import type { ScopeParts } from './magic.js'
 
-/** The surroundings of a task that define variables. */
+/** The parts of a task's context that define variables. */
 interface SeenFrom extends Pick<Batch, 'play' | 'playVars'> {
   readonly layers: readonly Layer[]
   readonly ofIncludes: readonly Layer[]
@@ -16,7 +16,7 @@ interface SeenFrom extends Pick<Batch, 'play' | 'playVars'> {
 const none: readonly never[] = []
 const noValues: Batch['playVars'] = new Map()
 
-/** Everything but what tasks have set. The layers that a host has of its own are not among those that all hosts share. */
+/** Builds the stack of all variables except those set by tasks. Host-specific layers are kept apart from shared ones. */
 export function stackFor(
   run: Run,
   { play, playVars }: Batch,
@@ -46,7 +46,7 @@ interface SharedStack {
   readonly stack: Stack
 }
 
-/** The stacks that hosts share, by the layers of the play and those of the task. */
+/** The cache of stacks shared between hosts, keyed by the play's layers and then the task's. */
 const sharedStacks = new WeakMap<readonly Layer[], Map<readonly Layer[], SharedStack[]>>()
 
 function sharedStack(run: Run, seen: SeenFrom): Stack {

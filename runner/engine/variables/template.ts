@@ -10,13 +10,13 @@ import { loginName } from '../../transport/login.js'
 
 const timeOf = (date: Date): string => date.toISOString().replace('T', ' ').replace(/Z$/, '000')
 
-/** The arguments of the task, as it has them. */
+/** The `src` and `dest` arguments, as the task passes them. */
 interface TemplateTask {
   readonly src?: string | undefined
   readonly dest?: string | undefined
 }
 
-/** What Ansible's templates can name of themselves, by the path of the file. */
+/** Ansible's `template_*` variables, computed from the template's path. */
 const variables: Readonly<Record<string, (path: string, task: TemplateTask) => unknown>> = {
   template_path: (path, { src }) => src ?? path.replace(/^.*\/templates\//, ''),
   template_fullpath: (path) => path,
@@ -36,7 +36,7 @@ const fields: Readonly<Record<string, string>> = {
   '{uid}': '{{ template_uid }}',
 }
 
-/** `ansible_managed` of ansible.cfg is a Python format, then a time format for the template's mtime, then Jinja. */
+/** Expands `ansible_managed` from ansible.cfg: as a Python format, then with strftime on the file's mtime, then as Jinja. */
 function managedText(setting: string, path: string, scope: Scope): unknown {
   markVolatile()
   const formatted = setting.replace(/\{\{|\}\}|\{(?:file|host|uid)\}/g, (field) => fields[field]!)
@@ -48,13 +48,13 @@ function managedText(setting: string, path: string, scope: Scope): unknown {
   return compiled!.evaluate(scope)
 }
 
-/** The name of the owner, if that is the user of the run or root. */
+/** Returns the name of the file's owner if it is root or the current user, otherwise the UID. */
 function ownerOf(path: string): string | number {
   const { uid } = statSync(path)
   return uid === 0 ? 'root' : uid === process.getuid?.() ? loginName() : uid
 }
 
-/** A scope in which a template sees its own names, where no variable has them. */
+/** Adds the `template_*` variables to a scope. Existing variables with the same names take precedence. */
 export function withTemplateNames(scope: Scope, path: string, task: TemplateTask): Scope {
   return {
     names: () => scope.names(),

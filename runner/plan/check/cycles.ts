@@ -6,8 +6,8 @@ import type { Task } from '../plays.js'
 import { staticScopes } from '../read/static-scope.js'
 
 /**
- * Variables that need each other for ever. Whether they do depends on which definitions win on a host, so the names are
- * looked through first, whatever defines them, and hosts only where these go round in a circle.
+ * Reports circular variable references. A cycle depends on which definitions win on a host, so this first finds candidates
+ * across all definitions, and then confirms only those on each host.
  */
 export function checkCycles(
   tasks: readonly Task[],
@@ -30,7 +30,7 @@ function holdsAny(layer: Layer, names: ReadonlySet<string>): boolean {
   return [...names].some((name) => layer.vars.has(name))
 }
 
-/** What each name may need, by any of its definitions. */
+/** Maps each variable to the variables that any of its definitions references. */
 function namesOf(layers: Iterable<Layer>): Map<string, Set<string>> {
   const needs = new Map<string, Set<string>>()
   for (const layer of layers)
@@ -43,7 +43,7 @@ function namesOf(layers: Iterable<Layer>): Map<string, Set<string>> {
   return needs
 }
 
-/** The names that are left when all that end somewhere are taken away. */
+/** Returns the names that can reach a cycle, by repeatedly removing names with no remaining dependencies. */
 function inCircles(needs: Map<string, Set<string>>): Set<string> {
   const left = new Map(
     [...needs].map(([name, needed]) => [name, new Set([...needed].filter((n) => needs.has(n)))]),

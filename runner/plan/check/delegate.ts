@@ -4,8 +4,8 @@ import { type Inventory, localNames } from '../../inventory/inventory.js'
 import type { Task } from '../plays.js'
 
 /**
- * A task may be delegated to a host that no inventory names: it is reached by that name. A group is no host, though, and
- * what is a host's name but for a letter was meant to be it. Names that differ in digits are those of neighbours.
+ * Reports a `delegate_to` that names a group or looks like a misspelled host. Other unknown names are allowed, since a
+ * delegate need not be in the inventory. A name that differs from a host only in its digits is not treated as a typo.
  */
 export function checkDelegate(task: Task, inventory: Inventory, report: Report): void {
   const { delegate_to } = task.keywords
@@ -23,7 +23,7 @@ export function checkDelegate(task: Task, inventory: Inventory, report: Report):
       : `no host is called '${name}'`,
     span: delegate_to?.span,
     hint: isGroup ? `for its first host: <%= groups.${name}[0] %>` : `did you mean '${guess}'?`,
-    // Ansible connects to any name.
+    // Only a warning, because Ansible accepts any name.
     ...(isJinja(task.span.file) && { severity: 'warning' }),
   })
 }

@@ -5,15 +5,15 @@ import { resolvePattern } from '../../inventory/index.js'
 import type { Inventory } from '../../inventory/inventory.js'
 import type { Play } from '../plays.js'
 
-/** The hosts of a play before the run. */
+/** The hosts of a play, as resolved before the run. */
 export interface KnownHosts {
-  /** Undefined where only the run knows the pattern. */
+  /** Undefined if the pattern can only be evaluated at run time. */
   readonly names: readonly string[] | undefined
-  /** The optional groups of the pattern that the inventory lacks. */
+  /** One diagnostic for each optional group in the pattern that is missing from the inventory. */
   readonly absent: readonly Diagnostic[]
 }
 
-/** In Ansible's playbooks, groups are optional. In tsplay's own, a name that is no host and no group is an error. */
+/** Whether unknown groups in `hosts` are allowed. They are in Ansible playbooks, but are errors in tsplay playbooks. */
 export const hasOptionalGroups = (play: Play): boolean => mayBeAnsible(play.span.file)
 
 export function hostsOf(play: Play, inventory: Inventory, scope: Scope, report: Report): KnownHosts {
@@ -31,7 +31,7 @@ export function hostsOf(play: Play, inventory: Inventory, scope: Scope, report: 
   }
 }
 
-/** Absent groups are warnings, unless they leave all plays without hosts. */
+/** Reports missing groups as warnings, or as errors if no play has any hosts. */
 export function checkAbsentGroups(plays: readonly KnownHosts[], report: Report): void {
   const isEmpty = plays.every(({ names }) => names?.length === 0)
   for (const problem of plays.flatMap(({ absent }) => absent))

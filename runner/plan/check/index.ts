@@ -29,19 +29,19 @@ import { templateOf } from './template.js'
 import { checkPlayValues, checkStrategy, checkTaskValues } from './values.js'
 import { checkVarsFiles } from './vars-files.js'
 
-/** What the checks need beside the plan. */
+/** The inputs of the checks, other than the plan. */
 export interface CheckOptions {
   readonly extraVars: ReadonlyMap<string, unknown>
   readonly extraVarsOfFiles?: ReadonlySet<string> | undefined
   /** The options that the playbooks declare. */
   readonly playbookOptions: ReadonlySet<string>
   readonly files: Files
-  /** Is there an inventory? Without one, only what playbooks and roles say is checked. */
+  /** Whether an inventory was given. Without one, only the playbooks and roles are checked. */
   readonly hasInventory: boolean
   readonly report: Report
 }
 
-/** Checks that need the whole plan: names that nothing defines, handlers that are nowhere, values that cannot be. */
+/** Runs the checks that need the whole plan, such as those for undefined variables, unknown handlers and invalid values. */
 export function checkPlan(plan: Plan, options: CheckOptions): void {
   const inventory = inventoryLayers(plan.inventory)
   const names = [
@@ -79,7 +79,7 @@ export function checkPlan(plan: Plan, options: CheckOptions): void {
   checkMisspelt({ ...options, inventory, tasks: [...tasks.values()].flat(), used }, report)
 }
 
-/** The same with the names of all tasks' layers: what a variable names is looked up where the variable is used. */
+/** Extends `known` with the variables of all tasks, because a variable's references are resolved where it is used. */
 function withLayers(known: Known, tasks: readonly Task[]): Known {
   const names = new Set<string>()
   for (const layer of new Set(tasks.flatMap((task) => task.layers))) addNames(layer, names)
@@ -90,10 +90,10 @@ function withLayers(known: Known, tasks: readonly Task[]): Known {
   }
 }
 
-/** Modules that make hosts and groups in the run: what a pattern means is only known then. */
+/** Modules that add hosts and groups at run time, after which a pattern may match differently. */
 const hostMakers: ReadonlySet<string> = new Set(['add_host', 'group_by'])
 
-/** The run may add hosts, groups and variables, so only wrong values of role variables, and cycles, are reported. */
+/** Reports only invalid role variables and cycles. Used when the run may add hosts, groups and variables. */
 const onlyRoleValues = (options: CheckOptions): CheckOptions => ({
   ...options,
   report: (problem) => {
@@ -101,7 +101,7 @@ const onlyRoleValues = (options: CheckOptions): CheckOptions => ({
   },
 })
 
-/** What depends on the hosts of a play: that there are any of that name, and what their variables say. */
+/** Runs the checks that depend on a play's hosts: that the pattern resolves, and that their variables are valid. */
 function checkHosts(
   play: Play,
   tasks: readonly Task[],
@@ -117,14 +117,14 @@ function checkHosts(
   const late = new Set([...produced, ...play.prompts.map((prompt) => prompt.name)])
   for (const layer of play.varsFilesOfHosts.flatMap((file) => file.possible)) addNames(layer, late)
   for (const name of extraVars.keys()) late.delete(name)
-  // An answer may be in a name.
+  // A file name may depend on the answer to a prompt.
   if (play.prompts.length === 0) checkVarsFiles(play.varsFilesOfHosts, hosts, scopeOf, report)
   checkSpecs(play.nodes, { inventory, hosts, layers, late, report })
   checkCycles(tasks, hosts, layers, inventory, report)
   return known
 }
 
-/** @param known the names of the play alone, and those of all its tasks with them */
+/** Checks one play. `inPlay` has the play-level variable names, and `anywhere` adds those of all its tasks. */
 function checkPlay(
   play: Play,
   tasks: readonly Task[],
@@ -151,7 +151,7 @@ function checkPlay(
   const answers = answersOf([play, ...includesIn(play.nodes)].flatMap(({ handlers }) => handlers ?? []))
   const checked = new Set<Layer>()
   const seen = new Set<Keywords>()
-  // Tasks side by side mostly share what is around them.
+  // Adjacent tasks usually share their layers and keywords, so check those only when they change.
   let layers: readonly Layer[] | undefined
   let keywords: Keywords | undefined
   let names = inPlay
@@ -172,7 +172,7 @@ function checkPlay(
   }
 }
 
-/** Variables come from tasks too: register, set_fact, loops; whichever runs first, a name is known. */
+/** Adds the variables that a task defines through `register`, `set_fact` or a loop. Task order is ignored. */
 function addProduced(task: Task, names: Set<string>): void {
   if (task.register) names.add(task.register)
   names.add(task.loopControl.loopVar)
@@ -183,14 +183,14 @@ function addProduced(task: Task, names: Set<string>): void {
   for (const name of task.action.argumentNames) names.add(name)
 }
 
-/** The variables that these tasks set. */
+/** Returns the variables that these tasks set. */
 export function namesSetBy(tasks: readonly Task[]): ReadonlySet<string> {
   const names = new Set<string>()
   for (const task of tasks) addProduced(task, names)
   return names
 }
 
-/** The variables that these tasks use, and those that the variables of the layers need. */
+/** Returns the variables that these tasks and the values in `layers` reference. */
 export function namesUsedBy(
   tasks: readonly Task[],
   layers: readonly Layer[],
@@ -213,7 +213,7 @@ function checkTask(task: Task, names: Known, report: Report): void {
   checkNames(valuesOf(task), names, report)
 }
 
-/** The values of a task, without the keywords that it can inherit. */
+/** Returns a task's compiled values, except for the inheritable keywords. */
 export function valuesOf(task: Task): (Compiled | undefined)[] {
   const { action, loopControl } = task
   const alone = [
@@ -231,7 +231,7 @@ function checkKeywords(keywords: Keywords, names: Known, report: Report): void {
   for (const name of nearestWins) if (keywords[name]) checkNames([keywords[name]], names, report)
 }
 
-/** Every task of a play, handlers included. */
+/** Returns every task of a play, including handlers. */
 export function allTasks(play: Play): Task[] {
   return [...play.nodes, ...play.handlers].flatMap(tasksOf)
 }

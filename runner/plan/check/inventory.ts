@@ -4,7 +4,7 @@ import type { Inventory } from '../../inventory/inventory.js'
 import type { Layer } from '../../vars/layers.js'
 import { checkNames, type Known } from './names.js'
 
-/** Every layer of an inventory's hosts, once, and those of groups that a run may put hosts into. */
+/** Returns the distinct layers of all hosts, plus those of empty groups, which a run may add hosts to. */
 export function inventoryLayers(inventory: Inventory): ReadonlySet<Layer> {
   const empty = [...inventory.groups.keys()].filter((group) => inventory.hostsOf(group).length === 0)
   return new Set([
@@ -14,8 +14,8 @@ export function inventoryLayers(inventory: Inventory): ReadonlySet<Layer> {
 }
 
 /**
- * Names that nothing defines, in the variables of an inventory that the plan uses, directly or through others, and in
- * those by which hosts are reached. An inventory may well hold variables of other playbooks, whose names are unknown here.
+ * Reports undefined names in the connection variables, and in the inventory variables that the plan uses directly or
+ * indirectly. Other variables are skipped, because they may belong to other playbooks.
  */
 export function checkInventory(
   layers: ReadonlySet<Layer>,

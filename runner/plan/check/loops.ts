@@ -2,8 +2,8 @@ import type { Report } from '../../errors.js'
 import type { PlanNode, Task } from '../plays.js'
 
 /**
- * Loops within the loop of an include whose items have the same name: the inner one hides the outer one, which few
- * people mean (Ansible warns of it in the run).
+ * Warns if a loop inside a looped include uses the same loop variable. The inner one shadows the outer one, which is rarely
+ * intended. Ansible gives the same warning at run time.
  */
 export function checkLoops(nodes: readonly PlanNode[], report: Report, around: readonly Task[] = []): void {
   for (const node of nodes) {

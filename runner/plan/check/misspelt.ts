@@ -4,20 +4,20 @@ import type { SourceFile, Span } from '../../source.js'
 import type { Layer } from '../../vars/layers.js'
 import type { Task } from '../plays.js'
 
-/** The variables that users set, and their possible readers. */
+/** The variables that the user sets, and the code that may read them. */
 interface Settings {
   readonly inventory: ReadonlySet<Layer>
   readonly extraVars: ReadonlyMap<string, unknown>
   readonly extraVarsOfFiles?: ReadonlySet<string> | undefined
   readonly playbookOptions: ReadonlySet<string>
   readonly tasks: readonly Task[]
-  /** Names that expressions read. */
+  /** The variable names that expressions read. */
   readonly used: ReadonlySet<string>
 }
 
 /**
- * Reports a variable of the inventory or of `-e` that nothing reads, and whose name is almost that of an option of the playbook or of
- * a role: the option would silently take its default. In `-e` of a playbook that declares options, this is an error.
+ * Reports an unused inventory or `-e` variable whose name is close to a playbook or role option, since that option would
+ * silently use its default. This is an error for `-e` if the playbook declares options, and a warning otherwise.
  */
 export function checkMisspelt(settings: Settings, report: Report): void {
   const { inventory, extraVars, extraVarsOfFiles, playbookOptions, tasks, used } = settings
@@ -37,7 +37,7 @@ export function checkMisspelt(settings: Settings, report: Report): void {
     if (meant === undefined) continue
     files ??= filesOf(tasks, inventory)
     if (isRead(name, files)) continue
-    // A file may also serve other playbooks, and have a list such as `namespaces`.
+    // An `-e` file may be shared with other playbooks, so a plural such as `namespaces` in it is only a warning.
     const isError = playbookOptions.size > 0 && (isTyped || (isExtra && name !== `${meant}s`))
     const span = ofInventory.get(name)
     report({
@@ -50,7 +50,7 @@ export function checkMisspelt(settings: Settings, report: Report): void {
   }
 }
 
-/** `vars.NAME` and `hostvars[host].NAME` are not among the names of expressions. The bare word may be in a comment. */
+/** Searches the source for `vars.NAME` and `hostvars[host].NAME`, which `used` omits. A bare word could be a comment. */
 function isRead(name: string, files: ReadonlySet<SourceFile>): boolean {
   const word = name.replace(/\W/g, '\\$&')
   const pattern = new RegExp(
@@ -59,7 +59,7 @@ function isRead(name: string, files: ReadonlySet<SourceFile>): boolean {
   return [...files].some(({ text }) => pattern.test(text))
 }
 
-/** The variables of a role, from its argument spec. */
+/** Returns the options in the argument spec that a task validates. */
 function optionsOf({ action }: Task): string[] {
   if (action.module !== validateArgumentSpecModule || action.kind !== 'control') return []
   const args = action.args.constant?.value as { readonly argument_spec?: object } | undefined
@@ -72,12 +72,12 @@ function filesOf(tasks: readonly Task[], inventory: ReadonlySet<Layer>): Readonl
   return new Set([...tasks.map(({ span }) => span), ...spans].flatMap((span) => span?.file ?? []))
 }
 
-/** One letter is missing, added or another, or two are swapped. Digits count: `web1` and `web2` are two names. */
+/** Whether the names differ by one edit or transposition. Names that differ only in digits (`web1`, `web2`) do not match. */
 function isTypo(name: string, known: string): boolean {
   if (Math.abs(name.length - known.length) > 1 || known.length < 5) return false
   return editDistance(name, known) === 1 && name.replace(/\d/g, '') !== known.replace(/\d/g, '')
 }
 
-/** The wider rule for the few options of a playbook: short names too, any case, and two errors in a long name. */
+/** A looser match for a playbook's few options: it covers short names, ignores case and allows two edits in long names. */
 const isNear = (name: string, known: string): boolean =>
   editDistance(name.toLowerCase(), known) <= (known.length < 8 ? 1 : 2)
