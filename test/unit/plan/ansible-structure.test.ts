@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../support/playbook.js'
 import { vaultText } from '../../support/vault.js'
 
-/** A play in Jinja with these tasks. */
+/** Returns a Jinja play with the given tasks. */
 const tasks = (list: string, rest = '') =>
   `- name: "{{ 'test' }}"\n  hosts: all\n  gather_facts: false\n  tasks: [${list}]\n  ${rest}\n`
 

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../support/playbook.js'
 
-/** A playbook in Jinja. */
+/** Returns a Jinja playbook with the given tasks. */
 const site = (...tasks: string[]): string =>
   `- hosts: "{{ 'web' }}"\n  gather_facts: false\n  tasks:\n${tasks.map((task) => `    - { ${task} }\n`).join('')}`
 

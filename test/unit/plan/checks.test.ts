@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { play } from '../../support/playbook.js'
 
-/** A playbook with one mistake each, the place of the message, and what it says. */
+/** Playbooks with one error each, with the expected position and message. */
 const mistakes: readonly (readonly [string, string, RegExp])[] = [
   ['- hosts: web\n  taks: []\n', '2:3', /unknown key 'taks'[\s\S]*did you mean 'tasks'/],
   ['- hosts: web\n  tasks: [{ cpy: { src: a } }]\n', '2:13', /neither a keyword nor a module[\s\S]*'copy'/],
@@ -152,7 +152,7 @@ describe('static checks', () => {
     )
     expect(ran.events).toEqual([])
     expect(ran.exitCode).toBe(1)
-    // Where only the run can tell whether the role is used, the run tells.
+    // If the role is conditional, the error is reported at run time.
     const late = await play(roles(", when: inventory_hostname === 'h1'"), role)
     expect(late.stdout).toContain("variable 'wanted' is required")
     expect(late.messages).toEqual([])

@@ -1,6 +1,6 @@
 import type { Ran } from '../../support/playbook.js'
 
-/** What shows that the engine honours a keyword: a run that would end otherwise if the keyword were ignored. */
+/** A test case for a keyword: a run whose outcome would differ if the engine ignored the keyword. */
 export interface Effect {
   readonly playbook: string
   readonly hosts?: number
@@ -8,7 +8,7 @@ export interface Effect {
   readonly files?: Readonly<Record<string, string>>
   readonly answers?: readonly string[]
   readonly interruptAt?: string
-  /** Something of the run, and what it must be. */
+  /** Extracts the value to compare with `want`. */
   readonly seen: (ran: Ran) => unknown
   readonly want: unknown
 }
@@ -29,13 +29,13 @@ const fails = 'command: "false"'
 const changes = 'command: "true"'
 const say = (text: string) => `debug: { msg: "${text}" }`
 
-/** Waits for the job that is registered as `r`, and leaves nothing of it on this machine. */
+/** Tasks that wait for the async job registered as `r`, then remove its files. */
 const forgetsJob = [
   '{ async_status: { jid: <%= r.ansible_job_id %> }, register: s, until: s.finished, delay: 0.05, retries: 100 }',
   '{ async_status: { jid: <%= r.ansible_job_id %>, mode: cleanup } }',
 ]
 
-/** Of tasks, and of what is around them. */
+/** Task keywords, many of which are also valid on blocks and plays. */
 const ofTasks: Readonly<Record<string, Effect>> = {
   action: { playbook: tasks('action: debug msg=a'), ...shows('h1: a') },
   any_errors_fatal: {
@@ -232,7 +232,7 @@ const ofTasks: Readonly<Record<string, Effect>> = {
   },
 }
 
-/** Of loops. */
+/** The keys of `loop_control`. */
 const ofLoops: Readonly<Record<string, Effect>> = {
   break_when: {
     playbook: tasks(`{ ${say('<%= item %>')}, loop: [1, 2, 3], loop_control: { break_when: item === 2 } }`),
@@ -269,7 +269,7 @@ const ofLoops: Readonly<Record<string, Effect>> = {
   },
 }
 
-/** Of plays alone, of blocks and of what brings others in. */
+/** Keywords specific to plays, blocks, roles and imports. */
 const ofPlays: Readonly<Record<string, Effect>> = {
   always: { playbook: tasks(`{ block: [{ ${fails} }], always: [{ ${say('a')} }] }`), ...shows('h1: a') },
   block: { playbook: tasks(`{ block: [{ ${say('a')} }] }`), ...shows('h1: a') },

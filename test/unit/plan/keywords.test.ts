@@ -10,7 +10,7 @@ import { createScope } from '../../../runner/vars/scope.js'
 import { play } from '../../support/playbook.js'
 import { effects } from './keyword-effects.js'
 
-/** The playbook as an engine would see it that ignores the keyword, wherever it stands. */
+/** Removes every occurrence of a keyword from a playbook, to simulate an engine that ignores it. */
 function without(word: string, playbook: string): string {
   const stripped = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(stripped)
@@ -63,7 +63,7 @@ describe('every keyword has an effect', () => {
 describe('keywords that are refused', () => {
   it.each([...refused])('%s, with what to do instead: %s', async (word, reason) => {
     expect(words).not.toContain(word)
-    // `user` is a module, too.
+    // `user` is also a module name, so test it as a play keyword.
     const inPlay = `- { hosts: web, ${word}: x }\n`
     const inTask = `- hosts: web\n  tasks: [{ debug: { msg: a }, ${word}: x }]\n# tsplay: javascript\n`
     const ran = await play(word === 'user' ? inPlay : inTask)

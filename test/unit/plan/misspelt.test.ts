@@ -19,7 +19,7 @@ it.each([
   ['web_prt', ['web_prt web_port']],
   ['web_ports', ['web_ports web_port']],
   ['web_pork', ['web_pork web_port']],
-  // Another name, one that is read through `vars`, and one that only differs by a digit.
+  // No warning for an unrelated name, a name that is read through `vars`, or a name that differs only by a digit.
   ['web_address', []],
   ['web_nam', []],
   ['web_root2', []],
@@ -55,7 +55,7 @@ describe('options of playbooks', () => {
     ['{"nmespce": "shop"}', 1],
     ['@typo.yaml', 1],
     ['@shared.yaml', 0],
-    // The playbook reads the first, and the inventory defines the second.
+    // The playbook reads `users`, and the inventory defines `used`.
     ['users=alice', 0],
     ['used=2', 0],
     ['branch=main', 0],

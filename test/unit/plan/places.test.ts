@@ -5,7 +5,7 @@ import type { PlanNode, Task } from '../../../runner/plan/plays.js'
 import { type Place, supported } from '../../../runner/plan/read/keywords.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
 
-/** Where a keyword stands, around or on the one task `probe` of a playbook. */
+/** For each place, builds a playbook with a single debug task and the keyword at that place. */
 const places: Readonly<Record<Exclude<Place, 'loop_control'>, (keyword: string) => Record<string, string>>> =
   {
     play: (keyword) => ({ 'play.yaml': `- hosts: all\n  ${keyword}\n  tasks: [{ debug: { msg: a } }]\n` }),
@@ -36,7 +36,7 @@ const value = (compiled: Compiled | undefined) => compiled?.constant?.value
 const single = (name: keyof Task['keywords'], text: string, want: unknown) =>
   [`${name}: ${text}`, (task: Task) => value(task.keywords[name] as Compiled), want] as const
 
-/** Each keyword that children inherit: how it is written, where a task has it, and what that must be. */
+/** For each inherited keyword: its YAML text, a function that reads it from a task, and the expected value. */
 const inherited: Readonly<Record<string, readonly [string, (task: Task) => unknown, unknown]>> = {
   any_errors_fatal: single('any_errors_fatal', 'true', true),
   become: single('become', 'true', true),
@@ -67,7 +67,7 @@ const inherited: Readonly<Record<string, readonly [string, (task: Task) => unkno
   when: ['when: false', (task) => task.keywords.when.map(value), [false]],
 }
 
-/** Words that say what stands at a place, and are tested by their effect (keywords.test.ts). */
+/** Keywords that are not inherited. keywords.test.ts tests their effects. */
 const own: Readonly<Record<Place, readonly string[]>> = {
   play: 'collections fact_path force_handlers gather_facts gather_subset gather_timeout handlers hosts max_fail_percentage name order post_tasks pre_tasks roles serial strategy tasks vars_files vars_prompt'.split(
     ' ',

@@ -6,23 +6,23 @@ const tasks = 'roles/k3s_binary/tasks/main.yaml'
 const playbook = 'playbooks/rootless.yaml'
 const ha = 'inventories/ha.yaml'
 
-/** More at the end of a file. */
+/** Returns a function that appends text to a file. */
 const more = (text: string) => (old: string) => `${old}\n${text}\n`
-/** A task at the end of a role, and its mistake. */
+/** Appends an invalid task to a role. */
 const task = (what: string, lines: string, at: string, says: RegExp): Mistake => ({
   what,
   files: { [tasks]: more(`- name: planted\n${lines.replace(/^/gm, '  ')}`) },
   at: [tasks, at],
   says,
 })
-/** A play at the end of the playbook. */
+/** Appends an invalid play to the playbook. */
 const play = (what: string, lines: string, at: string, says: RegExp): Mistake => ({
   what,
   files: { [playbook]: more(`- name: planted\n${lines.replace(/^/gm, '  ')}`) },
   at: [playbook, at],
   says,
 })
-/** Variables at the end of the inventory, which are those of the cluster's group and of all its roles. */
+/** Appends an invalid variable to the inventory, where it belongs to the cluster group and applies to all its roles. */
 const vars = (what: string, line: string, at: string, says: RegExp): Mistake => ({
   what,
   args: ['-i', ha, 'cluster.yaml'],
@@ -32,7 +32,7 @@ const vars = (what: string, line: string, at: string, says: RegExp): Mistake => 
 })
 
 const mistakes: readonly Mistake[] = [
-  // Words
+  // Keywords, modules and arguments
   task(
     'a keyword misspelt',
     'debug: { msg: a }\nwehn: true',
@@ -151,7 +151,7 @@ const mistakes: readonly Mistake[] = [
   task('a tag of YAML that is not known', 'debug: { msg: !vaulted a }', '!vaulted a', /unknown tag !vaulted/),
   task('a version that is a number', 'lineinfile: { path: /a, line: 1.30 }', '1.30', /quote|text|string/),
   task('a mode without a zero', 'file: { path: /a, state: directory, mode: 755 }', '755', /mode/),
-  // What is nowhere
+  // Missing files, roles and handlers
   task(
     'a template that is not there',
     'template: { src: nowhere.ejs, dest: /a }',
@@ -209,7 +209,7 @@ const mistakes: readonly Mistake[] = [
     at: ['roles/k3s_binary/templates/planted.ejs', '{ %>'],
     says: /Unexpected token/,
   },
-  // What goes round in circles
+  // Cycles
   vars(
     'variables that need each other',
     'one: "{{ two }}"\n    two: "{{ one }}"',
@@ -232,7 +232,7 @@ const mistakes: readonly Mistake[] = [
     at: ['roles/k3s_binary/tasks/b.yaml', 'a.yaml'],
     says: /imports itself/,
   },
-  // Keywords with values that cannot be
+  // Invalid keyword values
   task(
     'a way to become that there is not',
     'command: "true"\nbecome_method: sudoo',
@@ -300,7 +300,7 @@ const mistakes: readonly Mistake[] = [
     exitCode: 6,
   },
   play('no hosts', 'roles: [firewall]', 'name: planted', /needs 'hosts'/),
-  // What the inventory says
+  // Inventory variables
   vars(
     'a choice of a role that there is not',
     'container_runtime: dockr',
@@ -328,7 +328,7 @@ const mistakes: readonly Mistake[] = [
     at: [ha, '[a, b]'],
     says: /mapping/,
   },
-  // What would not be run
+  // Errors in tasks that would not run
   task(
     'a mistake in a task that is left out',
     'debug: { msg: <%= nope_here %> }\nwhen: false',

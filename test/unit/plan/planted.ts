@@ -8,21 +8,21 @@ import { position } from '../../../runner/source.js'
 import type { Files } from '../../../runner/syntax/files.js'
 import { unchangingFiles } from '../../support/shipped-files.js'
 
-/** One mistake in what ships: files that are added or changed, and what the message must say. */
+/** An error to inject into the shipped files, with the message that it must produce. */
 export interface Mistake {
   readonly what: string
-  /** New files by name, and changes to those that are there. */
+  /** The content of new files, or functions that edit existing ones, by path. */
   readonly files?: Readonly<Record<string, string | ((text: string) => string)>>
-  /** Instead of `-i inventories/ha.yaml rootless.yaml`, the least that ships and uses `k3s_binary`: each mistake is a start of its own. */
+  /** Defaults to `-i inventories/ha.yaml rootless.yaml`, the smallest playbook that uses `k3s_binary`, to keep each case fast. */
   readonly args?: readonly string[]
-  /** The file and the text in it that the message must point at; none for the command line. */
+  /** The file and the text in it that the message must point to. Omitted for command-line errors. */
   readonly at?: readonly [file: string, text: string]
   readonly says: RegExp
-  /** 1 unless given. */
+  /** Defaults to 1. */
   readonly exitCode?: number
 }
 
-/** A copy of what ships, read once: a mistake lies over it, and all other files stay as they were parsed. */
+/** A cached copy of the shipped files. Injected errors overlay it, so all other files are parsed only once. */
 export interface Shipped {
   readonly dir: string
   readonly files: Files
@@ -37,7 +37,7 @@ export function copyShipped(): Shipped {
   return { dir, files: unchangingFiles() }
 }
 
-/** The files of the copy with a mistake in them. */
+/** Returns the shipped files with the changes overlaid. */
 function planted({ dir, files }: Shipped, changes: NonNullable<Mistake['files']>): Files {
   const changed = new Map(
     Object.entries(changes).map(([name, change]) => {
@@ -57,10 +57,10 @@ function planted({ dir, files }: Shipped, changes: NonNullable<Mistake['files']>
 
 interface Outcome {
   readonly exitCode: number
-  /** What was run: nothing, if the mistake was found. */
+  /** The output of the run, which is empty if the error was found beforehand. */
   readonly stdout: string
   readonly stderr: string
-  /** `line:col` of the text that the message must point at. */
+  /** The expected start of the message: `file:line:column: error: `. */
   readonly place: string | undefined
 }
 

@@ -4,7 +4,7 @@ import { play } from '../../support/playbook.js'
 const playbook = '- hosts: web\n  gather_facts: false\n  roles: [r]\n'
 const tasks = { 'roles/r/tasks/main.yaml': '- debug: { msg: ran }\n' }
 
-/** A role whose entry point `main` has this in its specs, one line below `main:`. */
+/** Returns a role whose argument spec has the given lines under `main:`. */
 const spec = (lines: string) => ({
   ...tasks,
   'roles/r/meta/argument_specs.yaml': `argument_specs:\n  main:\n    ${lines}\n`,

@@ -6,7 +6,7 @@ import { hasAnsible, useAnsible } from '../../support/python.js'
 
 const projects = resolve(import.meta.dirname, '../../support/ansible-projects')
 
-/** Each asserts its own results, and ansible-playbook 2.19 exits with 0 on it. */
+/** Each project asserts its own results, and passes with ansible-playbook 2.19. */
 describe.skipIf(!hasAnsible)("a project gives Ansible's result", () => {
   it.each(readdirSync(projects))('%s', async (name) => {
     useAnsible()

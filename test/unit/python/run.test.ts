@@ -24,7 +24,7 @@ describe('without Ansible', () => {
 })
 
 describe('with an Ansible that cannot start', () => {
-  /** Its Python leaves a file, and ends. */
+  /** Installs an Ansible whose Python creates a marker file and fails. Returns the path of the marker. */
   function broken(): string {
     const bin = temporaryFolder({
       python3: '#!/bin/sh\n: >"$0.started"\necho no module named ansible >&2\nexit 1\n',
@@ -95,7 +95,7 @@ describe.skipIf(!hasAnsible)('with Ansible', () => {
       args: ['--check', '--diff'],
     })
     expect(ran.trace).toEqual(expect.arrayContaining(['note h1: changed', 'greet h1: unknown']))
-    // The facts reach all hosts, and replace no variable.
+    // The facts are set on all hosts, and do not override a play variable.
     expect(ran.messages).toEqual(['h1: 4 own', 'h2: 4 own'])
     expect(ran.stdout).toContain('"differences":[{"subject":"note","before":"","after":"new\\n"}]')
     expect(['note', 'log'].filter((name) => existsSync(join(dir, name)))).toEqual([])
@@ -135,7 +135,7 @@ describe.skipIf(!hasAnsible)('with Ansible', () => {
   })
 
   it('refuses before the run what Python cannot do either', async () => {
-    // Like a shim of pyenv.
+    // A wrapper script, like a pyenv shim.
     const bin = temporaryFolder({
       'ansible-playbook': `#!/bin/sh\nexec ${ansibleBin}/ansible-playbook "$@"\n`,
     })

@@ -8,7 +8,7 @@ import { shellNames } from '../../../lab/modules/shells.js'
 import { runModule, shells } from '../../../support/cases.js'
 import { localHost } from '../../../support/local-host.js'
 
-/** Tools that not every machine has, or that would change this one: each keeps its state in a file of $STATE. */
+/** Stubs for tools that may be missing or would modify this machine. Each keeps its state in a file under $STATE. */
 const standIns = {
   getsebool: `value=$(cat "$STATE/$1" 2>/dev/null) || { echo "Error getting active value for $1" >&2; exit 1; }
 echo "$1 --> $value"`,
@@ -45,7 +45,7 @@ describe.each(shellNames)('under %s', (name) => {
   const play = (module: string, args: object, apply: boolean) =>
     runModule(findModule(module)!, args, on, apply)
 
-  /** Foretold, done, and then nothing left to do. */
+  /** Asserts that check mode predicts the change, a real run makes it, and nothing is left to change afterwards. */
   const converges = async (module: string, args: object, summary: string[]) => {
     expect((await play(module, args, false)).change?.summary).toEqual(summary)
     expect((await play(module, args, true)).change?.summary).toEqual(summary)
