@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { play } from '../../support/playbook.js'
 
-it('says nothing of how YAML reads what a role tells Ansible Galaxy', async () => {
+it('does not warn about YAML numbers in galaxy_info', async () => {
   const files = {
     'roles/r/meta/main.yml':
       'galaxy_info:\n  author: someone\n  min_ansible_version: 2.10\ndependencies: []\n',
@@ -17,7 +17,7 @@ it('says nothing of how YAML reads what a role tells Ansible Galaxy', async () =
   )
 })
 
-it('takes a module that tsplay lacks for no typing mistake, and a typing mistake for one', async () => {
+it('distinguishes an unsupported module from a misspelt one', async () => {
   const task = (name: string) => `- hosts: web
   gather_facts: false
   tasks:
@@ -33,7 +33,7 @@ it('takes a module that tsplay lacks for no typing mistake, and a typing mistake
   expect(misspelt.stderr).toContain("did you mean 'zypper_repository'?")
 })
 
-it('leaves the name facts to files in Jinja, and to JavaScript the facts of the host', async () => {
+it('lets Jinja use a variable named facts, while JavaScript still sees the host facts', async () => {
   const files = {
     'roles/ansible/tasks/main.yml':
       '- command: echo a\n  register: facts\n- debug: { msg: "{{ facts.stdout }} {{ ansible_facts.system }} {{ \'stdout\' in facts }}" }\n',
@@ -45,14 +45,14 @@ it('leaves the name facts to files in Jinja, and to JavaScript the facts of the 
   expect(ran.messages).toEqual(['h1: a Linux True', 'h1: true'])
 })
 
-it('waits for an async task whose module cannot run in the background', async () => {
+it('runs an async task in the foreground if its module cannot run in the background', async () => {
   const task = (poll: number) =>
     `- hosts: web\n  gather_facts: false\n  tasks:\n    - file: { path: "{{ playbook_dir }}/x", state: touch }\n      async: 60\n      poll: ${poll}\n`
   expect((await play(task(5))).trace).toEqual([expect.stringMatching(/h1: changed$/)])
   expect((await play(task(0))).stderr).toContain("'file' cannot be 'async'")
 })
 
-it('takes the tasks of a block for handlers, as Ansible does', async () => {
+it('treats the tasks of a handler block as handlers, as Ansible does', async () => {
   const files = {
     'roles/r/tasks/main.yml': "- command: 'true'\n  notify: Restart it\n",
     'roles/r/handlers/main.yml': `- name: Restart it or tell why not

@@ -9,26 +9,26 @@ const tasks = (list: string, rest = '') =>
 const on = (hosts: string, text: string) =>
   `- { hosts: '${hosts}', gather_facts: false, tasks: [debug: { msg: ${text} }] }\n`
 
-describe('a group that the inventory lacks', () => {
+describe('an unknown group in a host pattern', () => {
   it('is a warning if another play has hosts', async () => {
     const ran = await play(on('optional', 'a') + on('web:optional:!other', 'b'))
     expect(ran).toMatchObject({ exitCode: 0, messages: ['h1: b'] })
     expect(ran.stderr).toContain('warning: no host or group is called other')
   })
 
-  it.each([[[]], [['--syntax-check']]])('is exit code 6 if no play has hosts (%j)', async (args) => {
+  it.each([[[]], [['--syntax-check']]])('causes exit code 6 if no play has hosts (%j)', async (args) => {
     const ran = await play(on('wbe', 'a'), { args })
     expect(ran.exitCode).toBe(6)
     expect(ran.stderr).toContain('did you mean web?')
   })
 
-  it("is an error in tsplay's own language, and in --limit", async () => {
+  it('is an error in a JavaScript playbook and in --limit', async () => {
     expect((await play(on('optional', '<%= 1 %>') + on('web', 'b'))).exitCode).toBe(6)
     expect((await play(on('web', 'b'), { args: ['--limit', 'web:!optional'] })).exitCode).toBe(6)
   })
 })
 
-it('needs no inventory for a playbook that begins on the controller', async () => {
+it('needs no inventory if the first play targets localhost', async () => {
   expect((await play(on('localhost', 'a') + on('web', 'b'), { hosts: 0 })).messages).toEqual(['localhost: a'])
   expect((await play(on('web', 'b'), { hosts: 0 })).stderr).toContain('no inventory given')
 })
@@ -43,20 +43,20 @@ describe('a computed action', () => {
     expect(ran).toMatchObject({ exitCode: 0, messages: ['h1: a'] })
   })
 
-  it('is not evaluated where its condition is false', async () => {
+  it('is not evaluated if its condition is false', async () => {
     const list =
       '{ action: "{{ none_such }}", when: none_such is defined, register: r }, debug: { msg: "{{ r is skipped }}" }'
     expect((await play(tasks(list))).messages).toEqual(['h1: true'])
   })
 
-  it.each(['debug msg=x', 'include_tasks', 'none_such'])('fails for the name %j', async (name) => {
+  it.each(['debug msg=x', 'include_tasks', 'none_such'])('fails for the module name %j', async (name) => {
     const ran = await play(tasks('action: "{{ name }}"'), { args: ['-e', JSON.stringify({ name })] })
     expect(ran).toMatchObject({ exitCode: 2, messages: [] })
     expect(ran.stdout).toContain('is not a module')
   })
 })
 
-it('runs meta as a handler, only where it is notified', async () => {
+it('runs a meta handler only on the hosts that notified it', async () => {
   const list = `{ debug: { msg: a }, changed_when: own == 1, notify: stop }, { meta: flush_handlers, run_once: true }, debug: { msg: b }`
   const ran = await play(tasks(list, 'handlers: [{ meta: end_host, listen: stop }, meta: flush_handlers]'), {
     hosts: 2,
@@ -64,7 +64,7 @@ it('runs meta as a handler, only where it is notified', async () => {
   expect(ran).toMatchObject({ exitCode: 0, messages: ['h2: a', 'h2: b'] })
 })
 
-it('finds a dependency beside the role that names it, and a task file beside the playbook', async () => {
+it('resolves a dependency relative to its role, and a task file relative to the playbook', async () => {
   const files = {
     'roles/apps/net/meta/main.yml': 'dependencies: [net/calico]',
     'roles/apps/net/calico/tasks/main.yml': '- debug: msg=calico',
@@ -75,14 +75,14 @@ it('finds a dependency beside the role that names it, and a task file beside the
   expect(ran.messages).toEqual(['h1: calico', 'h1: b'])
 })
 
-describe('before the run', () => {
+describe('static checks', () => {
   const unknown = 'debug: { msg: ["{{ 1 | none_such }}"] }'
   it.each([
     `{ ${unknown} }`,
     `{ ${unknown}, loop: [1] }`,
     '{ ping: { none_such: 1 }, with_items: [1] }',
     'include_tasks: none_such.yml',
-  ])('a certain failure is an error: %s', async (task) => {
+  ])('a task that is certain to fail is an error: %s', async (task) => {
     const ran = await play(tasks(`debug: { msg: first }, ${task}`))
     expect(ran).toMatchObject({ exitCode: 1, messages: [], stderr: expect.stringContaining('none_such') })
   })
@@ -93,11 +93,11 @@ describe('before the run', () => {
     '{ include_tasks: none_such.yml, when: own == 2 }',
     '{ debug: { msg: a }, delegate_to: h, when: own == 2 }',
     '{ ping: , tags: a, tags: b }',
-  ])('another mistake is a warning: %s', async (task) => {
+  ])('any other problem is a warning: %s', async (task) => {
     expect(await play(tasks(task))).toMatchObject({ exitCode: 0, stderr: expect.stringContaining('warning') })
   })
 
-  it('an include with a mistake fails on the host that reaches it', async () => {
+  it('an invalid included file fails only the hosts that include it', async () => {
     const files = { 'broken.yml': '- debug: msg=a\n- { block: [], none_such: 1 }' }
     const ran = await play(tasks('{ include_tasks: broken.yml, when: own == 2 }'), { files, hosts: 2 })
     expect(ran).toMatchObject({ exitCode: 2, messages: [], stats: { h1: { failed: 0 }, h2: { failed: 1 } } })
@@ -116,7 +116,7 @@ it.each([
 })
 
 it.each(["inventory_hostname in groups['all']", "inventory_hostname.startswith('h')"])(
-  'a role without templates is in Jinja by the condition %s',
+  'detects Jinja in a role without templates from the condition %s',
   async (condition) => {
     const files = { 'roles/a/tasks/main.yml': `- debug: msg=a\n  when: ${condition}` }
     expect((await play('- { hosts: all, gather_facts: false, roles: [a] }', { files })).messages).toEqual([
@@ -125,21 +125,21 @@ it.each(["inventory_hostname in groups['all']", "inventory_hostname.startswith('
   },
 )
 
-it('gives the defaults of a group to its modules, below their own', async () => {
+it('applies the module_defaults of a group, with lower precedence than those of the module', async () => {
   const defaults =
     'module_defaults: { set_stats: { data: { a: 1 } }, group/set: { data: { a: 2 }, per_host: true } }'
   const ran = await play(tasks('set_stats: ', defaults))
   expect(JSON.stringify(ran.events.at(-1))).toContain('"h1":{"a":1}')
 })
 
-it('merges included variables if asked to', async () => {
+it('merges included variables with hash_behaviour=merge', async () => {
   const files = { 'vars/a.yml': 'x: { b: { d: 2 } }', 'vars/more/plain': 'y: 3' }
   const list = `include_vars: file=a.yml hash_behaviour=merge, include_vars: { dir: more, extensions: [''] }, debug: { msg: "{{ [x, y] | to_json }}" }`
   const ran = await play(tasks(list, 'vars: { x: { a: 1, b: { c: 1 } } }'), { files })
   expect(ran.messages).toEqual(['h1: [{"a": 1, "b": {"c": 1, "d": 2}}, 3]'])
 })
 
-it('stores the hash of an answer', async () => {
+it('hashes a vars_prompt answer with encrypt', async () => {
   const prompt = 'vars_prompt: [{ name: pw, encrypt: sha256_crypt, salt: abc }]'
   const ran = await play(
     tasks(`assert: { that: "pw == 'secret' | password_hash('sha256', 'abc')" }`, prompt),
@@ -160,13 +160,13 @@ describe('ansible.cfg', () => {
     ['gathering = explicit\nhash_behaviour = merge', 'x | list | join', 'ab'],
     ['gathering = explicit', 'x | list | join', 'b'],
     ['gathering = explicit\nremote_user = ops\nremote_port = 2', 'ansible_user ~ ansible_port', 'ops2'],
-  ])('%j gives %s', async (settings, value, wanted) => {
+  ])('with %j, evaluates %s correctly', async (settings, value, wanted) => {
     expect((await run(settings, shown(value), { 'group_vars/all.yml': 'x: { a: 1 }' })).messages).toEqual([
       `h1: ${wanted}`,
     ])
   })
 
-  it('sets the shell, unless the task does', async () => {
+  it('sets the shell unless the task overrides it', async () => {
     const shell = (more: string) =>
       `{ shell: { cmd: 'echo $0'${more} }, register: r }, debug: { msg: "{{ r.stdout | basename }}" }`
     const ran = await run(
@@ -176,7 +176,7 @@ describe('ansible.cfg', () => {
     expect(ran.messages.filter((each) => each.startsWith('h1'))).toEqual(['h1: bash', 'h1: dash'])
   })
 
-  it("makes errors fatal, but not in tsplay's own language", async () => {
+  it('applies any_errors_fatal to Jinja playbooks only', async () => {
     const list = '{ fail: , when: own == 1 }, debug: { msg: after }'
     expect((await run('any_errors_fatal = true', tasks(list))).messages).toEqual([])
     expect(
@@ -185,7 +185,7 @@ describe('ansible.cfg', () => {
   })
 
   it.each(['inventory_ignore_extensions = .off', '[inventory]\nignore_patterns = ^b'])(
-    'skips inventories: %j',
+    'ignores inventory files according to %j',
     async (setting) => {
       const dir = temporaryFolder({
         'ansible.cfg': `[defaults]\ninventory = hosts\n${setting}`,
@@ -203,7 +203,7 @@ it("filters facts by Ansible's names", async () => {
   expect((await play(tasks(`${setup}, assert: { that: ${that} }`))).exitCode).toBe(0)
 })
 
-it("decodes Python's escapes in key=value", async () => {
+it('decodes Python escape sequences in key=value arguments', async () => {
   const files = { 'a.yml': String.raw`- debug: msg="\b \\b \x41\u00e9 \d"` }
   expect((await play(tasks('import_tasks: a.yml'), { files })).messages).toEqual(['h1: \b \\b Aé \\d'])
 })

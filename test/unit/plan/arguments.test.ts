@@ -21,20 +21,20 @@ it.each([
   ['debug: { msg: a, var: own }', 'either msg or var'],
   ['include_vars: { file: a.yml, depth: 1 }', 'only to dir'],
   ['validate_argument_spec: { argument_spec: { a: { required_if: [] } } }', 'required_if'],
-])('%s fails on the host that reaches it', async (task, cause) => {
+])('%s fails only on the host that runs it', async (task, cause) => {
   const ran = await play(site(`name: t, ${task}, when: own == 1`), { hosts: 2 })
   expect(ran.trace.toSorted()).toEqual(['t h1: failed', 't h2: skipped'])
   expect(JSON.stringify(ran.events)).toContain(cause)
 })
 
-it('refuses a loop without a module', async () => {
+it('rejects a loop without a module', async () => {
   expect(await play(site('with_lines: echo'))).toMatchObject({
     exitCode: 1,
     stderr: expect.stringContaining('has no module'),
   })
 })
 
-it('takes all arguments from one expression, before args and module_defaults', async () => {
+it('accepts all arguments from one expression, which overrides args and module_defaults', async () => {
   const dir = temporaryFolder()
   const task = `file: "{{ {'state': 'directory'} | combine(item) }}", loop: [dest: ${dir}/a], args: { state: absent, mode: '0710' }`
   const ran = await play(site(`${task}, module_defaults: { file: { mode: '0777' } }`), { dir })
@@ -48,7 +48,7 @@ it.each([
   [`command: pwd, args: "{{ {'chdir': '/usr'} }}", register: x`, 'x.stdout', '/usr'],
   ['include_tasks: set.yml, args: { apply: { vars: { y: 2 } } }', 'x', '2'],
   ['group_by: { key: web, parents: top }', 'groups.top | join', 'h1h2'],
-])('%s has its effect', async (task, expression, value) => {
+])('supports %s', async (task, expression, value) => {
   const files = { 'set.yml': '- set_fact: { x: "{{ y }}" }' }
   const ran = await play(site(task, `debug: { msg: "{{ ${expression} }}" }`), { files, hosts: 2 })
   expect(ran.messages.toSorted()).toEqual([`h1: ${value}`, `h2: ${value}`])

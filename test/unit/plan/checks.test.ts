@@ -59,7 +59,7 @@ const mistakes: readonly (readonly [string, string, RegExp])[] = [
 ]
 
 describe('static checks', () => {
-  it.each(mistakes)('%j is refused at %s', async (playbook, place, message) => {
+  it.each(mistakes)('rejects %j at %s', async (playbook, place, message) => {
     const ran = await play(`${playbook}# tsplay: javascript\n`)
     expect(ran.stderr).toContain(`play.yaml:${place}: error:`)
     expect(ran.stderr).toMatch(message)
@@ -67,7 +67,7 @@ describe('static checks', () => {
     expect(ran.events).toEqual([])
   })
 
-  it('takes files that are there, on the host, or made by an earlier task', async () => {
+  it('accepts source files that exist, are remote, or may be created by an earlier task', async () => {
     const ran = await play(
       `- hosts: web
   tasks:
@@ -81,7 +81,7 @@ describe('static checks', () => {
     expect(ran.exitCode).toBe(0)
   })
 
-  it('tells all mistakes at once', async () => {
+  it('reports all errors at once', async () => {
     const ran = await play('- hosts: web\n  taks: []\n  roles: [nobody]\n  tasks: [{ cpy: {} }]\n')
     expect(ran.stderr.match(/: error:/g)).toHaveLength(3)
   })
@@ -94,7 +94,7 @@ describe('static checks', () => {
       'include_tasks can also use facts',
     ],
     ['import_role: { name: <%= own %> }', "'name' of an import", '3:38', 'include_role can also use facts'],
-  ])('%s names what is not known before the run', async (task, what, at, hint) => {
+  ])('rejects %s, whose name is not known before the run', async (task, what, at, hint) => {
     const ran = await play(`- hosts: web\n  gather_facts: false\n  tasks: [{ ${task} }]\n`)
     expect(ran.stderr).toContain(what)
     expect(ran.stderr).toContain(`play.yaml:${at}: error:`)
@@ -102,7 +102,7 @@ describe('static checks', () => {
     expect(ran.exitCode).toBe(1)
   })
 
-  it('imports by names that -e, variables of the play and of the import itself tell', async () => {
+  it('resolves import names from -e, play variables and the variables of the import', async () => {
     const files = {
       'one/tasks.yaml': '- debug: { msg: tasks one }\n',
       'roles/two/tasks/main.yaml': '- import_tasks: <%= role_name %>-<%= ending %>.yaml\n',
@@ -129,14 +129,14 @@ describe('static checks', () => {
     expect(ran.messages).toEqual(['h1: role two', 'h1: tasks one', 'h1: role two', 'h1: more'])
   })
 
-  it('names the chain of an import that comes back to itself', async () => {
+  it('reports the chain of a circular import', async () => {
     const ran = await play('- hosts: web\n  tasks: [{ import_tasks: a.yaml }]\n', {
       files: { 'a.yaml': '- import_tasks: b.yaml\n', 'b.yaml': '- import_tasks: a.yaml\n' },
     })
     expect(ran.stderr).toMatch(/imports itself: .*a\.yaml → .*b\.yaml → .*a\.yaml/)
   })
 
-  it('refuses a variable that a role requires, before its first task', async () => {
+  it('reports a missing required role variable before the first task of the role', async () => {
     const roles = (when: string) =>
       `- hosts: web\n  gather_facts: false\n  roles: [{ role: strict${when} }]\n`
     const role = {

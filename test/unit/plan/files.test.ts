@@ -14,8 +14,8 @@ async function shown(
   return ran.messages.map((message) => message.slice('h1: '.length))
 }
 
-describe('files of variables', () => {
-  it('of a role may be a folder main/, which wins over the file', async () => {
+describe('variable files', () => {
+  it('a main/ directory in a role takes precedence over main.yml', async () => {
     const files = {
       'roles/r/defaults/main.yml': 'a: file\n',
       'roles/r/defaults/main/1.yaml': 'a: one\nb: one\n',
@@ -27,7 +27,7 @@ describe('files of variables', () => {
     expect(await shown('  roles: [r]\n', files)).toEqual(['onetwojson'])
   })
 
-  it('of vars_files may hold Jinja, and a list takes the first that is there', async () => {
+  it('vars_files may contain Jinja, and a nested list selects the first existing file', async () => {
     const files = {
       'b.yaml': 'x: "{{ own + 1 }}"\n',
       'c.yaml': 'x: never\n',
@@ -37,14 +37,14 @@ describe('files of variables', () => {
     expect(await shown(playbook, files)).toEqual(['5'])
   })
 
-  it('of vars_files are missing where none of a list is there', async () => {
+  it('vars_files fails if no file of a nested list exists', async () => {
     const ran = await play(`${web}  vars_files: [[a.yaml, b.yaml]]\n  tasks: []\n`)
     expect(ran.stderr).toMatch(
       /play\.yaml:3:16: error: the file of variables does not exist: a\.yaml, b\.yaml/,
     )
   })
 
-  it('beside the playbook may hold Jinja', async () => {
+  it('group_vars and host_vars next to the playbook may contain Jinja', async () => {
     const files = {
       'group_vars/web.yaml': 'x: "{{ own }}"\n',
       'host_vars/h1/a.yaml': 'y: "{{ x }}-{{ own }}"\n',
@@ -53,14 +53,14 @@ describe('files of variables', () => {
   })
 })
 
-describe('variables whose names others chose', () => {
+describe('variables whose names are reserved or invalid in JavaScript', () => {
   const names = { class: 1, package: 2, env: 3, default: 4, 'a-b': 5, JSON: 6, include: 7, locals: 8 }
   const yaml = Object.entries(names).map(([name, value]) => `${name}: ${value}\n`)
   const sum = Object.keys(names)
     .map((name) => `vars['${name}']`)
     .join(' + ')
 
-  it('are reached by vars, and in Jinja by name', async () => {
+  it('are accessible through vars, and by name in Jinja', async () => {
     const files = { 'group_vars/all.yaml': `${yaml.join('')}j: "{{ class + package + default + env }}"\n` }
     expect(await shown(`  tasks:\n${show(`[${sum}, vars.class, j].join(' ')`)}`, files)).toEqual(['36 1 10'])
   })
@@ -69,12 +69,12 @@ describe('variables whose names others chose', () => {
     expect(await shown(`  tasks:\n${show('vars.class')}`, {}, ['-e', 'class=x'])).toEqual(['x'])
   })
 
-  it('are told how to be reached, where JavaScript has the word', async () => {
+  it('produce a hint to use vars if the name is a JavaScript keyword', async () => {
     const ran = await play(`${web}  tasks: [{ debug: { msg: a }, when: class === 1 }]\n`)
     expect(ran.stderr).toMatch(/play\.yaml:3:44[\s\S]*vars\.class/)
   })
 
-  it('are warned of where tsplay sets them', async () => {
+  it('produce a warning if tsplay sets the same variable', async () => {
     const ran = await play(`${web}  tasks:\n${show('inventory_hostname')}`, {
       files: { 'group_vars/all.yaml': 'inventory_hostname: x\n' },
     })
@@ -84,7 +84,7 @@ describe('variables whose names others chose', () => {
 })
 
 describe('short forms of arguments', () => {
-  it('may stand in the command line of command, shell and script', async () => {
+  it('command, shell and script accept key=value options in the command line', async () => {
     const files = { 'files/s.sh': '#!/bin/sh\necho "$@"\n', there: '' }
     const tasks = [
       `command: echo a 'b c' creates=<%= playbook_dir %>/none chdir=/`,
@@ -97,7 +97,7 @@ describe('short forms of arguments', () => {
     expect(ran.trace).toEqual(['command h1: changed', 'shell h1: ok', 'script h1: skipped'])
   })
 
-  it('of includes are read as a mapping', async () => {
+  it('includes accept key=value arguments', async () => {
     const files = {
       'a.yaml': '- debug: { msg: file }\n',
       'roles/r/tasks/other.yaml': '- debug: { msg: role }\n',

@@ -23,21 +23,21 @@ function without(word: string, playbook: string): string {
 
 const words = [...new Set((Object.keys(supported) as Place[]).flatMap((place) => [...supported[place]]))]
 
-describe('every keyword has an effect', () => {
-  it('that is tested', () => {
+describe('supported keywords', () => {
+  it('every keyword has a test case', () => {
     const others = ['become_method', 'become_user', 'port', 'remote_user']
     expect(words.filter((word) => !effects[word] && !others.includes(word))).toEqual([])
     expect(Object.keys(effects).filter((word) => !words.includes(word))).toEqual([])
   })
 
-  it('port and remote_user: where, and as whom, a host is entered', () => {
+  it('port and remote_user set the connection target', () => {
     const keywords = { ...noKeywords, port: constant(2222), remote_user: constant('u') }
     const scope = createScope([], new Map())
     const { target } = connectionOf('h1', scope, keywords, {} as ConnectionOptions)
     expect([target.port, target.user]).toEqual([2222, 'u'])
   })
 
-  it('become, become_method and become_user: as whom, and how', () => {
+  it('become, become_method and become_user configure privilege escalation', () => {
     const scope = createScope([], new Map())
     const become = (keywords: Partial<Keywords>) =>
       connectionOf('h1', scope, { ...noKeywords, ...keywords }, {} as ConnectionOptions).become
@@ -47,21 +47,21 @@ describe('every keyword has an effect', () => {
     expect(become(user)).toBeUndefined()
   })
 
-  it.each(Object.entries(effects))('%s', async (_, { playbook, seen, want, ...options }) => {
+  it.each(Object.entries(effects))('%s has an effect', async (_, { playbook, seen, want, ...options }) => {
     const ran = await play(playbook, options)
     expect(ran.stderr).toBe('')
     expect(seen(ran)).toEqual(want)
   })
 
-  it.each(Object.entries(effects))('%s: its test fails if it is ignored', async (word, effect) => {
+  it.each(Object.entries(effects))('the test case for %s fails without the keyword', async (word, effect) => {
     const { playbook, seen, want, ...options } = effect
     const ran = await play(without(word, playbook), options)
     expect(seen(ran)).not.toEqual(want)
   })
 })
 
-describe('keywords that are refused', () => {
-  it.each([...refused])('%s, with what to do instead: %s', async (word, reason) => {
+describe('unsupported keywords', () => {
+  it.each([...refused])('rejects %s with the hint: %s', async (word, reason) => {
     expect(words).not.toContain(word)
     // `user` is also a module name, so test it as a play keyword.
     const inPlay = `- { hosts: web, ${word}: x }\n`

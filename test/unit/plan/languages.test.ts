@@ -33,7 +33,7 @@ it('runs roles of both languages in one play', async () => {
   ])
 })
 
-it('keeps what a host prints as text in both', async () => {
+it('never evaluates command output as a template in either language', async () => {
   const text = '{{ 6 * 7 }} {% if true %} <%= 6 * 7 %>'
   const ran = await play(
     `- hosts: web
@@ -63,7 +63,7 @@ it.each([
   expect(ran.events).toEqual([])
 })
 
-it('leaves a rule over several arguments to the run while one of them is a template', async () => {
+it('defers a cross-argument check to run time if an argument is a template', async () => {
   const ran = await play(
     '- hosts: web\n  gather_facts: false\n  tasks:\n    - lineinfile: { path: /nowhere/x, state: absent, regexp: "^{{ inventory_hostname }}" }\n',
     { args: ['--syntax-check'] },
@@ -79,7 +79,7 @@ const unsupported = (when: string) => `- hosts: web
     - debug: { msg: "{{ 'reached' }}" }
 `
 
-it('warns of what tsplay lacks behind a condition, and fails the task on a host that reaches it', async () => {
+it('warns about an unsupported module in a conditional task, and fails only a host that runs it', async () => {
   const passed = await play(unsupported('when: false'))
   expect(passed).toMatchObject({ exitCode: 0, messages: ['h1: reached'] })
   expect(passed.stderr).toContain('play.yaml:4:7: warning: there is no module community.mongodb.mongodb_user')
@@ -88,7 +88,7 @@ it('warns of what tsplay lacks behind a condition, and fails the task on a host 
   expect(JSON.stringify(reached.events)).toContain('so this task cannot run')
 })
 
-it('refuses it before the run where every host gets there', async () => {
+it('rejects an unsupported module in an unconditional task before the run', async () => {
   const ran = await play(unsupported('tags: all'))
   expect(ran.exitCode).toBe(1)
   expect(ran.stderr).toContain("play.yaml:4:7: error: 'community.mongodb.mongodb_user' is neither")
@@ -97,7 +97,7 @@ it('refuses it before the run where every host gets there', async () => {
 const inJinja = (...lines: readonly string[]) =>
   `- hosts: web\n  gather_facts: false\n  tasks:\n${lines.map((line) => `    - ${line}\n`).join('')}`
 
-it('loops by the names that collections have for it, and opens lists within lists', async () => {
+it('accepts fully qualified with_ loops, and flattens nested lists', async () => {
   const ran = await play(
     inJinja(
       '{ debug: { msg: "{{ item }}" }, with_community.general.flattened: [a, [b, [c, "{{ [1, 2] }}"]]] }',
@@ -114,7 +114,7 @@ describe('an include in Jinja', () => {
     'roles/plain/tasks/main.yml': '- debug: { msg: "{{ \'role\' }}" }\n',
   }
 
-  it('takes the keywords that Ansible takes: it registers whether it was left out', async () => {
+  it('accepts the same keywords as in Ansible, and registers whether it was skipped', async () => {
     const ran = await play(
       inJinja(
         '{ include_tasks: x.yml, when: "{{ false }}", register: r, no_log: true, timeout: 9, ignore_errors: true }',
@@ -140,7 +140,7 @@ describe('an include in Jinja', () => {
   })
 
   it.each(['become: true', 'delegate_to: h1', 'changed_when: false'])(
-    'refuses %s, as Ansible does',
+    'rejects %s, as Ansible does',
     async (keyword) => {
       const ran = await play(inJinja(`{ include_tasks: x.yml, ${keyword} }`, 'debug: { msg: "{{ 1 }}" }'), {
         files,
@@ -150,7 +150,7 @@ describe('an include in Jinja', () => {
     },
   )
 
-  it('may name a role that is not there where no host needs it', async () => {
+  it('may name a missing role as long as no host includes it', async () => {
     const include = (when: string) =>
       inJinja(
         `{ include_role: { name: community.docker.nowhere }, when: ${when} }`,
@@ -187,7 +187,7 @@ describe('the argument spec of a role in Jinja', () => {
       '{ a: 1, b: 2 }',
       '{"a":1,"b":2}',
     ],
-  ])('%s takes %s, and leaves it as it is', async (spec, given, shown) => {
+  ])('%s accepts %s without converting it', async (spec, given, shown) => {
     const ran = await play(playWith(given), { files: roleWith(spec) })
     expect(ran).toMatchObject({ exitCode: 0, stderr: '', messages: [`h1: ${shown}`] })
   })
@@ -197,7 +197,7 @@ describe('the argument spec of a role in Jinja', () => {
     ['{ type: bool }', '"perhaps"'],
     ['{ type: dict }', '[1]'],
     ['{ type: str, choices: [a] }', 'b'],
-  ])('%s does not take %s', async (spec, given) => {
+  ])('%s rejects %s', async (spec, given) => {
     expect(await play(playWith(given), { files: roleWith(spec) })).toMatchObject({
       exitCode: 1,
       messages: [],
@@ -205,9 +205,9 @@ describe('the argument spec of a role in Jinja', () => {
   })
 })
 
-describe('roles are found as Ansible finds them', () => {
+describe('role lookup', () => {
   const role = (text: string) => `- debug: { msg: "{{ '${text}' }}" }\n`
-  it('in collections, beside the role that names them, beside the playbook, and by a path', async () => {
+  it('searches collections, sibling roles, the playbook directory and relative paths, as Ansible does', async () => {
     const coll = 'collections/ansible_collections/acme/tools'
     const files = {
       [`${coll}/roles/web/tasks/main.yml`]: `${role('web')}- include_role: { name: sibling }\n`,
@@ -225,7 +225,7 @@ describe('roles are found as Ansible finds them', () => {
     expect(ran.messages).toEqual(['h1: web', 'h1: sibling', 'h1: deep', 'h1: near', 'h1: more'])
   })
 
-  it('but not by a path that is only known in the run', async () => {
+  it('rejects a path that is computed at run time', async () => {
     const ran = await play(
       inJinja('command: echo ../other/deep\n      register: r', 'include_role: { name: "{{ r.stdout }}" }'),
       { files: { 'other/deep/tasks/main.yml': role('deep') } },
@@ -235,7 +235,7 @@ describe('roles are found as Ansible finds them', () => {
   })
 })
 
-describe('a role of Ansible’s', () => {
+describe('an Ansible role', () => {
   const asked = async (
     tasks: string,
     files: Readonly<Record<string, string>> = {},
@@ -249,7 +249,7 @@ describe('a role of Ansible’s', () => {
     return play('- hosts: web\n  gather_facts: false\n  roles: [r]\n', { files: role, args })
   }
 
-  it('finds files of variables in its vars/, and facts that were not gathered to be none', async () => {
+  it('finds variable files in vars/, and treats ungathered facts as undefined', async () => {
     const ran = await asked(
       `- include_vars: "{{ item }}"
   with_first_found: ["{{ ansible_facts.os_family | default('x') }}.yml", other.yml]
@@ -261,12 +261,12 @@ describe('a role of Ansible’s', () => {
     expect(ran).toMatchObject({ stderr: '', messages: ['h1: first second False'] })
   })
 
-  it('says which facts are missing where one is needed', async () => {
+  it('reports that facts were not gathered when a task needs one', async () => {
     const ran = await asked('- debug: { msg: "{{ ansible_facts.os_family }}" }\n')
     expect(JSON.stringify(ran.events)).toContain('the facts of h1 were not gathered')
   })
 
-  it('loops by any lookup, and includes by a path from its own folder', async () => {
+  it('loops over any lookup, and includes a file by its path within the role', async () => {
     const ran = await asked(
       `- debug: { msg: "{{ item }}" }
   with_lines: printf 'a\\nb\\n'
@@ -283,7 +283,7 @@ describe('a role of Ansible’s', () => {
     expect(missing).toMatchObject({ exitCode: 2 })
   })
 
-  it('has templates in tags, as far as they are known before the run', async () => {
+  it('evaluates templates in tags if their values are known before the run', async () => {
     const tasks = `- debug: { msg: one }
   tags: ["{{ ansible_role_name }}_x"]
 - debug: { msg: two }
@@ -295,7 +295,7 @@ describe('a role of Ansible’s', () => {
     expect(ran.stderr).toContain('warning: a tag must be known before the run')
   })
 
-  it('gives arguments in words as text, and templates the names that Ansible gives them', async () => {
+  it("passes key=value arguments as strings, and defines Ansible's template variables", async () => {
     const ran = await asked(
       `- template: src=t.j2 dest={{ playbook_dir }}/out mode=0640
 - stat: path={{ playbook_dir }}/out
@@ -314,7 +314,7 @@ describe('a role of Ansible’s', () => {
   })
 })
 
-it('templates beside a playbook have the names that Ansible gives them', async () => {
+it("templates next to a playbook can use Ansible's template variables", async () => {
   const names = ['ansible_managed', 'template_path', 'ansible_connection', 'getent_passwd.root[4]']
   const ran = await play(
     inJinja(
@@ -327,7 +327,7 @@ it('templates beside a playbook have the names that Ansible gives them', async (
   expect(ran).toMatchObject({ stderr: '', exitCode: 0 })
 })
 
-it('warns of mistakes that a host may never reach, and fails the task where one does', async () => {
+it('warns about errors in conditional tasks, and fails only a host that runs them', async () => {
   const task = (when: string) =>
     inJinja(
       `{ file: { path: /tmp/never, state: gone }, when: ${when}, notify: nobody }`,
@@ -340,7 +340,7 @@ it('warns of mistakes that a host may never reach, and fails the task where one 
   expect(await play(task('inventory_hostname is defined'))).toMatchObject({ exitCode: 2, messages: [] })
 })
 
-it('takes an empty condition, a message of several lines, and tasks of another role’s folder', async () => {
+it('accepts an empty condition, a list as message, and a task file of another role', async () => {
   const ran = await play('- hosts: web\n  gather_facts: false\n  roles: [a]\n', {
     files: {
       'roles/a/tasks/main.yml':
@@ -352,7 +352,7 @@ it('takes an empty condition, a message of several lines, and tasks of another r
   expect(JSON.stringify(ran.events)).toContain('"msg":"one\\ntwo"')
 })
 
-it('renders templates in terms of lookups only where they stand in the file', async () => {
+it('evaluates templates in lookup terms only if they are literals in the file', async () => {
   const ran = await play(
     inJinja(
       "command: printf '%s' '{{ '{{ 6 * 7 }}' }}'\n      register: out",
@@ -363,7 +363,7 @@ it('renders templates in terms of lookups only where they stand in the file', as
   expect(ran.messages).toEqual(['h1: {{ 6 * 7 }}', "h1: [42, '{{ 6 * 7 }}']"])
 })
 
-describe('with signs of both languages', () => {
+describe('a playbook with the syntax of both languages', () => {
   const run = (marker: string, module: string, other: string) =>
     play(
       `${marker}\n- hosts: web\n  gather_facts: false\n  tasks:\n    - ${module}: { msg: "<%= 1 + 1 %>" }\n    - debug: { msg: "${other}" }\n`,
@@ -372,7 +372,7 @@ describe('with signs of both languages', () => {
   it.each([
     ['debug', '{{ 3 }}', 'h1: <%= 1 + 1 %>', /kept as text, because \S+play.yaml:6:21 is Jinja/],
     ['ansible.builtin.debug', '3', 'h1: 2', /evaluated as JavaScript, although \S+play.yaml:5:7 looks like/],
-  ])('says which it chose for %s and %s', async (module, other, shown, reason) => {
+  ])('reports the chosen language for %s and %s', async (module, other, shown, reason) => {
     const ran = await run('', module, other)
     expect(ran.messages).toEqual([shown, 'h1: 3'])
     expect(ran.stderr).toMatch(reason)
@@ -386,7 +386,7 @@ describe('with signs of both languages', () => {
     expect(ran).toMatchObject({ stderr: '', messages: [shown, 'h1: 3'] })
   })
 
-  it('warns of a tag in the variables of an Ansible project', async () => {
+  it('warns about a <% %> tag in the variables of an Ansible project', async () => {
     const files = { 'group_vars/all.yml': 'line: <%= 1 %>\n' }
     const ran = await play(
       '- { hosts: web, gather_facts: false, tasks: [{ debug: { msg: "{{ line }}" } }] }',
@@ -397,14 +397,14 @@ describe('with signs of both languages', () => {
 })
 
 it.each(['facts.os.family == "x"', 'vars.x == null', 'toBool("no")'])(
-  'takes %s for JavaScript',
+  'detects %s as JavaScript',
   async (when) => {
     const ran = await play(`- hosts: web\n  tasks:\n    - debug: { msg: a }\n      when: ${when}\n`)
     expect(ran).toMatchObject({ exitCode: 0, stderr: '' })
   },
 )
 
-it('fails a task file that includes itself without an end', async () => {
+it('fails on a task file that includes itself endlessly', async () => {
   const files = { 't.yml': `- include_tasks: "{{ 't.yml' }}"\n` }
   const ran = await play('- { hosts: web, gather_facts: false, tasks: [{ include_tasks: t.yml }] }', {
     files,
@@ -413,7 +413,7 @@ it('fails a task file that includes itself without an end', async () => {
   expect(ran.stdout).toContain('includes are nested more than')
 })
 
-it('fails a variable that holds all variables of its hosts, itself included', async () => {
+it('fails on a variable that refers to itself through hostvars', async () => {
   const ran = await play(
     '- { hosts: web, gather_facts: false, vars: { nodes: "<%= groups.all.map(h => hostvars[h].nodes) %>" }, tasks: [{ debug: { var: nodes } }] }',
     { hosts: 3 },
@@ -422,7 +422,7 @@ it('fails a variable that holds all variables of its hosts, itself included', as
   expect(ran.stdout).toContain('circular variable reference')
 })
 
-it("refuses the project's own module without Ansible, and does not run the native one", async () => {
+it('fails if a Python module in library/ needs a missing Ansible, instead of running the native module', async () => {
   const ran = await play('- { hosts: web, gather_facts: false, tasks: [{ ping: {} }] }', {
     files: { 'library/ping.py': '' },
   })
@@ -430,7 +430,7 @@ it("refuses the project's own module without Ansible, and does not run the nativ
   expect(ran.stderr).toContain("'ping' cannot run: the project's own module needs Ansible")
 })
 
-it('has the facts of an interface with any name', async () => {
+it('exposes each network interface as an ansible_NAME fact', async () => {
   const msg =
     "{{ ansible_lo.ipv4.address }} {{ hostvars.h1['ansible_' ~ 'lo'].ipv4.address }} {{ ansible_nothing is defined }}"
   const ran = await play(`- { hosts: web, tasks: [{ debug: { msg: "${msg}" } }] }`)

@@ -6,14 +6,14 @@ const outer = (more = '') =>
 const inner = (more = '') => `- block:\n    - debug: { msg: <%= item %> }\n      loop: [1]\n${more}`
 const named = '      loop_control: { loop_var: outer }\n'
 
-describe('loops within the loop of an include', () => {
-  it('whose items have the same name are warned of, and run', async () => {
+describe('a loop inside a looped include', () => {
+  it('runs with a warning if both use the same loop variable', async () => {
     const ran = await play(outer(), { files: { 'in.yaml': inner() } })
     expect(ran.stderr).toMatch(/in\.yaml:3:13: warning: the loop variable 'item'/)
     expect(ran.messages).toEqual(['h1: 1', 'h1: 1'])
   })
 
-  it('are warned of also where another file is between them, and once', async () => {
+  it('produces a single warning if there is another include in between', async () => {
     const files = { 'in.yaml': '- include_tasks: deep.yaml\n', 'deep.yaml': inner() }
     const { stderr } = await play(outer(), { files })
     expect(stderr.match(/warning/g)).toHaveLength(1)
@@ -24,7 +24,7 @@ describe('loops within the loop of an include', () => {
     ['the outer items have a name of their own', outer(named), inner()],
     ['the inner items have one', outer(), inner(named)],
     ['the inner task does not loop', outer(), '- debug: { msg: <%= item %> }\n'],
-  ])('are fine where %s', async (_, playbook, file) => {
+  ])('produces no warning if %s', async (_, playbook, file) => {
     const ran = await play(playbook, { files: { 'in.yaml': file.replace(/<%= item %>/, 'x') } })
     expect(ran.stderr).toBe('')
   })

@@ -23,7 +23,7 @@ it.each([
   ['web_address', []],
   ['web_nam', []],
   ['web_root2', []],
-])('%s: a variable that nothing uses may be a misspelt one of a role', async (name, expected) => {
+])('warns if an unused variable looks like a misspelt role variable: %s', async (name, expected) => {
   const inventory = `all: { hosts: { h1: { ansible_connection: local } }, vars: { ${name}: 1 } }\n`
   const site = '- hosts: all\n  gather_facts: false\n  roles: [web]\n'
   const ran = await play(site, { files: { ...files, 'inventory.yaml': inventory } })
@@ -34,7 +34,7 @@ it.each([
   expect(given.stderr).toMatch(expected.length > 0 ? /^warning: -e: nothing uses/ : /^$/)
 })
 
-describe('options of playbooks', () => {
+describe('playbook options', () => {
   const site = `- description: Greets.
   options: { user: the name, namespace: the place }
 - hosts: all
@@ -72,7 +72,7 @@ describe('options of playbooks', () => {
     ['remove-node.yaml', 'nodes', 'node'],
     ['upgrade.yaml', 'k3s_verison', 'k3s_version'],
     ['cluster.yaml', 'discard_setting', 'discard_settings'],
-  ])('%s refuses -e %s', (playbook, name, meant) => {
+  ])('%s rejects -e %s', (playbook, name, meant) => {
     const cwd = resolve(import.meta.dirname, '../../..')
     const inventories = [`${cwd}/inventories/ha.yaml`]
     const options = { cwd, inventories, playbooks: [playbook], files: diskFiles() }

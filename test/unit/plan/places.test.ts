@@ -111,18 +111,18 @@ function debugTasks(node: PlanNode): Task[] {
   return node.kind === 'block' ? node.block.flatMap(debugTasks) : []
 }
 
-describe('keywords reach the task', () => {
+describe('keyword inheritance', () => {
   const cases = Object.entries(places).flatMap(([place, write]) =>
     Object.entries(inherited)
       .filter(([word]) => supported[place as Place].has(word))
       .map(([word, [text, seen, want]]) => [word, place, write(text), seen, want] as const),
   )
 
-  it.each(cases)('%s of a %s', (_, _place, files, seen, want) => {
+  it.each(cases)('a task inherits %s from a %s', (_, _place, files, seen, want) => {
     expect(seen(probe(files))).toEqual(want)
   })
 
-  it('and none is without a case', () => {
+  it('every supported keyword is covered', () => {
     for (const [place, words] of Object.entries(supported))
       expect([...words].filter((word) => !inherited[word] && !own[place as Place].includes(word))).toEqual([])
   })

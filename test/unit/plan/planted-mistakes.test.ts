@@ -34,7 +34,7 @@ const vars = (what: string, line: string, at: string, says: RegExp): Mistake => 
 const mistakes: readonly Mistake[] = [
   // Keywords, modules and arguments
   task(
-    'a keyword misspelt',
+    'a misspelt keyword',
     'debug: { msg: a }\nwehn: true',
     'wehn',
     /neither a keyword nor a module[\s\S]*did you mean 'when'/,
@@ -42,7 +42,7 @@ const mistakes: readonly Mistake[] = [
   task('a keyword of another place', 'debug: { msg: a }\nserial: 1', 'serial', /'serial'/),
   task('a module misspelt', 'coppy: { content: a, dest: /b }', 'coppy', /did you mean 'copy'/),
   task(
-    'an argument misspelt',
+    'a misspelt argument',
     'copy: { content: a, destt: /b }',
     'destt',
     /no argument 'destt'[\s\S]*did you mean 'dest'/,
@@ -65,7 +65,7 @@ const mistakes: readonly Mistake[] = [
   task('no module', 'when: true', 'name: planted', /has no module/),
   task('loop and with_items', 'debug: { msg: a }\nloop: [1]\nwith_items: [2]', 'with_items', /one loop/),
   task(
-    'loop_control misspelt',
+    'a misspelt loop_control key',
     'debug: { msg: a }\nloop: [1]\nloop_control: { lable: a }',
     'lable',
     /did you mean 'label'/,
@@ -101,7 +101,7 @@ const mistakes: readonly Mistake[] = [
     /nothing defines the variable 'k3s_verson'[\s\S]*did you mean 'k3s_version'/,
   ),
   task(
-    'an undefined name in a text',
+    'an undefined name in a string',
     'debug: { msg: one <%= k3s_version %> two <%= k3s_verson %> }',
     'k3s_verson',
     /'k3s_version'/,
@@ -119,7 +119,7 @@ const mistakes: readonly Mistake[] = [
     /nothing defines the variable 'unitt'/,
   ),
   task(
-    'a name of Node.js',
+    'a Node.js global',
     'debug: { msg: "<%= process.env.HOME %>" }',
     'process',
     /process cannot be used here/,
@@ -153,7 +153,7 @@ const mistakes: readonly Mistake[] = [
   task('a mode without a zero', 'file: { path: /a, state: directory, mode: 755 }', '755', /mode/),
   // Missing files, roles and handlers
   task(
-    'a template that is not there',
+    'a missing template',
     'template: { src: nowhere.ejs, dest: /a }',
     'nowhere.ejs',
     /no file 'nowhere.ejs'/,
@@ -161,32 +161,27 @@ const mistakes: readonly Mistake[] = [
   task('a file that is not there', 'copy: { src: nowhere, dest: /a }', 'nowhere', /no file 'nowhere'/),
   task('a script that is not there', 'script: nowhere.sh', 'nowhere.sh', /no file 'nowhere.sh'/),
   task(
-    'an archive that is not there',
+    'a missing archive',
     'unarchive: { src: nowhere.tgz, dest: /a }',
     'nowhere.tgz',
     /no file 'nowhere.tgz'/,
   ),
   task(
-    'a handler that is nowhere',
+    'a missing handler',
     'command: "true"\nnotify: restart k3z',
     'restart k3z',
     /no handler 'restart k3z'/,
   ),
+  task('a missing task file', 'include_tasks: nowhere.yaml', 'nowhere.yaml', /file of tasks does not exist/),
   task(
-    'tasks that are nowhere',
-    'include_tasks: nowhere.yaml',
-    'nowhere.yaml',
-    /file of tasks does not exist/,
-  ),
-  task(
-    'tasks_from that is nowhere',
+    'a missing tasks_from file',
     'include_role: { name: firewall, tasks_from: uffw }',
     'firewall, tasks',
     /no file 'uffw'[\s\S]*did you mean 'ufw'/,
   ),
   play('a role misspelt', 'hosts: server\nroles: [firewal]', 'firewal]', /did you mean 'firewall'/),
   play(
-    'a file of variables that is nowhere',
+    'a missing variable file',
     'hosts: server\nvars_files: [none.yaml]',
     'none.yaml',
     /file of variables does not exist/,
@@ -211,17 +206,12 @@ const mistakes: readonly Mistake[] = [
   },
   // Cycles
   vars(
-    'variables that need each other',
+    'variables that refer to each other',
     'one: "{{ two }}"\n    two: "{{ one }}"',
     '"{{ two }}',
     /one → two → one|two → one → two/,
   ),
-  task(
-    'a role that includes itself for ever',
-    'import_role: { name: k3s_binary }',
-    'k3s_binary',
-    /imports itself/,
-  ),
+  task('a role that imports itself', 'import_role: { name: k3s_binary }', 'k3s_binary', /imports itself/),
   {
     what: 'files that import each other',
     files: {
@@ -233,56 +223,46 @@ const mistakes: readonly Mistake[] = [
     says: /imports itself/,
   },
   // Invalid keyword values
+  task('an unknown become_method', 'command: "true"\nbecome_method: sudoo', 'sudoo', /did you mean 'sudo'/),
+  task('a non-boolean become', 'command: "true"\nbecome: root', 'root', /'become' must be true or false/),
   task(
-    'a way to become that there is not',
-    'command: "true"\nbecome_method: sudoo',
-    'sudoo',
-    /did you mean 'sudo'/,
-  ),
-  task(
-    'become that is no boolean',
-    'command: "true"\nbecome: root',
-    'root',
-    /'become' must be true or false/,
-  ),
-  task(
-    'retries that are no number',
+    'a non-numeric retries',
     'command: "true"\nuntil: false\nretries: many',
     'many',
     /'retries' must be a number/,
   ),
   task(
-    'a name of a variable that is none',
+    'an invalid variable name',
     'command: "true"\nregister: my-result',
     'my-result',
     /is not a valid variable name/,
   ),
   task(
-    'a loop variable of a name that is taken',
+    'a reserved name as loop variable',
     'debug: { msg: a }\nloop: [1]\nloop_control: { loop_var: groups }',
     'groups',
     /'groups' is not a valid variable name/,
   ),
   task(
-    'an index of the same name as the item',
+    'an index_var equal to the loop variable',
     'debug: { msg: a }\nloop: [1]\nloop_control: { index_var: item }',
     'item }',
     /item/,
   ),
   task(
-    'a delegate that is almost a host',
+    'a misspelt host in delegate_to',
     'command: "true"\ndelegate_to: 192.0.2.1l',
     '192.0.2.1l',
     /192\.0\.2\.1/,
   ),
   task(
-    'a delegate that is a group',
+    'a group in delegate_to',
     'command: "true"\ndelegate_to: server',
     'server',
     /'server' is a group[\s\S]*groups\.server\[0\]/,
   ),
   task(
-    'a module default of no module',
+    'module_defaults for an unknown module',
     'command: "true"\nmodule_defaults: { cpy: {} }',
     'cpy',
     /not a module/,
@@ -290,7 +270,7 @@ const mistakes: readonly Mistake[] = [
   play('a strategy misspelt', 'hosts: server\nstrategy: lineer', 'lineer', /did you mean 'linear'/),
   play('serial that is no number', 'hosts: server\nserial: "half"', '"half"', /serial/),
   play(
-    'max_fail_percentage that is no number',
+    'a non-numeric max_fail_percentage',
     'hosts: server\nmax_fail_percentage: few',
     'few',
     /max_fail_percentage/,
@@ -302,13 +282,13 @@ const mistakes: readonly Mistake[] = [
   play('no hosts', 'roles: [firewall]', 'name: planted', /needs 'hosts'/),
   // Inventory variables
   vars(
-    'a choice of a role that there is not',
+    'a role variable outside its choices',
     'container_runtime: dockr',
     'dockr',
     /container_runtime[\s\S]*must be one of/,
   ),
   vars(
-    'a type of a role that is wrong',
+    'a role variable of the wrong type',
     'manage_firewall: "no, thanks"',
     '"no, thanks"',
     /manage_firewall[\s\S]*bool/,
@@ -330,19 +310,19 @@ const mistakes: readonly Mistake[] = [
   },
   // Errors in tasks that would not run
   task(
-    'a mistake in a task that is left out',
+    'an error in a skipped task',
     'debug: { msg: <%= nope_here %> }\nwhen: false',
     'nope_here',
     /nothing defines the variable 'nope_here'/,
   ),
   task(
-    'a mistake in a rescue',
+    'an error in a rescue section',
     'block: [{ command: "true" }]\nrescue: [{ debug: { mgs: a } }]',
     'mgs',
     /no argument 'mgs'[\s\S]*did you mean 'msg'/,
   ),
   task(
-    'a mistake in a task that only its tag runs',
+    'an error in a task tagged never',
     'slurpp: { src: /a }\ntags: never',
     'slurpp',
     /did you mean 'slurp'/,
@@ -375,9 +355,9 @@ const mistakes: readonly Mistake[] = [
 const shipped = copyShipped()
 afterAll(() => rmSync(shipped.dir, { recursive: true, force: true }))
 
-describe('a mistake in what ships is found before a connection is opened', () => {
+describe('errors injected into the shipped roles and playbooks', () => {
   it.each(mistakes.map((mistake) => [mistake.what, mistake] as const))(
-    '%s',
+    'reports %s before connecting',
     { timeout: 30_000 },
     async (_, mistake) => {
       const { exitCode, stdout, stderr, place } = await runPlanted(shipped, mistake)
@@ -390,7 +370,7 @@ describe('a mistake in what ships is found before a connection is opened', () =>
   )
 
   it.each(['ha', 'single', 'airgap'])(
-    'and with inventories/%s.yaml there is none in what ships',
+    'the unmodified playbooks have no errors with inventories/%s.yaml',
     { timeout: 30_000 },
     async (inventory) => {
       const entries = shipped.files.list(`${shipped.dir}/playbooks`)!

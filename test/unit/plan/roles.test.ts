@@ -11,7 +11,7 @@ const spec = (lines: string) => ({
 })
 const option = (fields: string) => spec(`options: { x: ${fields} }`)
 
-describe("a role's meta", () => {
+describe('meta/main.yaml of a role', () => {
   const meta = (text: string) => play(playbook, { files: { ...tasks, 'roles/r/meta/main.yaml': text } })
 
   it.each([
@@ -19,14 +19,14 @@ describe("a role's meta", () => {
     ['allow_duplicate: true', '1:1', /unknown key 'allow_duplicate'[\s\S]*'allow_duplicates'/],
     ['dependencies: s', '1:15', /'dependencies' must be a list, not text/],
     ['allow_duplicates: maybe', '1:19', /'allow_duplicates' must be true or false/],
-  ])('%s', async (text, place, says) => {
+  ])('rejects %s', async (text, place, says) => {
     const ran = await meta(`${text}\n`)
     expect(ran.stderr).toContain(`main.yaml:${place}: error:`)
     expect(ran.stderr).toMatch(says)
     expect(ran.exitCode).toBe(1)
   })
 
-  it('may hold what others read of it', async () => {
+  it('accepts galaxy_info, collections and empty dependencies', async () => {
     const ran = await meta('galaxy_info: { author: a }\ncollections: [c.d]\ndependencies:\n')
     expect(ran).toMatchObject({ stderr: '', messages: ['h1: ran'] })
   })
@@ -35,20 +35,23 @@ describe("a role's meta", () => {
 describe('include_role and import_role', () => {
   const strict = option('{ required: true }')
 
-  it.each(['include_role', 'import_role'])('%s checks the argument spec, or not', async (word) => {
-    const tasks = (validate: boolean) =>
-      `- hosts: web\n  gather_facts: false\n  tasks: [{ ${word}: { name: r, rolespec_validate: ${validate} } }]\n`
-    const ran = await play(tasks(false), { files: strict })
-    expect(ran).toMatchObject({ stderr: '', exitCode: 0, messages: ['h1: ran'] })
-    const checked = await play(tasks(true), { files: strict })
-    expect(checked.stderr).toContain("requires the variable 'x'")
-  })
+  it.each(['include_role', 'import_role'])(
+    '%s validates the argument spec only if rolespec_validate is true',
+    async (word) => {
+      const tasks = (validate: boolean) =>
+        `- hosts: web\n  gather_facts: false\n  tasks: [{ ${word}: { name: r, rolespec_validate: ${validate} } }]\n`
+      const ran = await play(tasks(false), { files: strict })
+      expect(ran).toMatchObject({ stderr: '', exitCode: 0, messages: ['h1: ran'] })
+      const checked = await play(tasks(true), { files: strict })
+      expect(checked.stderr).toContain("requires the variable 'x'")
+    },
+  )
 
   it.each([
     ['rolespec_validation: false', '2:38', /did you mean 'rolespec_validate'/],
     ['rolespec_validate: maybe', '2:57', /'rolespec_validate' must be true or false/],
     ['allow_duplicates: maybe', '2:56', /'allow_duplicates' must be true or false/],
-  ])('%s', async (word, place, says) => {
+  ])('rejects %s', async (word, place, says) => {
     const ran = await play(`- hosts: web\n  tasks: [{ include_role: { name: r, ${word} } }]\n`, {
       files: tasks,
     })
@@ -58,13 +61,13 @@ describe('include_role and import_role', () => {
   })
 })
 
-it('ansible.builtin.import_playbook is import_playbook', async () => {
+it('accepts ansible.builtin.import_playbook', async () => {
   const files = { 'other.yaml': '- hosts: web\n  gather_facts: false\n  tasks: [{ debug: { msg: ran } }]\n' }
   const ran = await play('- ansible.builtin.import_playbook: other.yaml\n', { files })
   expect(ran).toMatchObject({ stderr: '', messages: ['h1: ran'] })
 })
 
-describe('argument specs that cannot be', () => {
+describe('argument specs', () => {
   it.each([
     ['{ type: strng }', '3:27', /'type' of the option 'x' .* is not a type: 'strng'[\s\S]*known: str, path/],
     ['{ type: list, elements: bol }', '3:43', /'elements' .* is not a type: 'bol'[\s\S]*'bool'/],
@@ -75,7 +78,7 @@ describe('argument specs that cannot be', () => {
     ['{ choices: a }', '3:30', /'choices' .* must be a list/],
     ['{ type: dict, options: { y: { type: itn } } }', '3:55', /'type' of the option 'y' of .*'int'/s],
     ['{ aliases: [z] }', '3:21', /'aliases' .* is not supported[\s\S]*assert/],
-  ])('%s', async (fields, place, says) => {
+  ])('rejects the option %s', async (fields, place, says) => {
     const ran = await play(`${playbook}# tsplay: javascript\n`, { files: option(fields) })
     expect(ran.stderr).toMatch(says)
     expect(ran.stderr).toMatch(new RegExp(`argument_specs\\.yaml:${place}: error`))
@@ -94,7 +97,7 @@ describe('argument specs that cannot be', () => {
       { ...tasks, 'roles/r/meta/main.yaml': 'argument_specs: { main: { options: { x: } } }\n' },
       /main\.yaml:1:41: error: the option 'x'/,
     ],
-  ])('%j', async (files, says) => {
+  ])('rejects the structure %j', async (files, says) => {
     const ran = await play(`${playbook}# tsplay: javascript\n`, { files })
     expect(ran.stderr).toMatch(says)
     expect(ran.exitCode).toBe(1)
@@ -105,7 +108,7 @@ describe('argument specs that cannot be', () => {
     ['jsonarg', "'[1]'", 5],
     ['bytes', '1.5GB', '10MBit'],
     ['bits', '10Mb', '10MB'],
-  ])('%s is a type of Ansible', async (type, good, bad) => {
+  ])('supports the Ansible type %s', async (type, good, bad) => {
     const files = option(`{ type: ${type} }`)
     const vars = (value: unknown) => playbook.replace('roles', `vars: { x: ${value} }\n  roles`)
     expect(await play(vars(good), { files })).toMatchObject({
@@ -132,7 +135,7 @@ it('lets a role import its own task file, and include a role that depends on it'
   expect((await play(playbook, { files })).messages).toEqual(['h1: inner', 'h1: b'])
 })
 
-it('refuses roles that depend on each other', async () => {
+it('rejects roles that depend on each other', async () => {
   const files = {
     'roles/a/meta/main.yaml': 'dependencies: [b]\n',
     'roles/b/meta/main.yaml': 'dependencies: [a]\n',

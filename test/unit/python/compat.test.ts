@@ -8,7 +8,7 @@ async function compat(cwd: string, ...args: string[]): Promise<{ code: number | 
   return { code: await run.closed, text: run.text() }
 }
 
-it('lists all blockers, also behind a missing role, and exits with 1', async () => {
+it('lists all blockers, including those after a missing role, and exits with 1', async () => {
   const dir = temporaryFolder({
     'ansible.cfg': '[defaults]\nerror_on_missing_handler = false\nlibrary = modules\n',
     'requirements.yml': `roles: [acme.web, { src: "https://example.org/present.git" }]\ncollections: [{ name: acme.cloud }, acme.here]\n`,
@@ -45,24 +45,26 @@ it('lists all blockers, also behind a missing role, and exits with 1', async () 
   expect(text).toContain('It will not run: 3 blockers.')
 })
 
-it.skipIf(!hasAnsible)('lists what runs through Python, connects to no host, and exits with 0', async () => {
-  useAnsible()
-  const dir = pythonProject(['filter_plugins'], {
-    'ansible.cfg': '[defaults]\nlibrary = modules\n',
-    'modules/own.py': 'from ansible.module_utils.basic import AnsibleModule\n',
-    'requirements.yml': 'collections: [community.general]\n',
-    'hosts.yml': `all: { hosts: { nowhere.invalid: { word: "{{ 1 | surround('<') }}", ansible_user: "{{ word }}" } } }\n`,
-    'templates/a.j2': "{% if false %}{{ lookup('community.general.random_pet') }}{% endif %}\n",
-    'site.yml': `- hosts: all
+it.skipIf(!hasAnsible)(
+  'lists the modules and plugins that need Python, connects to no host, and exits with 0',
+  async () => {
+    useAnsible()
+    const dir = pythonProject(['filter_plugins'], {
+      'ansible.cfg': '[defaults]\nlibrary = modules\n',
+      'modules/own.py': 'from ansible.module_utils.basic import AnsibleModule\n',
+      'requirements.yml': 'collections: [community.general]\n',
+      'hosts.yml': `all: { hosts: { nowhere.invalid: { word: "{{ 1 | surround('<') }}", ansible_user: "{{ word }}" } } }\n`,
+      'templates/a.j2': "{% if false %}{{ lookup('community.general.random_pet') }}{% endif %}\n",
+      'site.yml': `- hosts: all
   tasks:
     - own:
     - kubernetes.core.k8s_exec: { pod: a, command: b }
     - template: { src: a.j2, dest: "/{{ word }}" }
 `,
-  })
-  expect(await compat(dir, '-i', 'hosts.yml', 'site.yml')).toEqual({
-    code: 0,
-    text: `Native (1 task):
+    })
+    expect(await compat(dir, '-i', 'hosts.yml', 'site.yml')).toEqual({
+      code: 0,
+      text: `Native (1 task):
   template 1
 
 Through Python (ansible-core 2.19.15; modules need Python on their hosts):
@@ -73,10 +75,11 @@ Through Python (ansible-core 2.19.15; modules need Python on their hosts):
 
 No blocker.
 `,
-  })
-})
+    })
+  },
+)
 
-it('does not give a plain "No blocker" if a task fails where it is reached', async () => {
+it('qualifies "No blocker" if a conditional task would fail', async () => {
   const dir = temporaryFolder({
     't.j2': '{% if %}',
     'site.yml': `- hosts: all

@@ -22,10 +22,13 @@ describe.skipIf(!hasAnsible)('tsplay agrees with ansible-core', () => {
     expect(actual.lines, actual.messages).toEqual(expected.lines)
   })
 
-  it.each(Array.from({ length: 24 }, (_, index) => index + 2))('on the project of seed %i', async (seed) => {
-    const { expected, actual, verdict } = await compare(generate(seed), judge.run)
-    expect(actual.lines, verdict).toEqual(expected.lines)
-  })
+  it.each(Array.from({ length: 24 }, (_, index) => index + 2))(
+    'on the generated project with seed %i',
+    async (seed) => {
+      const { expected, actual, verdict } = await compare(generate(seed), judge.run)
+      expect(actual.lines, verdict).toEqual(expected.lines)
+    },
+  )
 })
 
 it.each(Object.keys(exclusions))('the difference "%s" is documented', (name) => {

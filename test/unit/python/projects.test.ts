@@ -7,8 +7,8 @@ import { hasAnsible, useAnsible } from '../../support/python.js'
 const projects = resolve(import.meta.dirname, '../../support/ansible-projects')
 
 /** Each project asserts its own results, and passes with ansible-playbook 2.19. */
-describe.skipIf(!hasAnsible)("a project gives Ansible's result", () => {
-  it.each(readdirSync(projects))('%s', async (name) => {
+describe.skipIf(!hasAnsible)('example Ansible projects', () => {
+  it.each(readdirSync(projects))('%s runs successfully', async (name) => {
     useAnsible()
     const dir = temporaryFolder()
     cpSync(join(projects, name), dir, { recursive: true })

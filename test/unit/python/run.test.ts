@@ -12,7 +12,7 @@ const lines = (dir: string, name: string): string[] =>
   readFileSync(join(dir, name), 'utf8').trim().split('\n')
 
 describe('without Ansible', () => {
-  it('says what to install for a module and for a filter', async () => {
+  it('suggests installing ansible-core for an unknown module or filter', async () => {
     const module = await play(playOf('\n    - community.docker.docker_volume: { name: a }'))
     expect(module.exitCode).toBe(1)
     expect(module.stderr).toMatch(
@@ -35,7 +35,7 @@ describe('with an Ansible that cannot start', () => {
     return join(bin, 'python3.started')
   }
 
-  it('starts no Python for native tasks, or for the shipped playbooks', async () => {
+  it('does not start Python for native tasks or the shipped playbooks', async () => {
     const started = broken()
     const dir = pythonProject(['library', 'filter_plugins'])
     const tasks = `
@@ -53,7 +53,7 @@ describe('with an Ansible that cannot start', () => {
     expect(existsSync(started)).toBe(false)
   })
 
-  it('gives its last words, before the run', async () => {
+  it('reports the stderr of Python before the run', async () => {
     const started = broken()
     const { exitCode, stderr } = await play(playOf('\n    - note: { path: /a }'))
     expect(exitCode).toBe(1)
@@ -65,7 +65,7 @@ describe('with an Ansible that cannot start', () => {
 })
 
 describe.skipIf(!hasAnsible)('with Ansible', () => {
-  it('calls a module and a filter once for each item, never ahead of their turn', async () => {
+  it('calls a module and a filter once per item, in task order', async () => {
     useAnsible()
     const dir = pythonProject(['roles/greeter/library', 'filter_plugins'])
     const tasks = `
@@ -80,7 +80,7 @@ describe.skipIf(!hasAnsible)('with Ansible', () => {
     expect(lines(dir, 'log')).toEqual([...ofHost, ...ofHost])
   })
 
-  it('predicts in check mode, and says unknown for a module that has none', async () => {
+  it('supports check mode, and reports unknown for a module without it', async () => {
     useAnsible()
     const tasks = `
     - note: { path: "{{ playbook_dir }}/note", text: new }
@@ -101,7 +101,7 @@ describe.skipIf(!hasAnsible)('with Ansible', () => {
     expect(['note', 'log'].filter((name) => existsSync(join(dir, name)))).toEqual([])
   })
 
-  it('shows no secret, and reports failures of modules and plugins', async () => {
+  it('redacts secrets, and reports failures of modules and plugins', async () => {
     useAnsible()
     const tasks = `
     - note: { path: /a, token: "{{ item }}", then: crash }
@@ -134,7 +134,7 @@ describe.skipIf(!hasAnsible)('with Ansible', () => {
     expect(ran.stdout).toContain('note is a Python module, and h1 has no /no/python')
   })
 
-  it('refuses before the run what Python cannot do either', async () => {
+  it('rejects tasks that cannot run through Python either, before the run', async () => {
     // A wrapper script, like a pyenv shim.
     const bin = temporaryFolder({
       'ansible-playbook': `#!/bin/sh\nexec ${ansibleBin}/ansible-playbook "$@"\n`,

@@ -11,7 +11,7 @@ const recording = new Recording<unknown>('python')
 const question = 'same.yml'
 
 it.skipIf(!hasAnsible)(
-  'gives the results of ansible-playbook for Python modules and plugins',
+  'produces the same results as ansible-playbook for Python modules and plugins',
   { timeout: 280_000 },
   async () => {
     useAnsible()

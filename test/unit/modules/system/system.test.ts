@@ -7,7 +7,7 @@ import { timezone } from '../../../../runner/modules/system/timezone.js'
 const job = (raw: Record<string, unknown>, lines: string[] = [], runner = '') =>
   editCrontab({ ...cron.args.parse({ name: 'a', job: 'run %', ...raw }), runner }, lines)
 
-test('a job is known by the comment above it', () => {
+test('cron identifies a job by the comment above it', () => {
   const other = ['#Ansible: b', '* * * * * x']
   expect(job({ minute: 5 }, other)).toEqual([...other, '#Ansible: a', '5 * * * * run %'])
   expect(job({ special_time: 'daily' }, ['#Ansible: a', '1 * * * * old', ...other], 'root')).toEqual([
@@ -20,7 +20,7 @@ test('a job is known by the comment above it', () => {
   expect(job({ state: 'absent' }, other)).toEqual(other)
 })
 
-test('a variable stands above the jobs', () => {
+test('cron inserts a new variable at the top, and updates an existing one in place', () => {
   expect(job({ name: 'PATH', env: true, job: '/bin' }, ['x'])).toEqual(['PATH="/bin"', 'x'])
   expect(job({ name: 'PATH', env: true, job: '/bin' }, ['x', 'PATH = y'])).toEqual(['x', 'PATH="/bin"'])
 })
@@ -33,4 +33,4 @@ test.each([
   [timezone, { name: '$(id)' }],
   [authorizedKey, { user: 'root', key: 'ssh-rsa' }],
   [authorizedKey, { user: '-x', key: 'ssh-rsa AAAA' }],
-])('refused: %#', (module, raw) => expect(module.args.safeParse(raw).success).toBe(false))
+])('rejects invalid arguments: %#', (module, raw) => expect(module.args.safeParse(raw).success).toBe(false))

@@ -52,7 +52,7 @@ describe.each(shellNames)('under %s', (name) => {
     expect((await play(module, args, false)).change).toBeUndefined()
   }
 
-  test('seboolean', async () => {
+  test('seboolean sets a boolean, and fails if it is unknown or SELinux is disabled', async () => {
     writeFileSync(join(STATE, 'a_bool'), 'off\n')
     const args = { name: 'a_bool', state: true, ignore_selinux_state: true }
     await converges('seboolean', args, ['SELinux boolean a_bool off → on'])
@@ -67,7 +67,7 @@ describe.each(shellNames)('under %s', (name) => {
     rmSync(join(STATE, 'log'))
   })
 
-  test('seport', async () => {
+  test('seport moves a port to the requested type', async () => {
     writeFileSync(
       join(STATE, 'ports'),
       'ssh_port_t                     tcp      22\nhttp_port_t tcp 80, 8022\n',
@@ -78,7 +78,7 @@ describe.each(shellNames)('under %s', (name) => {
     rmSync(join(STATE, 'log'))
   })
 
-  test('capabilities', async () => {
+  test('capabilities adds and removes a capability, and keeps the others', async () => {
     const path = join(STATE, 'program')
     const args = { path, capability: 'cap_net_raw+ep' }
     expect((await play('capabilities', args, false)).change?.requires).toEqual([`file:${path}`])
@@ -90,7 +90,7 @@ describe.each(shellNames)('under %s', (name) => {
     await converges('capabilities', { ...args, state: 'absent' }, [`remove cap_net_raw from ${path}`])
   })
 
-  test('make', async () => {
+  test('make builds an outdated target, and reports a failure', async () => {
     const chdir = join(STATE, 'source')
     expect((await play('make', { chdir }, false)).change?.requires).toEqual([`file:${chdir}`])
     mkdirSync(chdir)
@@ -104,7 +104,7 @@ describe.each(shellNames)('under %s', (name) => {
   })
 })
 
-test('capabilities as both kinds of getcap print them', () => {
+test('parses both output formats of getcap', () => {
   const known = new Map([
     ['cap_chown', 'ep'],
     ['cap_net_raw', 'ep'],
