@@ -37,7 +37,7 @@ function isChecksum(checksum: string): boolean {
   )
 }
 
-/** `sha256:…`: the algorithm, and the sum or where it is found. */
+/** Splits `ALGORITHM:VALUE`, where the value is a checksum or the URL of a checksum file. */
 function parted(checksum: string): { readonly algorithm: Algorithm; readonly value: string } {
   const at = checksum.indexOf(':')
   return { algorithm: checksum.slice(0, at) as Algorithm, value: checksum.slice(at + 1) }
@@ -102,12 +102,12 @@ const args = z
 
 type Args = z.output<typeof args>
 
-/** Of a file of checksums, where it is one. */
+/** Returns the URL of the checksum file, if `checksum` refers to one. */
 function sumUrl(checksum: string | undefined): string | undefined {
   return checksum?.includes('://') ? parted(checksum).value : undefined
 }
 
-// What the server says of the file, without the file. Some refuse such a question, and answer the real one.
+// Sends a HEAD request. Of the HTTP errors it reports only 404 and 410, because some servers reject HEAD but allow GET.
 const headScript = shellScript(
   'ask-for-url',
   'probe',
@@ -119,7 +119,7 @@ said=$(printf '%s' "$curl_config" | curl -sSLI --connect-timeout "$timeout" --ma
 case $said in 404 | 410) printf 'the server answered %s\\n' "$said" ;; esac`,
 )
 
-/** Fetches a file. */
+/** Downloads a file to the host. */
 export const getUrl = defineModule({
   name: 'get_url',
   doc: {
@@ -147,7 +147,7 @@ export const getUrl = defineModule({
   },
   diff(args, { answer, here, sum }) {
     const { backup, force } = args
-    // Without a checksum what is there is right, unless it shall be fetched every time.
+    // Without a checksum, an existing file is considered up to date unless `force` is set.
     const isRight = answer.file.kind === 'file' && (sum ? sum.hex === here : !force)
     const content = downloadOf(args, args.url, sum, isRight ? (answer.file.sha256 ?? '') : undefined)
     const validate = validatorOf(args.validate)
@@ -164,7 +164,7 @@ export const getUrl = defineModule({
   },
   async apply(host, args, { data, summary }) {
     const fields = await applyFile(host, await atHand(host, args, data))
-    // Fetched again by `force`, and the same.
+    // A forced download that yields identical content is not a change.
     const isSame =
       data.kind === 'write' && data.spec.before.sha256 === fields.checksum && summary.length === 1
     const msg = `OK (${fields.size ?? 'unknown'} bytes)`
@@ -185,7 +185,7 @@ const lastName = (url: string) =>
 
 function downloadOf(args: Args, url: string, sum: Checksum | undefined, kept?: string): Download {
   const { timeout, url_username: user, url_password: password } = args
-  // Who asks, and with which headers, is for the server of `url` alone.
+  // Send credentials and headers only to the server of `url`.
   const own = new URL(url).host === new URL(args.url).host
   const pair = user === undefined ? undefined : `${reveal(user)}:${reveal(password ?? '')}`
   const hidden = [user, password].some((one) => one instanceof Secret)
@@ -200,13 +200,13 @@ function downloadOf(args: Args, url: string, sum: Checksum | undefined, kept?: s
   }
 }
 
-/** What the controller shall fetch is fetched now, when it is known that the host wants it. */
+/** Performs a `via: controller` download. It is deferred until now so that it happens only if a host needs the file. */
 async function atHand(host: ProbeHost, { via }: Args, work: FileChanges): Promise<FileChanges> {
   if (via === 'host' || work.kind !== 'write' || !('url' in work.spec.content)) return work
   return { ...work, spec: { ...work.spec, content: await downloadHere(work.spec.content, host.store) } }
 }
 
-/** The wanted sum, undefined for none. Its file of checksums names the file, or holds one sum alone. */
+/** Returns the expected checksum, if any, downloading the checksum file if necessary. */
 async function wantedSum(host: ProbeHost, args: Args): Promise<Checksum | undefined> {
   if (args.checksum === undefined) return undefined
   const { algorithm, value } = parted(args.checksum)
@@ -225,7 +225,7 @@ async function sumsOf(host: ProbeHost, { via }: Args, spec: Download): Promise<s
   return (await host.query(script)).stdout.toString('utf8')
 }
 
-/** The sum of a file in the text that `sha256sum` and its kin print; the only sum, where there is but one without a name. */
+/** Finds a file's checksum in `sha256sum`-style output. A single checksum without a file name also matches. */
 export function findSum(body: string, name: string, algorithm: Algorithm = 'sha256'): string | undefined {
   const rule = new RegExp(`^([0-9a-fA-F]{${sumLengths[algorithm]}})(?:\\s+\\*?(.*))?$`)
   const lines = body.split('\n').flatMap((line) => {

@@ -7,7 +7,7 @@ import { isCommand, joinWords, splitShellWords } from '../kit/shell-words.js'
 import { expandPath } from './lib/fragments.js'
 import { type GitChanges, type GitState, planGit, readGit } from './lib/git.js'
 
-/** No option, no range, and none of what git forbids in names of branches and tags. */
+/** A revision. Rejects options, ranges and characters that git forbids in branch and tag names. */
 const revision = name.refine(
   (v) => /^[^-\s~^:?*[\\][^\s~^:?*[\\]*$/.test(v) && !v.includes('..'),
   'is not a branch, tag or commit',
@@ -75,7 +75,7 @@ GIT_SSH_COMMAND="\${GIT_SSH_COMMAND:-ssh} $ssh"
 export GIT_SSH_COMMAND
 `
 
-// Git refreshes its index when it is asked for changes, unless told not to write.
+// Without --no-optional-locks, `git status` would write to the index.
 const probeScript = shellScript(
   'probe-git',
   'probe',
@@ -198,7 +198,7 @@ work >&2 || exit 1
 git -C "$dest" rev-parse HEAD`,
 )
 
-/** The command that git connects with; '' for its own. */
+/** Returns the options that are appended to git's SSH command. */
 function sshOf({ key_file, ssh_opts, accept_hostkey, accept_newhostkey }: Args): string {
   const options = [
     ...(ssh_opts ? splitShellWords(ssh_opts) : []),
@@ -209,12 +209,12 @@ function sshOf({ key_file, ssh_opts, accept_hostkey, accept_newhostkey }: Args):
   return joinWords(['-o', 'BatchMode=yes', ...options])
 }
 
-/** git fetches only a part of a history where a repository has a URL. */
+/** Converts a local path to a file:// URL, because git ignores `--depth` for plain paths. */
 const addressOf = ({ repo }: Args) => (repo.startsWith('/') ? `file://${repo}` : repo)
 
 const isCommit = (version: string) => /^[0-9a-f]{40}$/.test(version)
 
-/** Clones of git repositories. */
+/** Clones and updates git repositories. */
 export const git = defineModule({
   name: 'git',
   doc: {

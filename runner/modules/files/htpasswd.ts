@@ -30,7 +30,7 @@ type Args = z.output<typeof args>
 
 const fileArgs = (args: Args) => ({ ...args, name: undefined, backup: false })
 
-/** Users of a web server. */
+/** Manages users in a web server's password file. */
 export const htpasswd = editsSharedFile({
   name: 'htpasswd',
   doc: {

@@ -58,7 +58,7 @@ const args = z
 
 type Args = z.output<typeof args>
 
-/** Options of INI files. */
+/** Manages options in INI files. */
 export const iniFile = editsSharedFile({
   name: 'ini_file',
   doc: {
@@ -88,13 +88,13 @@ export const iniFile = editsSharedFile({
   result: (args, answer) => ({ ...fileFields(answer.path, answer.file), msg: messageOf(args, answer) }),
 })
 
-/** The lines after it. */
+/** Returns the lines after the edit. */
 function edited(args: Args, lines: readonly string[]): readonly string[] {
   const values = (args.values ?? (args.value === undefined ? [] : [args.value])).map(reveal)
   return editIni({ ...args, values }, lines)
 }
 
-/** What Ansible says of it. */
+/** Returns the same `msg` as Ansible. */
 function messageOf(args: Args, answer: FileAnswer): string {
   if (answer.file.kind === 'absent' && args.state === 'absent') return 'OK'
   const { lines } = linesOfAnswer(answer)

@@ -64,7 +64,7 @@ const args = z
 
 type Args = z.output<typeof args>
 
-/** A line of a file. */
+/** Manages a line in a text file. */
 export const lineinfile = editsSharedFile({
   name: 'lineinfile',
   doc: {
@@ -104,7 +104,7 @@ export const lineinfile = editsSharedFile({
 const edited = (args: Args, lines: readonly string[]): readonly string[] =>
   args.state === 'absent' ? without(args, lines) : withLine(args, lines)
 
-/** What Ansible says of the lines: `msg`, and with `state: absent` how many were `found`. */
+/** Returns Ansible's `msg`, and with `state: absent` the number of removed lines as `found`. */
 function resultFields(args: Args, answer: FileAnswer): ResultFields {
   if (answer.file.kind === 'absent' && args.state === 'absent') return { msg: 'file not present' }
   const { lines } = linesOfAnswer(answer)
@@ -135,8 +135,8 @@ function without(args: Args, lines: readonly string[]): string[] {
 }
 
 /**
- * Ansible's rules: the match is replaced; else an equal line suffices; else it is inserted at its place. Unlike Ansible, which
- * adds several lines again in every run, it finds those that are there.
+ * Follows Ansible's rules: replaces the matching line, or else inserts the line unless it already exists. Unlike Ansible, which
+ * adds a multi-line value again on every run, it detects that those lines are already present.
  */
 function withLine(args: Args, lines: readonly string[]): readonly string[] {
   const wanted = reveal(args.line!)

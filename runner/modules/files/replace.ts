@@ -45,7 +45,7 @@ const args = z
 
 type Args = z.output<typeof args>
 
-/** Every match in a file. */
+/** Replaces all matches of a regular expression in a file. */
 export const replace = editsSharedFile({
   name: 'replace',
   doc: {
@@ -77,7 +77,7 @@ export const replace = editsSharedFile({
   },
 })
 
-/** What Ansible says of it. */
+/** Returns the same `msg` as Ansible. */
 function messageOf(args: Args, answer: FileAnswer): string {
   const body = textOfAnswer(answer)
   const { text, count, found } = edited(args, body)
@@ -87,7 +87,7 @@ function messageOf(args: Args, answer: FileAnswer): string {
   return editMessage(args, answer, text === body ? '' : `${count} replacements made`)
 }
 
-/** The whole text after it, how many matches were replaced, and whether the part between `after` and `before` was found. */
+/** Returns the edited text, the number of replacements, and whether the section between `after` and `before` was found. */
 function edited(args: Args, body: string) {
   const part = section(args, body)
   const [from, to] = part ?? [0, 0]
@@ -110,12 +110,12 @@ function replaced(args: Args, body: string): { text: string; count: number } {
   return { text, count }
 }
 
-/** The part of the text between `after` and `before`; nothing where they do not match. */
+/** Returns the offsets of the section between `after` and `before`, or undefined if they do not match. */
 function section({ after, before }: Args, body: string): [number, number] | undefined {
   const start = after === undefined ? { end: 0 } : place(after, body, 0)
   if (!start) return undefined
   if (before === undefined) return [start.end, body.length]
-  // Without `after`, Ansible takes the longest part: up to the last match.
+  // Without `after`, Ansible uses the last match of `before`.
   const stop = after === undefined ? lastPlace(before, body) : place(before, body, start.end)?.start
   return stop === undefined ? undefined : [start.end, stop]
 }

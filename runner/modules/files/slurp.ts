@@ -28,7 +28,7 @@ size=$(stat -L -c %s -- "$fs_path") || exit 1
 cat <"$fs_path"`,
 )
 
-/** Reads a file of a host. */
+/** Reads a file from the host. */
 export const slurp = defineModule({
   name: 'slurp',
   doc: {

@@ -46,7 +46,7 @@ async function mimeOf(host: ProbeHost, path: string): Promise<ResultFields> {
   return { mimetype, charset }
 }
 
-/** Tells what stands at a path. */
+/** Returns the attributes of a path. */
 export const stat = defineModule({
   name: 'stat',
   doc: {
@@ -86,7 +86,7 @@ export const stat = defineModule({
   neverChanges: true,
   diff: () => undefined,
   apply: async () => ({}),
-  // With `follow`, a remaining link is dangling.
+  // With `follow`, a path that is still reported as a link is a dangling symlink.
   result: ({ follow }, { path, file, checksum, user, mime }) => ({
     stat:
       file.kind === 'absent' || (follow && file.kind === 'link')
@@ -99,7 +99,7 @@ function fieldsOf(path: string, file: FileState, other: string | undefined, user
   const bits = Number.parseInt(file.mode, 8)
   const { mode, size, uid, gid, mtime, atime, ctime, nlink, inode, sha256, target, kind } = file
   const checksum = other ?? sha256
-  // By the mode alone: the groups of the user are not asked for. Root may read and write everything.
+  // Access is estimated from the mode, without looking up the user's groups. Root can read and write everything.
   const may = (bit: number) =>
     user === 'root' || (bits & (file.owner === user ? bit << 6 : bit | (bit << 3))) !== 0
   return {

@@ -8,7 +8,7 @@ import { setContext } from './selinux-context.js'
 import { Reader, readState } from './state.js'
 import { writeFile } from './write.js'
 
-// chown comes first: it clears the set-id bits that chmod sets.
+// Run chown before chmod, because chown clears the set-id bits.
 const script = shellScript(
   'set-attributes',
   'apply',
@@ -29,7 +29,7 @@ fi
 fs_state "$path" "$follow" no`,
 )
 
-/** Do what `planFile` found. */
+/** Applies the changes that `planFile` returned. */
 export async function applyFile(host: ApplyHost, work: FileChanges): Promise<ResultFields> {
   if (work.kind === 'write') return writeFile(host, work.spec)
   const values = { path: work.path, ...work.set, follow: work.follow ? 'yes' : 'no' }

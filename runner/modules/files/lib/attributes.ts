@@ -2,33 +2,33 @@ import { modeAfter, newMode } from './mode.js'
 import { plannedContext, type WantedContext } from './selinux-context.js'
 import type { FileState } from './state.js'
 
-/** What a person asked of a file's owner, group, mode and SELinux context. */
+/** The requested owner, group, mode and SELinux context of a file. */
 export interface WantedAttributes extends WantedContext {
   readonly mode?: string | undefined
   readonly owner?: string | undefined
   readonly group?: string | undefined
 }
 
-/** What a script sets: '' leaves the owner or group as it is. */
+/** The attributes for a script to set. An empty owner or group is left unchanged. */
 export interface SetAttributes {
-  /** '' for a new directory without one: it gets what the umask and the directory above give it. */
+  /** Empty for a new directory without a requested mode, so that the umask and the parent directory determine it. */
   readonly mode: string
   readonly owner: string
   readonly group: string
-  /** Parts of the SELinux context, as `plannedContext` gives them. */
+  /** The SELinux context parts returned by `plannedContext`. */
   readonly label: string
 }
 
-/** Nothing but a mode. */
+/** Returns attributes that set only the mode. */
 export const onlyMode = (mode: string): SetAttributes => ({ mode, owner: '', group: '', label: '' })
 
-/** What a module's arguments ask of a file's owner, group, mode and context. */
+/** Picks the file attributes from a module's arguments. */
 export function attributesOf(args: WantedAttributes): WantedAttributes {
   const { mode, owner, group, seuser, serole, setype, selevel } = args
   return { mode, owner, group, seuser, serole, setype, selevel }
 }
 
-/** The attributes that a new or existing file gets, and what of them changes, as phrases. */
+/** Returns the attributes to set on a new or existing file, and a summary phrase for each one that changes. */
 export function attributesAfter(
   wanted: WantedAttributes,
   state: FileState,
@@ -54,7 +54,7 @@ export function attributesAfter(
   return { set, phrases: [...phrases, ...relabel] }
 }
 
-/** A mode for chmod: with fewer digits than five, GNU's keeps the set-id bits of a directory. */
+/** Pads a mode to five digits, because with fewer GNU chmod preserves a directory's set-id bits. */
 export const folderMode = (mode: string): string => mode.padStart(5, '0')
 
 function idAfter(wanted: string | undefined, name: string, id: number): string {

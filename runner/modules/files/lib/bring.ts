@@ -8,19 +8,19 @@ import { mustRun } from '../../kit/outcome.js'
 import { shellScript } from '../../kit/script.js'
 import { expandHome } from './fragments.js'
 
-/** A file that is brought to the controller. */
+/** A file to download from the host to the controller. */
 export interface Brought {
-  /** Where it goes on the controller. */
+  /** The destination path on the controller. */
   readonly target: string
-  /** No path may lead out of it. */
+  /** The directory that the destination must stay inside. */
   readonly root: string
-  /** Hex; undefined where it was not computed. */
+  /** The expected hex SHA-256, or undefined if it was not computed. */
   readonly sha256: string | undefined
   readonly size: number
 }
 
 const pieceBytes = 1024 * 1024
-/** Asked for before the first has come: so a far host sends without pauses, and few MiB are held. */
+/** The number of concurrent chunk requests: enough to keep a high-latency link busy while buffering only a few MiB. */
 const piecesAhead = 4
 
 const script = shellScript(
@@ -33,7 +33,7 @@ fs_expand "$path"
 dd if="$fs_path" bs="$size" skip="$piece" count=1 2>/dev/null`,
 )
 
-/** The SHA-256 of a file of the controller (hex); undefined where there is none. @throws ModuleFailure for what is no file */
+/** Returns the hex SHA-256 of a local file, or undefined if it is absent. @throws ModuleFailure if it is not a regular file */
 export async function sumOf(target: string): Promise<string | undefined> {
   const found = await lstat(target).catch(() => undefined)
   if (found === undefined) return undefined
@@ -43,7 +43,7 @@ export async function sumOf(target: string): Promise<string | undefined> {
   return hash.digest('hex')
 }
 
-/** Folders are made one by one, so that a link among them is seen before anything is written behind it. */
+/** Creates the target's parent directories one at a time, to detect a symlink that escapes `root` before writing through it. */
 export async function safeFolder(root: string, target: string): Promise<void> {
   makeDirectory(root, 0o777)
   const real = await realpath(root)
@@ -62,14 +62,14 @@ export async function safeFolder(root: string, target: string): Promise<void> {
   }
 }
 
-/** The bytes of a file of the host, in order. @throws ModuleFailure when it cannot be read */
+/** Yields the content of a file on the host in order. @throws ModuleFailure if it cannot be read */
 async function* piecesOf(host: ApplyHost, src: string, bytes: number): AsyncGenerator<Buffer> {
   const count = Math.ceil(bytes / pieceBytes)
   const coming: Promise<Buffer>[] = []
   const ask = (piece: number): void => {
     const values = { path: src, piece: `${piece}`, size: `${pieceBytes}` }
     const answer = mustRun(host, script(values), `read ${src}`).then(({ stdout }) => stdout)
-    // Told when its turn comes; one behind a failure is nobody's.
+    // Avoid an unhandled rejection. The error is thrown when this chunk is awaited, unless an earlier chunk fails first.
     answer.catch(() => undefined)
     coming.push(answer)
   }
@@ -80,7 +80,7 @@ async function* piecesOf(host: ApplyHost, src: string, bytes: number): AsyncGene
   await Promise.allSettled(coming)
 }
 
-/** Brings a file, which is in its place when all of it has come and was verified. */
+/** Downloads a file into a temporary file, verifies it and renames it into place. */
 export async function bring(
   host: ApplyHost,
   src: string,

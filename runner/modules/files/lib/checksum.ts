@@ -2,15 +2,15 @@ import type { ProbeHost } from '../../kit/module.js'
 import { shellScript, yesNo } from '../../kit/script.js'
 import { expandHome } from './fragments.js'
 
-/** The digits of a sum in hex, by the algorithm that makes it. */
+/** The length of each algorithm's checksum in hex digits. */
 export const sumLengths = { md5: 32, sha1: 40, sha224: 56, sha256: 64, sha384: 96, sha512: 128 } as const
 
 export type Algorithm = keyof typeof sumLengths
 
-/** Why a file is right: its sum by this algorithm. */
+/** The expected checksum of a file. */
 export interface Checksum {
   readonly algorithm: Algorithm
-  /** In lower case. */
+  /** The checksum in lowercase hex. */
   readonly hex: string
 }
 
@@ -30,8 +30,8 @@ printf '%s' "\${sum%% *}"`,
 )
 
 /**
- * The sum of a regular file, '' for anything else: for what is asked beside it by `probeFile`, which tells the difference.
- * @param base its name, where the path is a folder
+ * Returns the checksum of a regular file, or '' for anything else. Use `probeFile` alongside it to learn the file type.
+ * @param base the file name to append if the path is a directory
  */
 export async function probeChecksum(
   host: ProbeHost,
@@ -44,7 +44,7 @@ export async function probeChecksum(
     readonly path: string
     readonly base?: string
     readonly follow?: boolean
-    /** What the user may not read is no failure. */
+    /** Whether to return '' for an unreadable file instead of failing. */
     readonly ifReadable?: boolean
   },
   algorithm: Algorithm,

@@ -5,25 +5,25 @@ import type { Controller } from '../../kit/module.js'
 import { bool } from '../../kit/schema.js'
 import { encodeText } from './text-bytes.js'
 
-/** Content up to this many bytes travels inside the script that writes it; more, or binary, on a channel of its own. */
+/** Text up to this size is embedded in the script that writes it. Larger or binary content is uploaded separately. */
 const inlineBytes = 256 * 1024
 
-/** From this many bytes on, another program than `sha256sum` is worth its start (`fs_quick`). */
+/** The size from which hashing with openssl (`fs_quick`) beats `sha256sum` despite its slower startup. */
 export const largeBytes = 4 * 1024 * 1024
 
-/** What a file shall hold. */
+/** The desired content of a file. */
 export interface Content {
   readonly size: number
-  /** Hex. */
+  /** The SHA-256 in hex. */
   readonly sha256: string
-  /** Kept for content that is small enough to travel in a script. */
+  /** The content itself, if it is in memory. */
   readonly bytes?: Buffer
-  /** It must not be shown. */
+  /** Whether the content must be hidden from output. */
   readonly secret: boolean
   stream(): Readable
 }
 
-/** Content that is at hand. */
+/** Wraps an in-memory value as content. */
 export function contentOf(value: string | Buffer | Secret): Content {
   const bytes = Buffer.isBuffer(value) ? value : encodeText(value instanceof Secret ? value.reveal() : value)
   return {
@@ -35,26 +35,26 @@ export function contentOf(value: string | Buffer | Secret): Content {
   }
 }
 
-/** A file of the controller. Its bytes are read now only if they are few. */
+/** Wraps a file on the controller as content. Only a small file is loaded into memory. */
 export async function contentOfFile(controller: Controller, path: string): Promise<Content> {
   const { size, sha256 } = await controller.digest(path)
   const bytes = size <= inlineBytes ? { bytes: await controller.readFile(path) } : {}
   return { size, sha256, ...bytes, secret: false, stream: () => controller.stream(path) }
 }
 
-/** Whether it can be a variable of a script. */
+/** Returns whether the content can be passed as a script variable. */
 export function isInline(content: Content): content is Content & { bytes: Buffer } {
   return content.bytes !== undefined && content.size <= inlineBytes && !content.bytes.includes(0)
 }
 
-/** The text, for people: bytes that are no UTF-8 are shown as U+FFFD. Undefined for what holds NUL, and so is no text. */
+/** Decodes bytes for display, replacing invalid UTF-8 with U+FFFD. Returns undefined for binary data (any NUL byte). */
 export function textOf(bytes: Buffer): string | undefined {
   return bytes.includes(0) ? undefined : bytes.toString('utf8')
 }
 
-/** The argument of modules that send files of the controller. */
+/** The `decrypt` argument of modules that send files from the controller. */
 export const decryptArg = bool.default(true).describe('Decrypt files of the controller that are in a vault.')
 
-/** The controller as `decrypt` says. */
+/** Returns a controller that decrypts vault files only if `decrypt` is set. */
 export const decrypting = (controller: Controller, { decrypt }: { readonly decrypt: boolean }): Controller =>
   decrypt ? controller : { ...controller, ...controller.encrypted }

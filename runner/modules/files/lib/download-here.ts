@@ -15,8 +15,8 @@ import { basicAuth, type Download } from './download.js'
 const createDownloads = (): Map<string, Promise<Content>> => new Map()
 
 /**
- * Fetches a file on the controller, once a run for the same request however many hosts want it.
- * @throws ModuleFailure with the server's or the system's reason, or where its SHA-256 is another
+ * Downloads a file on the controller. Identical requests are cached for the run and shared by all hosts.
+ * @throws ModuleFailure on an HTTP or system error, or on a checksum mismatch
  */
 export function downloadHere(spec: Download, store = new RunStore()): Promise<Content> {
   const fetched = store.get(createDownloads)
@@ -66,7 +66,7 @@ function checkSum({ url, sha256, sum }: Download, { algorithm, hex }: Checksum):
     throw new ModuleFailure(`checksum mismatch of ${url}: ${algorithm} is ${hex}, expected ${wanted}`)
 }
 
-/** Gives up when nothing comes for as long as `timeout` says. */
+/** Creates an abort signal that fires after `timeout` seconds without data. */
 function idleLimit({ timeout }: Download) {
   const stop = new AbortController()
   const timer = setTimeout(() => stop.abort(new Error(`no data for ${timeout} s`)), timeout * 1000)

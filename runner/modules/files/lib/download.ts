@@ -3,30 +3,30 @@ import { bool, reveal, textList } from '../../kit/schema.js'
 import { joinWords } from '../../kit/shell-words.js'
 import type { Checksum } from './checksum.js'
 
-/** What the host fetches itself. */
+/** A download request. */
 export interface Download {
   readonly url: string
-  /** Hex, or '' where it is not known. */
+  /** The expected hex SHA-256, or '' if unknown. */
   readonly sha256: string
-  /** Its sum by another algorithm, which vouches for it instead. */
+  /** The expected checksum, which may use an algorithm other than SHA-256. */
   readonly sum?: Checksum | undefined
-  /** In seconds, to connect and between two bytes. */
+  /** The connect and idle timeout in seconds. */
   readonly timeout: number
   readonly headers: Readonly<Record<string, string | Secret>>
-  /** `name:password`, sent with the first request. */
+  /** Credentials as `name:password`, sent with the first request. */
   readonly user?: string | Secret | undefined
-  /** Default true. */
+  /** Whether to verify the server's certificate. Defaults to true. */
   readonly validateCerts?: boolean
-  /** A file of certificates to trust, instead of the system's. */
+  /** A CA bundle to trust instead of the system's. */
   readonly caPath?: string | undefined
-  /** What shows the server who asks: files of the host. */
+  /** The paths of the TLS client certificate and key on the host. */
   readonly clientCert?: string | undefined
   readonly clientKey?: string | undefined
-  /** Default true. */
+  /** Whether to use the host's proxy. Defaults to true. */
   readonly useProxy?: boolean
 }
 
-/** The argument of all that fetch from the web. */
+/** The `use_proxy` argument of all modules that download. */
 export const useProxy = bool
   .default(true)
   .describe('Use the proxy set in the task’s `environment`, or in /etc/environment of the host.')
@@ -35,8 +35,8 @@ export const useProxy = bool
 export const webVars = ['curl_config', 'wget_options', 'wget_headers', 'verify', 'use_proxy'] as const
 
 /**
- * For `web_get`: the configuration that curl reads, wget's arguments and headers, and whether the server's certificate must
- * be verified: no checksum vouches for what it sends, or it receives a password or headers.
+ * Returns the variables for `web_get`: the curl configuration, and the wget arguments and headers. `verify` requires a client
+ * that verifies certificates. It is set for HTTPS if there is no checksum, or if credentials or headers are sent.
  */
 export function webOptions({
   url,
@@ -53,7 +53,7 @@ export function webOptions({
   const lines = Object.entries(headers).map(([name, value]) => `${name}: ${reveal(value)}`)
   const secret = [...Object.values(headers), user].some((value) => value instanceof Secret)
   const hide = (text: string) => (secret ? new Secret(text) : text)
-  // The names of curl and of wget.
+  // Each row has the curl option, the wget option and the value.
   const certificates = [
     ['cacert', 'ca-certificate', caPath],
     ['cert', 'certificate', clientCert],
@@ -83,7 +83,7 @@ export function webOptions({
   }
 }
 
-/** The header that says who asks; none without a user. */
+/** Returns the basic authentication header, or no header if there is no user. */
 export function basicAuth(user: string | Secret | undefined): string[] {
   return user === undefined ? [] : [`Authorization: Basic ${Buffer.from(reveal(user)).toString('base64')}`]
 }
@@ -94,7 +94,7 @@ export const unredirectedHeaders = textList
     'Headers that must not follow a redirect to another server. Of those in `headers`, only `Authorization` and `Cookie` are supported.',
   )
 
-/** curl sends all other headers to every server that it is redirected to. */
+/** Rejects `unredirected_headers` other than Authorization and Cookie, because curl forwards all other headers on redirects. */
 export function checkUnredirected(
   {
     headers,
@@ -111,5 +111,5 @@ export function checkUnredirected(
       )
 }
 
-/** A URL for messages and results: without its user and password. */
+/** Redacts the credentials in a URL for messages and results. */
 export const shownUrl = (url: string): string => url.replace(/:\/\/[^/]*@/, '://***@')

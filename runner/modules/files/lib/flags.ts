@@ -1,6 +1,6 @@
 import type { FileKind } from './state.js'
 
-/** What Ansible's `stat` and `find` say of a file's kind and mode: `isreg`, `isuid`, `rusr`, … */
+/** Returns the type and permission flags of Ansible's `stat` and `find`, such as `isreg`, `isuid` and `rusr`. */
 export function flagsOf(kind: FileKind | 'other', bits: number): Readonly<Record<string, boolean>> {
   return {
     isreg: kind === 'file',
@@ -16,7 +16,7 @@ export function flagsOf(kind: FileKind | 'other', bits: number): Readonly<Record
   }
 }
 
-/** `rusr`, `wusr`, … `xoth`. */
+/** Returns the nine permission flags, from `rusr` to `xoth`. */
 function permissions(bits: number): Readonly<Record<string, boolean>> {
   const who = ['usr', 'grp', 'oth'].map((name, at) => [name, 6 - 3 * at] as const)
   const what = [...'rwx'].map((name, at) => [name, 4 >> at] as const)

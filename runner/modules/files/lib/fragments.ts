@@ -2,11 +2,11 @@ import { sharedFunctions } from '../../../transport/session/shared-functions.js'
 import { contextFunction } from './selinux-context.js'
 
 /**
- * Pieces of sh that the file scripts share. Each defines functions; a piece's own variables begin with `fs_`.
- * `stat -c`, `mktemp`, `sha256sum` and `readlink` are in coreutils and busybox alike.
+ * Shell functions shared by the file scripts. Their variables are prefixed with `fs_`.
+ * They use `stat -c`, `mktemp`, `sha256sum` and `readlink`, which both coreutils and busybox provide.
  */
 
-/** `fs_expand PATH`: sets fs_path, with `~/` as the home of the user that runs the script. Messages are in English. */
+/** `fs_expand PATH` sets fs_path, expanding `~/` to the home directory of the user running the script. */
 export const expandPath = sharedFunctions(`fs_expand() {
   # shellcheck disable=SC2088 # the tilde itself is meant
   case $1 in
@@ -16,15 +16,15 @@ export const expandPath = sharedFunctions(`fs_expand() {
 }
 `)
 
-/** The same for scripts whose programs shall answer in English. */
+/** Defines `fs_expand` and selects the C locale, so that programs print English messages. */
 export const expandHome = `LC_ALL=C
 export LC_ALL
 ${expandPath}`
 
 /**
- * `fs_find PATH`: 0 when something is there (a dangling link too). Otherwise 1, with fs_parent yes or no: is the folder
- * it would stand in there? Where it cannot be told, because a folder may not be searched, the script ends with a
- * message: what cannot be seen is not absent.
+ * `fs_find PATH` returns 0 if the path exists, even as a dangling symlink. Otherwise it returns 1 and sets fs_parent to `yes` or
+ * `no`, depending on whether the parent directory exists. If a directory is not searchable, the script exits with an error
+ * instead of reporting the path as absent.
  */
 export const findPath = sharedFunctions(`# shellcheck disable=SC2034 # not every script reads fs_parent
 fs_find() {
@@ -46,8 +46,8 @@ fs_find() {
 `)
 
 /**
- * `fs_replace FROM TO`: renames, so that there is no moment without a TO. A plain rename onto a link to a directory moves into
- * that directory; `-T` does not, and an old busybox has no `-T`.
+ * `fs_replace FROM TO` renames FROM over TO. If TO is a symlink to a directory, a plain `mv` would move into that directory, so
+ * it uses `-T`. Old busybox versions lack `-T`; only there is TO removed first, which is not atomic.
  */
 export const replacePath = sharedFunctions(`fs_replace() {
   if [ ! -L "$2" ] || [ ! -d "$2" ]; then mv -f -- "$1" "$2"
@@ -57,9 +57,9 @@ export const replacePath = sharedFunctions(`fs_replace() {
 `)
 
 /**
- * `fs_quick FILE`: sets fs_sum to the SHA-256, by openssl where the host has it: it uses what processors have for that, which
- * `sha256sum` of most distributions does not, and reads a k3s binary in a fifth of the time. To start it takes longer. Otherwise
- * fs_sum is ''.
+ * `fs_quick FILE` sets fs_sum to the SHA-256 computed by openssl, or to '' if openssl is unavailable. openssl starts more slowly
+ * than `sha256sum`, but uses the CPU's SHA instructions, which most builds of `sha256sum` do not. It hashes a k3s binary in a
+ * fifth of the time.
  */
 const quickSum = sharedFunctions(`fs_quick() {
   fs_sum=''
@@ -70,10 +70,10 @@ const quickSum = sharedFunctions(`fs_quick() {
 `)
 
 /**
- * `fs_state PATH FOLLOW HASH`: prints what is there, as state.ts reads it. HASH yes: with the SHA-256 of a regular
- * file, which is then also in fs_sha; shown: without that, which saves the host a process. fs_file tells whether it is one.
- * With fs_large `yes` the file is probably a large one. What `stat` and `sha256sum` have said of the path already may stand in
- * fs_stat and fs_sum, for the next use alone.
+ * `fs_state PATH FOLLOW HASH` prints a path's state in the format that state.ts parses, and sets fs_file to `yes` for a regular
+ * file. With HASH `yes`, it prints the file's SHA-256 and stores it in fs_sha. With HASH `shown`, it only prints it, which saves
+ * a process. Set fs_large to `yes` if the file is probably large. Callers may put precomputed `stat` and `sha256sum` results
+ * in fs_stat and fs_sum, which are used once and then cleared.
  */
 export const printState = sharedFunctions(`${contextFunction}${quickSum}fs_format='there
 %f %a %u %g %s %Y %h %i %d %X %Z

@@ -1,21 +1,21 @@
 import { type Change, ModuleFailure } from '../../kit/module.js'
 
-/** What the host and the repository say. */
+/** The probed state of the clone and the remote repository. */
 export interface GitState {
-  /** Whether the host has git. */
+  /** Whether git is installed on the host. */
   readonly git: boolean
   readonly exists: boolean
-  /** Something else stands in its place. */
+  /** Whether the destination is not empty and not a clone. */
   readonly taken: boolean
   /** The commit that is checked out. */
   readonly head?: string | undefined
-  /** The commit that the version is in the clone. */
+  /** The commit that `version` resolves to in the clone. */
   readonly named?: string | undefined
   readonly url?: string | undefined
-  /** Files with local changes, and submodules that are not at their commit. */
+  /** The locally modified files. `submodules` lists the submodules that are not at their recorded commit. */
   readonly changed: readonly string[]
   readonly submodules: readonly string[]
-  /** Commits of the repository by their refs; undefined where it was not asked. */
+  /** The remote's commits by ref, or undefined if the remote was not queried. */
   readonly refs?: ReadonlyMap<string, string> | undefined
 }
 
@@ -57,7 +57,7 @@ interface GitArgs {
   readonly bare: boolean
 }
 
-/** @throws ModuleFailure for a clone with local changes, a place that is taken, and a version that does not exist */
+/** @throws ModuleFailure if the clone has local changes, the destination is occupied, or the version does not exist */
 export function planGit(args: GitArgs, state: GitState): Change<GitChanges> | undefined {
   const { repo, dest, version } = args
   if (!state.git) {
@@ -98,7 +98,7 @@ export function planGit(args: GitArgs, state: GitState): Change<GitChanges> | un
   }
 }
 
-/** A branch comes before a tag of the same name, and the commit of a tag before the tag itself. */
+/** Resolves `version` to a commit. A branch wins over a tag of the same name, and annotated tags are peeled. */
 function targetOf(version: string, { refs, named }: GitState): { kind: GitChanges['kind']; commit: string } {
   const found = (ref: string) => refs?.get(ref)
   const head = found('HEAD')

@@ -2,7 +2,7 @@ import type { ProbeHost, Resource } from '../../kit/module.js'
 import { outputLines } from '../../kit/outcome.js'
 import { shellScript } from '../../kit/script.js'
 
-// A number needs no account.
+// Numeric IDs are skipped, because they are valid without an account.
 const script = shellScript(
   'missing-owners',
   'probe',
@@ -22,7 +22,7 @@ look group group "$groups"
 exit 0`,
 )
 
-/** Users and groups that the host does not have. No round trip without any. */
+/** Returns the users and groups that do not exist on the host. Skips the round trip if both lists are empty. */
 export async function missingAccounts(
   host: ProbeHost,
   users: readonly string[],
@@ -47,7 +47,7 @@ if [ -n "$gid" ] && taken group "$gid"; then printf 'gid:%s\\n' "$gid"; fi
 exit 0`,
 )
 
-/** Of the numbers that an account or group is to get, those that another one has. */
+/** Returns the requested UID or GID if another account or group already uses it. */
 export async function takenIds(
   host: ProbeHost,
   {
@@ -61,7 +61,7 @@ export async function takenIds(
   return outputLines(stdout)
 }
 
-/** The owner and group that a file is to get, if the host does not have them: `findMissing` of all modules that write files. */
+/** Returns the requested owner and group if they do not exist on the host. Implements `findMissing` for file modules. */
 export function missingOwners(
   host: ProbeHost,
   { owner, group }: { readonly owner?: string | undefined; readonly group?: string | undefined },

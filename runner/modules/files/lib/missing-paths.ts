@@ -13,13 +13,13 @@ const script = shellScript(
 done`,
 )
 
-/** Those of these paths where the host has nothing. No round trip without any. */
+/** Returns the paths that do not exist on the host. Skips the round trip if the list is empty. */
 export async function missingPaths(host: ProbeHost, paths: readonly string[]): Promise<Resource[]> {
   if (paths.length === 0) return []
   return outputLines((await host.query(script({ paths: paths.join('\n') }))).stdout)
 }
 
-/** The same of the directory that a file is to stand in. */
+/** Returns the parent directory of a path if it does not exist on the host. */
 export function missingParent(host: ProbeHost, path: string): Promise<Resource[]> {
   const parent = path.replace(/\/+$/, '').replace(/\/[^/]*$/, '')
   return missingPaths(host, parent === '' || parent === '~' || parent === path ? [] : [parent])

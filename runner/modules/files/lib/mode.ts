@@ -1,7 +1,7 @@
 /**
- * The mode that `spec` gives a file, as four octal digits.
- * @param spec octal digits, or symbolic as chmod(1) takes it
- * @param current the file's mode; undefined for one that is not there yet
+ * Applies `spec` to a file's mode and returns the result as four octal digits.
+ * @param spec an octal or symbolic mode, as in chmod(1)
+ * @param current the current mode, or undefined for a new file
  */
 export function modeAfter(spec: string, current: string | undefined, isDirectory: boolean): string {
   const start = current === undefined || current === '' ? newMode(isDirectory) : current
@@ -11,7 +11,7 @@ export function modeAfter(spec: string, current: string | undefined, isDirectory
   return bits.toString(8).padStart(4, '0')
 }
 
-/** The mode of something new for which none was asked: as the usual umask, 022, gives it. */
+/** Returns the default mode of a new file or directory, assuming the usual umask of 022. */
 export function newMode(isDirectory: boolean): string {
   return isDirectory ? '0755' : '0644'
 }
@@ -24,7 +24,7 @@ function applyClause(bits: number, clause: string, isDirectory: boolean): number
   const everyone: Who[] = ['u', 'g', 'o']
   const named =
     whoText === '' || whoText.includes('a') ? everyone : everyone.filter((w) => whoText.includes(w))
-  // Without a "who", chmod leaves out what the umask holds back.
+  // Without a `ugoa` prefix, chmod does not set the bits that the umask masks.
   const allowed = whoText === '' ? 0o7755 : 0o7777
   let result = bits
   for (const [, operator, permissions = ''] of rest.matchAll(/([-+=])([ugo]|[rwxXst]*)/g)) {
@@ -59,12 +59,12 @@ function lettersToBits(permissions: string, bits: number, isDirectory: boolean):
 function clearedBy(named: readonly Who[], isDirectory: boolean): number {
   let mask = 0
   for (const who of named) mask |= 7 << shifts[who]
-  // chmod keeps a directory's set-id bits unless they are named, and `=` clears them on files.
+  // With `=`, chmod clears the set-id bits of a file but preserves those of a directory.
   if (!isDirectory) mask |= (named.includes('u') ? 0o4000 : 0) | (named.includes('g') ? 0o2000 : 0)
   return mask
 }
 
-/** The mode of a new directory for files with this mode: whoever may read it may also enter it, and its owner may fill it. */
+/** Derives a parent directory's mode from a file mode: each read bit adds the search bit, and the owner gets full access. */
 export function parentMode(spec: string): string {
   const bits = Number.parseInt(modeAfter(spec, undefined, true), 8)
   return (bits | ((bits & 0o444) >> 2) | 0o700).toString(8)

@@ -4,19 +4,19 @@ import type { FileChanges } from './plan.js'
 import { type FileAnswer, parentOf } from './probe.js'
 import type { FileState } from './state.js'
 
-/** `Module.filesRead` of modules that look at one file. Where that is a link, another file decides, too. */
+/** Implements `Module.filesRead` for single-file modules. Returns undefined if other paths matter too, as for a symlink. */
 export function fileRead({ path, file, source }: FileAnswer | PathState): readonly string[] | undefined {
   return source === undefined && isPlain(file) && file.parent ? [path] : undefined
 }
 
-/** `Module.filesWritten` of modules that write one file. */
+/** Implements `Module.filesWritten` for modules that write one file. */
 export function fileWritten(data: FileChanges): readonly string[] | undefined {
   if (data.kind !== 'write') return undefined
   const { path, before, validate, finish } = data.spec
   return isPlain(before) && !validate && !finish ? entriesOf(path, before.parent) : undefined
 }
 
-/** The same for a new directory. */
+/** Implements `Module.filesWritten` for the creation of a directory. */
 export function directoryWritten(data: PathChanges): readonly string[] | undefined {
   return data.kind === 'directory' ? entriesOf(data.path, data.hasParent) : undefined
 }
@@ -25,7 +25,7 @@ function isPlain({ kind, target }: FileState): boolean {
   return kind === 'absent' || (kind === 'file' && target === undefined)
 }
 
-/** With the directories above it, where these may be new. */
+/** Returns the path, plus its ancestors if they may have to be created too. */
 function entriesOf(path: string, hasParent: boolean): readonly string[] {
   return hasParent || path === '/' ? [path] : [path, ...entriesOf(parentOf(path), false)]
 }

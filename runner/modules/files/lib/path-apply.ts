@@ -7,7 +7,7 @@ import { makeDirectory, makeLink, removePath, setBelow, setTimes, touchPath } fr
 import { fileFields } from './result.js'
 import { Reader, readState } from './state.js'
 
-/** What `planPath` found to do. */
+/** The changes that `planPath` returns. */
 export type PathChanges = { readonly path: string } & (
   | { readonly kind: 'absent' | 'missing' }
   | { readonly kind: 'directory'; readonly set: SetAttributes; readonly hasParent: boolean }
@@ -38,7 +38,7 @@ export type PathChanges = { readonly path: string } & (
   | { readonly kind: 'attributes'; readonly set: SetAttributes; readonly follow: boolean }
 )
 
-/** Do what `planPath` found. One round trip. */
+/** Applies the changes that `planPath` returned, with one round trip per step. */
 export async function applyPath(host: ApplyHost, work: PathChanges): Promise<ResultFields> {
   const { path } = work
   switch (work.kind) {

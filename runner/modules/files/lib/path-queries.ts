@@ -2,18 +2,18 @@ import { type BatchedQuery, loadQuery, numbered, piecesOf } from '../../kit/batc
 import { shellScript } from '../../kit/script.js'
 import { expandHome, findPath, printState } from './fragments.js'
 
-/** A program that looks at one path, in two parts, after the fragments. */
+/** A shell program that inspects one path. Its two parts run after the shared functions of fragments.ts. */
 export interface PathLook {
   readonly vars: readonly string[]
-  /** Sets path, from its variables alone, and hash: `no` where the SHA-256 of the path is not asked for. Prints nothing. */
+  /** Sets `$path` using only `vars`, and `$hash`, which is `no` if the SHA-256 is not needed. Must print nothing. */
   readonly place: string
-  /** Prints the answer; the first use of fs_state is for path. */
+  /** Prints the result. Its first call of fs_state must be for `$path`. */
   readonly tell: string
 }
 
 /**
- * Many paths in one script: one `stat` and one `sha256sum` for all that are there, then the answer to each as if it had been
- * asked alone. Links and large files, which are few, are looked at one by one.
+ * Batches many path queries into one script. It runs `stat` and `sha256sum` once for all existing paths, then prints each result
+ * as an individual query would. Symlinks and large files are rare and are handled one at a time.
  */
 export function batchedLook(name: string, { vars, place, tell }: PathLook): BatchedQuery {
   const script = shellScript(

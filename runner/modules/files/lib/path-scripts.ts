@@ -49,9 +49,9 @@ ${pathLook.tell}`,
 const batch = batchedLook('probe-paths', pathLook)
 
 /**
- * The state of a path, of what it links to and of the source, and the different modes and owners below it. `src` is relative to
- * the directory of the link. With `recurse` as `content`: only whether the directory is empty; as `links`: also
- * what links below it lead to.
+ * Prints the state of a path, its link target and `src`, and the distinct modes and owners below the path. `src` is relative to
+ * the link's directory. With `recurse` set to `content`, it reports only whether the directory is empty. With `links`, it also
+ * follows the symlinks below the path.
  */
 export const probePath: typeof lookAtPath = (values) => ({ ...lookAtPath(values), batch })
 
@@ -61,7 +61,7 @@ const own = `own() {
 }
 `
 
-/** `make DIRECTORY`: with the parents that it lacks; all of them get the owner, mode and context, as in Ansible. */
+/** `make DIRECTORY` creates a directory and its missing parents. As in Ansible, all of them get the owner, mode and context. */
 export const makeParents = `${own}make() {
   [ -d "\${1:-/}" ] && return 0
   make "\${1%/*}"
@@ -93,8 +93,8 @@ fs_state "$fs_path" yes no`,
 )
 
 /**
- * Owner, group, mode and context of everything below a folder. Symbolic links keep their mode, and are followed if `links` is
- * `-L`. `modes` holds lines of `d` or `f`, the old mode and the new: chmod programs do not agree about symbolic ones.
+ * Recursively sets the owner, group, mode and context. Symlinks keep their mode and are followed if `links` is `-L`. Each line
+ * of `modes` has `d` or `f`, the old mode and the new mode, because chmod implementations disagree on symbolic modes.
  */
 export const setBelow = shellScript(
   'set-below',
@@ -119,7 +119,7 @@ fs_relabel -h -R -- "$path/" || exit 1
 fs_state "$path" yes no`,
 )
 
-/** Whatever it is, a folder with all that is in it. A link is removed, not what it leads to. */
+/** Removes a path recursively. A symlink is removed itself, not its target. */
 export const removePath = shellScript(
   'remove-path',
   'apply',
@@ -133,7 +133,7 @@ esac
 rm -rf -- "$fs_path"`,
 )
 
-/** An empty file, or new times for one that is there. */
+/** Creates an empty file or updates the timestamps of an existing one. */
 export const touchPath = shellScript(
   'touch-path',
   'apply',
@@ -157,7 +157,7 @@ trap - EXIT
 fs_state "$path" yes no`,
 )
 
-/** A symbolic or hard link, made beside its place and renamed onto it. */
+/** Creates a symbolic or hard link under a temporary name and renames it into place. */
 export const makeLink = shellScript(
   'make-link',
   'apply',
@@ -193,7 +193,7 @@ fs_temp=''
 fs_state "$path" no no`,
 )
 
-/** `atime` and `mtime` are `now`, a stamp for `touch -t`, or '' to keep it. */
+/** Sets timestamps. `atime` and `mtime` are each `now`, a `touch -t` timestamp, or '' to keep the current value. */
 export const setTimes = shellScript(
   'set-times',
   'apply',

@@ -6,22 +6,22 @@ import { textOf } from './content.js'
 import { type FileAnswer, parentOf, shownBytes } from './probe.js'
 import type { WriteSpec } from './write.js'
 
-/** What a file module wants written. */
+/** The desired state of a file. */
 export interface WantedFile {
   readonly attributes: WantedAttributes
   readonly content: WriteSpec['content'] & { readonly size?: number }
   readonly backup?: boolean
   readonly validate?: string
-  /** Only write where nothing is yet. */
+  /** If false, an existing file is left unchanged. */
   readonly force?: boolean
   readonly follow?: boolean
   readonly edited?: boolean
-  /** Make the directory that it goes into, if it is missing. */
+  /** Whether to create missing parent directories. */
   readonly parents?: boolean
   readonly finish?: string
 }
 
-/** What applying needs: the whole file, or only its attributes. */
+/** The change to apply: either write the whole file or set only its attributes. */
 export type FileChanges =
   | { readonly kind: 'write'; readonly spec: WriteSpec }
   | {
@@ -32,8 +32,8 @@ export type FileChanges =
     }
 
 /**
- * What bringing a file to its wanted content and attributes would change.
- * @throws ModuleFailure where a directory or a device stands in its place
+ * Plans the changes that give a file its desired content and attributes.
+ * @throws ModuleFailure if the path is a directory or a special file
  */
 export function planFile(wanted: WantedFile, answer: FileAnswer): Change<FileChanges> | undefined {
   const { file, path } = answer
@@ -85,7 +85,7 @@ function specOf(wanted: WantedFile, answer: FileAnswer, attributes: WriteSpec['a
   }
 }
 
-/** The before and after of owner, group and mode, from phrases such as `mode 0644 → 0600`. */
+/** Builds the attribute diff from phrases such as `mode 0644 → 0600`. */
 export function attributeDifference(path: string, phrases: readonly string[]): Difference {
   const side = (at: 0 | 1) =>
     phrases
@@ -117,7 +117,7 @@ function contentDifference(content: WantedFile['content'], answer: FileAnswer): 
 const unitFolders =
   /^(?:\/etc|\/lib|\/usr\/lib|\/run)\/systemd\/system\/([^/]+\.(?:service|socket|timer|mount|target|path|slice))(?:\.d\/.*)?$/
 
-/** The resources that a file brings: itself, its unit where it is one, its command where it stands on the usual PATH. */
+/** Returns the resources that a file provides: the file itself, plus a systemd unit or a command, depending on its path. */
 export function providesOf(path: string): string[] {
   const unit = unitFolders.exec(path)?.[1]
   const command = /^\/(?:usr\/)?(?:local\/)?s?bin\/([^/]+)$/.exec(path)?.[1]

@@ -4,36 +4,36 @@ import { expandHome, findPath, printState } from './fragments.js'
 import { batchedLook, type PathLook } from './path-queries.js'
 import { type FileState, Reader, readState } from './state.js'
 
-/** Text up to this many bytes is fetched, to be shown as a difference. */
+/** The maximum size of a file whose content is fetched for a diff. */
 export const shownBytes = 64 * 1024
 
-/** Files that are edited line by line are fetched whole, up to this size. */
+/** The maximum size of a file that is fetched for editing. */
 export const editBytes = 1024 * 1024
 
-/** What the host was asked about a path. */
+/** The options of a file probe. */
 export interface FileQuestion {
   readonly path: string
-  /** Where the path is a directory, or ends in a slash, the file of this name in it is meant. */
+  /** The file name to append if the path is a directory or ends in a slash. */
   readonly base?: string | undefined
-  /** A symbolic link stands for what it leads to. */
+  /** Whether to follow a symlink. */
   readonly follow?: boolean | undefined
-  /** Print the content, up to this many bytes. */
+  /** Fetch the content if it has at most this many bytes. */
   readonly contentLimit?: number | undefined
-  /** … unless its SHA-256 is this one. */
+  /** Skip fetching the content if it has this SHA-256. */
   readonly wantedSha?: string | undefined
-  /** A file of the host that will be the content. */
+  /** The path of a source file on the host that provides the new content. */
   readonly from?: string | undefined
-  /** Without the SHA-256 of the file; default with. */
+  /** Whether to compute the file's SHA-256. Defaults to true. */
   readonly hash?: boolean | undefined
-  /** Files of several MiB are expected there; default not. */
+  /** Whether the file is expected to be several MiB or larger. Defaults to false. */
   readonly large?: boolean | undefined
-  /** With the SELinux context that the policy has for the path; default without. */
+  /** Whether to look up the SELinux policy's context for the path. Defaults to false. */
   readonly policy?: boolean | undefined
 }
 
-/** What stands at a path, with the content where it was asked for and is not the wanted one. */
+/** The result of a file probe. Includes the content if it was requested and differs from the desired content. */
 export interface FileAnswer {
-  /** The path itself, after `~` and the folder rule. */
+  /** The path after expanding `~` and appending `base`. */
   readonly path: string
   readonly file: FileState
   readonly content?: Buffer
@@ -42,7 +42,7 @@ export interface FileAnswer {
 
 const vars = ['path', 'base', 'follow', 'limit', 'wanted', 'from', 'hash', 'policy', 'large'] as const
 
-/** What looks at one file, after the fragments; its variables are those of `fileValues`. */
+/** The shell program that probes one file. `fileValues` provides its variables. */
 const fileLook: PathLook = {
   vars,
   place: `fs_policy=$policy
@@ -86,17 +86,17 @@ exit 0`,
 
 const batch = batchedLook('probe-files', fileLook)
 
-/** A question as the variables of its script. */
+/** Converts the probe options to script variables. */
 export function fileValues(question: FileQuestion) {
   const { path, base = '', wantedSha = '', from = '', contentLimit = 0 } = question
   const { follow = false, hash = true, policy = false, large = false } = question
-  // One byte more than is wanted shows that there is too much.
+  // Read one extra byte to detect content that exceeds the limit.
   const limit = `${contentLimit > 0 ? contentLimit + 1 : 0}`
   const flags = { follow: yesNo(follow), hash: yesNo(hash), policy: yesNo(policy), large: yesNo(large) }
   return { path, base, limit, wanted: wantedSha, from, ...flags }
 }
 
-/** What is asked of a file that is to be edited. */
+/** Returns the probe options for a file that will be edited. */
 export const editQuestion = (path: string, policy = false): FileQuestion => ({
   path,
   follow: true,
@@ -105,15 +105,15 @@ export const editQuestion = (path: string, policy = false): FileQuestion => ({
   policy,
 })
 
-/** One round trip. Something that cannot be looked at is a failure, never absence. */
+/** Probes a file in one round trip. An inaccessible path is an error and is never reported as absent. */
 export async function probeFile(host: ProbeHost, question: FileQuestion): Promise<FileAnswer> {
   const own = script(fileValues(question))
-  // Where the content is another file of the host, that is looked at first.
+  // A probe with `from` cannot be batched, because it inspects the source file first.
   const { stdout } = await host.query(question.from === undefined ? { ...own, batch } : own)
   return readFileAnswer(new Reader(stdout), question)
 }
 
-/** Reads what `fileProgram` prints. */
+/** Parses the output of `fileProgram`. */
 export function readFileAnswer(reader: Reader, question: FileQuestion): FileAnswer {
   const { path, base = '', from = '', contentLimit = 0 } = question
   const home = reader.must('home')
@@ -131,7 +131,7 @@ function placeOf(path: string, home: string, base: string | undefined): string {
   return base === undefined ? bare : `${bare === '/' ? '' : bare}/${base}`
 }
 
-/** The folder a path stands in. */
+/** Returns the parent directory of a path. */
 export function parentOf(path: string): string {
   return path.slice(0, path.lastIndexOf('/')) || '/'
 }

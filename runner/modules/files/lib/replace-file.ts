@@ -2,11 +2,11 @@ import { sharedFunctions } from '../../../transport/session/shared-functions.js'
 import { changedExit } from '../../kit/outcome.js'
 
 /**
- * `fs_inherit OLD NEW`: gives a new file, which will take the place of an old one, the ACL and the extended attributes of that,
- * as Ansible does. At no moment can anybody read the new file who is not allowed to: its ACL comes from an empty file whose mask
- * lets nobody in. Only GNU's cp copies attributes alone; on other hosts `getfacl` does it where there is one.
+ * `fs_inherit OLD NEW` copies the ACL and extended attributes of a file to its replacement, as Ansible does. The ACL is copied
+ * through an empty file whose mask denies all access, so that the new file is never readable by unauthorized users. Only GNU cp
+ * can copy attributes without content; other hosts use `getfacl` if it is installed.
  *
- * `fs_inherit_all OLD NEW`: with its mode, too, for a file whose mode stays: those who may read the old one may read the new one.
+ * `fs_inherit_all OLD NEW` also copies the mode. Use it if the mode does not change, so both files have the same readers.
  */
 export const inheritAttributes = sharedFunctions(`fs_inherit_all() {
   if [ ! -f "$1" ] || [ -L "$1" ]; then return 0; fi
@@ -31,10 +31,10 @@ fs_inherit() {
 `)
 
 /**
- * `fs_take NEW FILE EXPECT BACKUP`: a new file takes the name of another. EXPECT is the SHA-256 of what was read there, `absent`,
- * or '' for whatever there is: a file that has changed since stays. The last look at it and the rename are one step for all who
- * edit files of that directory. With BACKUP `yes`, the old file is copied first, and `fs_saved` is the path of the copy: it is
- * named as Ansible's are, and a second copy within a second gets another number, not the place of the first.
+ * `fs_take NEW FILE EXPECT BACKUP` renames NEW over FILE, unless FILE has changed since the probe. EXPECT is the probed SHA-256,
+ * `absent`, or '' to skip the check. A lock on the directory makes the check and the rename atomic among concurrent editors.
+ * With BACKUP `yes`, the old file is copied first and `fs_saved` is set to the copy's path. Backups are named as in Ansible,
+ * and a second backup within the same second gets a different number instead of overwriting the first.
  */
 export const takePlace = sharedFunctions(`fs_saved=''
 fs_backup() {

@@ -4,7 +4,7 @@ import { z } from 'zod'
 import type { ResultFields } from '../../kit/module.js'
 import type { Content } from './content.js'
 
-/** The argument of modules that return the `checksum` of a file. */
+/** The `checksum_algorithm` argument of modules that return a file's `checksum`. */
 export const checksumAlgorithm = z
   .enum(['sha256', 'sha1'])
   .default('sha256')
@@ -15,7 +15,7 @@ export const checksumAlgorithm = z
 
 export const ansibleChecksum = { checksum_algorithm: 'sha1' } as const
 
-/** `checksum` and `md5sum` as Ansible returns them. A system in FIPS mode has no MD5. */
+/** Returns `checksum` and `md5sum` as Ansible does. `md5sum` is null in FIPS mode, which disables MD5. */
 export async function ansibleSums(bytes: Readable | readonly Buffer[]): Promise<ResultFields> {
   const sha1 = createHash('sha1')
   const md5 = getFips() ? undefined : createHash('md5')
@@ -23,10 +23,10 @@ export async function ansibleSums(bytes: Readable | readonly Buffer[]): Promise<
   return { checksum: sha1.digest('hex'), md5sum: md5?.digest('hex') ?? null }
 }
 
-/** By SHA-256: a large file is read once for all hosts. */
+/** Caches checksums by SHA-256, so that a large file is read only once for all hosts. */
 const ofLargeFiles = new Map<string, Promise<ResultFields>>()
 
-/** The fields that replace the SHA-256 in a result; none if that is what is wanted. */
+/** Returns the result fields that replace the SHA-256, or no fields if the algorithm is SHA-256. */
 export async function reportedSums(algorithm: string, content: Content): Promise<ResultFields> {
   if (algorithm === 'sha256') return {}
   if (content.bytes) return ansibleSums([content.bytes])
@@ -35,7 +35,7 @@ export async function reportedSums(algorithm: string, content: Content): Promise
   return sums
 }
 
-/** What writing a file returned, without its SHA-256 if `reportedSums` has replaced that. */
+/** Drops the SHA-256 from a write result, so that it does not override the checksum from `reportedSums`. */
 export function keepingSums(
   args: { readonly checksum_algorithm: string },
   written: ResultFields,

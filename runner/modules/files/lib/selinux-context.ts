@@ -1,7 +1,7 @@
 import { sharedFunctions } from '../../../transport/session/shared-functions.js'
 import type { FileState } from './state.js'
 
-/** What a person asked of a file's SELinux context. `_default`: as the host's policy has it for the path. */
+/** The requested SELinux context of a file. `_default` selects the value that the host's policy defines for the path. */
 export interface WantedContext {
   readonly seuser?: string | undefined
   readonly serole?: string | undefined
@@ -11,25 +11,25 @@ export interface WantedContext {
 
 const partsOf = (wanted: WantedContext) => [wanted.seuser, wanted.serole, wanted.setype, wanted.selevel]
 
-/** Whether the policy's context must be known to tell what would change. */
+/** Returns whether planning needs the policy's default context. */
 export const needsPolicyContext = (wanted: WantedContext): boolean => partsOf(wanted).includes('_default')
 
-/** A context as its four parts; the level may hold colons. */
+/** Splits a context into its four parts. The level may contain colons. */
 const split = (context: string | undefined) => {
   const [user, role, type, ...level] = (context ?? '').split(':')
   return [user, role, type, level.join(':')]
 }
 
 /**
- * The parts of the context that are to be set, as `user:role:type:level` with what stays left out, or '' for none. On a host
- * without SELinux nothing is, as in Ansible.
+ * Returns the context parts to set as `user:role:type:level`, with unchanged parts left empty, or '' if nothing changes.
+ * As in Ansible, the request is ignored on a host without SELinux.
  */
 export function plannedContext(
   wanted: WantedContext,
   state: Pick<FileState, 'kind' | 'context' | 'policy'>,
 ): { label: string; phrases: string[] } {
   const parts = partsOf(wanted)
-  // Something new gets the policy's context anyway.
+  // A new file gets the policy's context by default.
   if (state.kind === 'absent')
     return { label: join(parts.map((part) => (part === '_default' ? '' : part))), phrases: [] }
   if (state.context === undefined) return { label: '', phrases: [] }
@@ -41,13 +41,13 @@ export function plannedContext(
   return { label, phrases: [`context ${state.context} → ${after}`] }
 }
 
-/** All parts that were asked for, whatever is there. */
+/** Returns all requested context parts, regardless of the current context. */
 export const wholeContext = (wanted: WantedContext): string => join(partsOf(wanted))
 
 const join = (parts: readonly (string | undefined)[]) =>
   parts.some((part) => part) ? parts.map((part) => part ?? '').join(':') : ''
 
-/** sh: sets fs_selinux: `yes` where the kernel has SELinux. Where it has none, what is below costs no process and does nothing. */
+/** Sets fs_selinux to `yes` if the kernel has SELinux. Without it, the functions below do nothing and start no process. */
 const findSelinux = `fs_selinux=no
 if [ -e /sys/fs/selinux/enforce ]; then
   fs_selinux=yes
@@ -56,8 +56,8 @@ fi
 `
 
 /**
- * `fs_context PATH FOLLOW`: prints the context as state.ts reads it, and with fs_policy `yes` the policy's, too.
- * `matchpathcon` is on every host with SELinux.
+ * `fs_context PATH FOLLOW` prints the context in the format that state.ts parses. With fs_policy `yes`, it also prints the
+ * policy's context, using `matchpathcon`, which every SELinux host has.
  */
 export const contextFunction = sharedFunctions(`${findSelinux}fs_policy=no
 fs_context() {
@@ -72,9 +72,9 @@ fs_context() {
 `)
 
 /**
- * - `fs_new FILE PLACE KIND`: FILE, which is or will be PLACE, gets the context that the policy has for something of that kind
- *   (file, dir, lnk_file) there. Where a file system has no contexts it goes without.
- * - `fs_keep FILE PLACE KIND`: FILE, which will be PLACE, gets the context of what is there now, or else that of something new.
+ * - `fs_new FILE PLACE KIND` labels FILE with the policy's context for the path PLACE and the type KIND (file, dir or lnk_file).
+ *   It does nothing on file systems that do not support contexts.
+ * - `fs_keep FILE PLACE KIND` labels FILE with the context of the existing PLACE, and otherwise falls back to `fs_new`.
  */
 export const keepContext = sharedFunctions(`${findSelinux}fs_new() {
   [ "$fs_selinux" = yes ] || return 0
@@ -87,7 +87,7 @@ fs_keep() {
 }
 `)
 
-/** `fs_relabel CHCON-WORDS…`: sets the parts in `$label`. */
+/** `fs_relabel CHCON-WORDS…` sets the context parts in `$label`. */
 export const setContext = sharedFunctions(`${findSelinux}fs_relabel() {
   if [ "$fs_selinux" = no ] || [ -z "$label" ]; then return 0; fi
   fs_rest=$label

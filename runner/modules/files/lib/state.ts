@@ -2,42 +2,42 @@ import { ModuleFailure } from '../../kit/module.js'
 
 export type FileKind = 'file' | 'directory' | 'link' | 'fifo' | 'socket' | 'char' | 'block' | 'absent'
 
-/** What stands at a path on a host. */
+/** The state of a path on a host. */
 export interface FileState {
   readonly kind: FileKind
-  /** Whether the folder it stands, or would stand, in is there. */
+  /** Whether the parent directory exists. */
   readonly parent: boolean
-  /** Four octal digits, or five. '' where absent. */
+  /** The mode as four or five octal digits, or '' if the path is absent. */
   readonly mode: string
   readonly uid: number
   readonly gid: number
-  /** Names; the number as text where the host has no name for it. */
+  /** The owner and group names, or the numeric IDs as strings if they have no name. */
   readonly owner: string
   readonly group: string
-  /** Bytes. */
+  /** The size in bytes. */
   readonly size: number
-  /** Seconds since the epoch. */
+  /** The timestamps, in seconds since the epoch. */
   readonly mtime: number
   readonly atime: number
   readonly ctime: number
   readonly nlink: number
   readonly inode: number
   readonly device: number
-  /** Hex, where it was asked for and the path is a regular file. */
+  /** The hex SHA-256, if it was requested and the path is a regular file. */
   readonly sha256?: string
-  /** What a symbolic link holds. */
+  /** The target of a symlink. */
   readonly target?: string
-  /** A symbolic link that leads to a directory. */
+  /** Whether the path is a symlink to a directory. */
   readonly toDirectory: boolean
   /** The SELinux context, on hosts that have SELinux. */
   readonly context?: string
-  /** The context that the host's policy has for the path, where it was asked for. */
+  /** The context that the host's policy defines for the path, if it was requested. */
   readonly policy?: string
 }
 
 const nothing = { mode: '', uid: -1, gid: -1, owner: '', group: '', size: 0, mtime: 0, atime: 0, ctime: 0 }
 
-/** Nothing is there. */
+/** The state of a path that does not exist. */
 const absent: FileState = {
   kind: 'absent',
   parent: true,
@@ -48,13 +48,13 @@ const absent: FileState = {
   toDirectory: false,
 }
 
-/** Lines and bytes of what a script printed, read from the front. */
+/** Reads lines and bytes sequentially from a script's output. */
 export class Reader {
   #at = 0
 
   constructor(readonly bytes: Buffer) {}
 
-  /** The next line, without its end; undefined at the end. */
+  /** Returns the next line without its newline, or undefined at the end of the output. */
   line(): string | undefined {
     if (this.#at >= this.bytes.length) return undefined
     const end = this.bytes.indexOf(10, this.#at)
@@ -64,14 +64,14 @@ export class Reader {
     return line
   }
 
-  /** A line that must be there. */
+  /** Returns the next line, or throws at the end of the output. */
   must(what: string): string {
     const line = this.line()
     if (line === undefined) throw new ModuleFailure(`the host's answer ends before the ${what}`)
     return line
   }
 
-  /** So many bytes, which must be there. */
+  /** Returns the next `count` bytes, or throws if fewer remain. */
   take(count: number): Buffer {
     const end = this.#at + count
     if (!(end <= this.bytes.length)) throw new ModuleFailure("the host's answer ends before a file does")
@@ -95,10 +95,10 @@ const kinds: Readonly<Record<number, FileKind>> = {
   12: 'socket',
 }
 
-/** The kind of a file by the bits of its mode. */
+/** Returns the file type encoded in the mode bits. */
 export const kindOf = (bits: number): FileKind => kinds[bits >> 12] ?? 'file'
 
-/** Reads what the fragment `printState` prints. */
+/** Parses the output of `fs_state` (see `printState`). */
 export function readState(reader: Reader): FileState {
   const first = reader.must('state of a file')
   if (first === 'absent') {
@@ -114,7 +114,7 @@ export function readState(reader: Reader): FileState {
   const raw = Number.parseInt(numbers[0]!, 16)
   const at = (index: number): number => Number(numbers[index])
   const [uid, gid] = [at(2), at(3)]
-  // One literal, because a run reads thousands of states, and V8 creates it several times as fast as spread objects.
+  // Use a single literal: a run parses thousands of states, and V8 builds a literal several times faster than a spread.
   const state = {
     kind: kindOf(raw),
     parent: true,
@@ -136,7 +136,7 @@ export function readState(reader: Reader): FileState {
   return state
 }
 
-// GNU stat says UNKNOWN for an id without a name, busybox the same; an account of that name is not worth the trouble.
+// GNU and busybox stat print UNKNOWN for an ID without a name. A real account named UNKNOWN is not supported.
 const nameOr = (name: string, id: number) => (name === 'UNKNOWN' || name === '' ? `${id}` : name)
 
 type Extras = { -readonly [K in 'toDirectory' | 'sha256' | 'target' | 'context' | 'policy']?: FileState[K] }

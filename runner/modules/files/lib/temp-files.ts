@@ -2,8 +2,8 @@ import { listTemplate } from '../../../transport/session/leftovers.js'
 import { sharedFunctions } from '../../../transport/session/shared-functions.js'
 
 /**
- * `fs_sweep DIRECTORY`: removes temporary files of writers that were interrupted (the power failed, their shell was killed), if
- * they are an hour old: nobody writes to them any more. Costs no process if there are none.
+ * `fs_sweep DIRECTORY` removes temporary files left by interrupted writes, such as after a power failure or a killed shell.
+ * Only files older than an hour are considered abandoned. It starts no process if there are no temporary files.
  */
 export const removeStaleTempFiles = sharedFunctions(`fs_sweep() {
   for fs_old in "$1"/.tsplay.*; do
@@ -17,8 +17,8 @@ export const removeStaleTempFiles = sharedFunctions(`fs_sweep() {
 `)
 
 /**
- * `fs_drop PATH…`: removes temporary files and directories. What a read-only file system keeps is listed for the next run, which
- * removes it.
+ * `fs_drop PATH…` removes temporary files and directories. Paths that cannot be removed, as on a read-only file system, are
+ * recorded for the next run to remove.
  */
 export const dropTempFiles = sharedFunctions(`fs_drop() {
   for fs_left do
@@ -30,9 +30,9 @@ export const dropTempFiles = sharedFunctions(`fs_drop() {
 `)
 
 /**
- * `fs_why FILE`: why no more can be written to a file, in the system's words (\`No space left on device\`, \`Disk quota
- * exceeded\`); nothing if it can. Not every shell’s printf, not every curl and not busybox’s head tells. `fs_unwritten FILE FOLDER` ends the
- * script with it.
+ * `fs_why FILE` prints the system error that prevents writing to a file, such as `No space left on device`, or nothing if
+ * writing works. It is needed because some versions of printf and curl, and busybox head, do not report the error.
+ * `fs_unwritten FILE FOLDER` exits the script with that error.
  */
 export const reportDiskFull = sharedFunctions(`fs_why() {
   fs_said=$(head -c 1048576 /dev/zero 2>/dev/null | cat 2>&1 >>"$1") && return 0

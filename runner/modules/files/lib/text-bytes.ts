@@ -1,6 +1,6 @@
 /**
- * Text of a file in which some bytes may be no UTF-8 (an old comment in Latin-1). Each such byte becomes half of a surrogate
- * pair, which no UTF-8 text holds, and is the same byte again when the text is written (Python's `surrogateescape`).
+ * Files may contain invalid UTF-8, such as an old Latin-1 comment. Like Python's `surrogateescape`, decoding maps each invalid
+ * byte to a lone surrogate, which valid UTF-8 never produces, and encoding restores the original byte.
  */
 const firstEscape = 0xdc00
 
@@ -17,9 +17,9 @@ export function decodeText(bytes: Buffer): string {
   return decoded
 }
 
-/** The bytes of a text that may hold bytes of `decodeText`. */
+/** Encodes text as UTF-8, restoring the bytes that `decodeText` escaped. */
 export function encodeText(text: string): Buffer {
-  // With `u`, only halves without the other one match.
+  // With the `u` flag, only lone surrogates match.
   if (!/[\udc80-\udcff]/u.test(text)) return Buffer.from(text, 'utf8')
   const pieces = text.split(/((?<![\ud800-\udbff])[\udc80-\udcff])/)
   return Buffer.concat(
@@ -29,7 +29,7 @@ export function encodeText(text: string): Buffer {
   )
 }
 
-/** How many bytes from here on are one character; 0 for a byte that begins none. */
+/** Returns the length of the UTF-8 sequence at `at`, or 0 if it is invalid. */
 function sequenceLength(bytes: Buffer, at: number): number {
   const first = bytes[at]!
   if (first < 0x80) return 1

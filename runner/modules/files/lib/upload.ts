@@ -6,14 +6,14 @@ import { shellScript } from '../../kit/script.js'
 
 const removeTemp = shellScript('remove-temp', 'apply', ['temp'], `rm -f -- "$temp"`)
 
-/** This run, in the names of what it uploads. */
+/** The ID of this run in the names of uploaded files. */
 const thisRun = randomBytes(4).toString('hex')
 
 /**
- * Streams bytes into a new file of a directory, for a script to take from there. Its name says for which path it is and which
- * run uploads it, so that `fs_parts` finds what interrupted runs have left.
- * @returns its path
- * @throws ModuleFailure or HostError, with no part of it left where the host can still be reached
+ * Streams bytes into a temporary file in `directory`, for a script to pick up. The file name encodes the target path and the run,
+ * so that `fs_parts` can find uploads left by interrupted runs.
+ * @returns the path of the temporary file
+ * @throws ModuleFailure or HostError, after removing the partial file if the host is still reachable
  */
 export async function uploadInto(
   host: ApplyHost,
@@ -31,20 +31,20 @@ export async function uploadInto(
   return temp
 }
 
-/** A new name for what is brought into a directory. */
+/** Returns a unique temporary path for an upload into `directory`. */
 export function uploadPath(directory: string, target: string): string {
   const path = createHash('sha256').update(target).digest('hex').slice(0, 12)
   return `${directory === '/' ? '' : directory}/.tsplay.${path}-${thisRun}-${randomBytes(5).toString('hex')}`
 }
 
-/** Also where the task has no time left or was interrupted. What made it fail is the news, not this. */
+/** Removes an upload, even after a timeout or an interrupt. Cleanup errors do not mask the original failure. */
 export async function removeUpload(host: ApplyHost, temp: string): Promise<void> {
   await host.cleanUp(removeTemp({ temp }))
 }
 
 /**
- * `fs_parts UPLOAD`: removes what interrupted runs have uploaded for the same path and nobody has open: only one run at a time
- * changes a host.
+ * `fs_parts UPLOAD` removes other runs' uploads for the same target path, unless a process has them open. This is safe because
+ * only one run at a time changes a host.
  */
 export const removeParts = sharedFunctions(`fs_parts() {
   case \${1##*/} in .tsplay.????????????-????????-??????????) ;; *) return 0 ;; esac

@@ -2,7 +2,7 @@ import { quote } from '../../../transport/quote.js'
 import { text } from '../../kit/schema.js'
 import { splitShellWords, WordsError } from '../../kit/shell-words.js'
 
-/** `validate`: a command with `%s` for the file that is about to take the name. Split into words; no shell reads it. */
+/** The `validate` argument: a command in which `%s` is the new file. It is split into words, not interpreted by a shell. */
 export const validateArg = text
   .refine((v) => v.includes('%s'), 'must contain %s, which is replaced by the file')
   .refine((v) => canSplit(v), 'has a quote that is not closed')
@@ -20,7 +20,7 @@ function canSplit(value: string): boolean {
   }
 }
 
-/** The line of sh that the write script evaluates: every word quoted, `%s` as the temporary file. */
+/** Returns the shell line that the write script evaluates, with every word quoted and `%s` replaced by the temporary file. */
 export function validatorOf(command: string | undefined): string {
   if (command === undefined) return ''
   return splitShellWords(command)

@@ -2,9 +2,8 @@ import { shellScript } from '../../kit/script.js'
 import { webVars } from './download.js'
 
 /**
- * `web_proxy`: takes the proxy that the host itself uses, or none where `$use_proxy` is no. sudo hands on none of its
- * variables, so where there is none those of /etc/environment count. wget knows the names in lower case alone, and curl
- * heeds no HTTP_PROXY.
+ * `web_proxy` exports the host's proxy variables, or unsets them if `$use_proxy` is `no`. sudo drops these variables, so it
+ * falls back to /etc/environment. It also exports lowercase copies, because wget reads only those and curl ignores HTTP_PROXY.
  */
 export const webProxy = `web_proxy() {
   if [ "$use_proxy" = no ]; then
@@ -35,14 +34,13 @@ export const webProxy = `web_proxy() {
 `
 
 /**
- * `web_get FILE`: fetches `$url` with curl or wget into the file, `-` for the standard output; its messages go to the
- * standard error. Needs the variables of `webOptions`, and `$timeout` in whole seconds. `web_why TEXT`: the reason out of
- * these messages. `web_shown`: the URL without its user and password.
+ * `web_get FILE` downloads `$url` with curl or wget into FILE, or to stdout for `-`. It needs the variables from `webOptions`
+ * and `$timeout` in whole seconds. `web_why TEXT` extracts the failure reason from its stderr, and `web_shown` prints the URL
+ * without credentials.
  *
- * URLs and headers may hold passwords, and every user of the host can list the arguments of processes. So curl and GNU wget
- * read both from their standard input or a file without a name. Busybox's wget takes them as arguments only; it has no -T
- * where it was built so (Debian's: it crashes), and verifies no certificate unless a program of its own does TLS for it
- * (Alpine's ssl_client).
+ * URLs and headers may contain passwords, and process arguments are visible to all users. curl and GNU wget therefore read them
+ * from stdin or an unlinked file. Busybox wget accepts them only as arguments. Some builds of it lack -T (Debian's crashes), and
+ * it verifies certificates only if an external helper handles TLS (Alpine's ssl_client).
  */
 export const webGet = `${webProxy}web_kind() {
   case $(wget --help 2>&1) in
@@ -111,7 +109,7 @@ web_why() {
 }
 `
 
-/** Prints what a URL has. */
+/** Prints the content of a URL. */
 export const readUrl = shellScript(
   'read-url',
   'probe',

@@ -18,28 +18,28 @@ import { dropTempFiles, removeStaleTempFiles, reportDiskFull } from './temp-file
 import { removeParts, uploadInto } from './upload.js'
 import { webGet } from './web-get.js'
 
-/** A file of the host. */
+/** A source file on the host. */
 export interface FileOfHost {
   readonly from: string
   readonly sha256: string
 }
 
-/** A file to be written whole. */
+/** The parameters for writing a whole file. */
 export interface WriteSpec {
   readonly path: string
   readonly content: Content | FileOfHost | Download
   readonly attributes: SetAttributes
-  /** What was there when it was probed. */
+  /** The state of the path at the time of the probe. */
   readonly before: FileState
   readonly backup: boolean
-  /** A line of sh from `validatorOf`, or ''. */
+  /** The shell line from `validatorOf`, or '' for no validation. */
   readonly validate: string
   readonly follow?: boolean
-  /** The content was made from what was there, if anything: refuse when that has changed since. */
+  /** Whether the content derives from the existing file. If so, the write fails if that file has changed since the probe. */
   readonly edited?: boolean
-  /** Make the directory that it goes into. */
+  /** Whether to create missing parent directories. */
   readonly parents?: boolean
-  /** A line of sh to run when the file stands, or ''. */
+  /** A shell line to run after the file is in place, or '' for none. */
   readonly finish?: string
 }
 
@@ -63,8 +63,8 @@ const writeVars = [
 ] as const
 
 /**
- * `as_wanted`: whether the new file has the wanted owner, group and mode. The output of `stat` stays in fs_stat.
- * So a file that was born with them costs the host one program instead of two. `inherit`: gives it what the old file had besides.
+ * `as_wanted` tests whether the new file already has the desired owner, group and mode. It leaves the `stat` output in fs_stat,
+ * so a file created with the right attributes costs one process instead of two. `inherit` copies the old file's ACL and xattrs.
  */
 const isAsWanted = `inherit() {
   if [ "$stays" = yes ]; then fs_inherit_all "$path" "$fs_temp"; else fs_inherit "$path" "$fs_temp"; fi
@@ -82,9 +82,9 @@ as_wanted() {
 `
 
 /**
- * The program that writes a file, around the piece of sh that fills `$fs_temp`. The order is the point: the file is whole,
- * verified, owned, of its mode, on disk and validated before it takes the name; whatever fails on the way leaves what was
- * there.
+ * Builds the write script around `fill`, the shell code that fills `$fs_temp`. The order matters: the file is written, verified,
+ * given its owner and mode, synced and validated before it is renamed into place. A failure in any of these steps leaves the
+ * old file intact.
  */
 const writeProgram = (
   fill: string,
@@ -131,8 +131,8 @@ printf '%s\\n%s\\n' "\${fs_saved:+saved}" "$got"
 fs_state "$path" no no
 printf '%s' "$fs_saved"`
 
-// What is not written whole is told with the system's reason. Nobody can guess the name, so nothing waits behind it; the shell
-// makes the file itself, since to start `mktemp` would take as long as to write a small file.
+// Creates the temporary file, and defines `unwritten` to report an incomplete write with the system's error. The name is
+// unguessable, so nobody can plant a file there. The shell creates it, as starting `mktemp` takes as long as a small write.
 const makeTemp = `unwritten() {
   why=$(fs_why "$fs_temp")
   fail "$1\${why:+: $why}"
@@ -179,8 +179,8 @@ fi`)}`,
 )
 
 /**
- * Write a file atomically.
- * @throws ModuleFailure with the old file whole and the temporary one removed
+ * Writes a file atomically.
+ * @throws ModuleFailure, leaving the old file intact and removing the temporary file
  */
 export async function writeFile(host: ApplyHost, spec: WriteSpec): Promise<ResultFields> {
   const { path, parents, before } = spec
@@ -215,7 +215,7 @@ async function scriptFor(host: ApplyHost, spec: WriteSpec): Promise<Script> {
   return script({ ...values, content: text, temp: '', from: '' })
 }
 
-/** What is fetched from elsewhere mostly is: programs and archives. */
+/** Returns whether the content is probably large. Downloads are assumed to be, as they are mostly programs and archives. */
 function isLarge(content: WriteSpec['content']): boolean {
   if ('url' in content) return true
   return !('from' in content) && content.size >= largeBytes
@@ -253,8 +253,8 @@ function valuesOf(host: ApplyHost, spec: WriteSpec) {
 }
 
 /**
- * The umask under which a new file of a user has its owner, group and mode from the start; '' where it must get them later, or
- * where its group may be another one at first, whose members are not to read it.
+ * Returns the umask that creates a file with its final attributes. Returns '' if the attributes must be set afterwards, or if
+ * the file might initially belong to another group whose members must not read it.
  */
 function birthMask(
   { mode, owner, group }: Pick<SetAttributes, 'mode' | 'owner' | 'group'>,

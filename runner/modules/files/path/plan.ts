@@ -9,7 +9,7 @@ import type { FileState } from '../lib/state.js'
 import { type Below, type PathSpec, type PathState, setsTarget } from './probe.js'
 import { planTimes } from './times.js'
 
-/** @throws ModuleFailure where something of another kind stands there */
+/** Plans the changes to a path. @throws ModuleFailure if the path exists with an incompatible type */
 export function planPath(given: PathSpec, state: PathState): Change<PathChanges> | undefined {
   const spec = completed(given, state)
   const change = planState(spec, state)
@@ -17,7 +17,7 @@ export function planPath(given: PathSpec, state: PathState): Change<PathChanges>
   return inSequence(change, planTimes(state.path, spec, state.sameTimes ?? {}))
 }
 
-/** Without `state` a path keeps its type, and without `src` a link keeps its target. */
+/** Fills in defaults. Without `state` a path keeps its type, and without `src` a link keeps its target. */
 function completed(spec: PathSpec, { path, file, followed }: PathState): PathSpec {
   if (spec.state === undefined && spec.recurse) return { ...spec, state: 'directory' }
   if (spec.state === undefined && spec.src !== undefined) {
@@ -30,7 +30,7 @@ function completed(spec: PathSpec, { path, file, followed }: PathState): PathSpe
   return { ...spec, state: undefined, follow: spec.follow && followed.kind !== 'link' }
 }
 
-/** The options of `touch` for the timestamps that `state: touch` sets to now. */
+/** Returns the `touch` options for the timestamps that `state: touch` sets to the current time. */
 function timesOf({ follow, access_time, modification_time }: PathSpec): string {
   const isNow = (time: string | undefined) => time === undefined || time === 'now'
   const letters = `${isNow(access_time) ? 'a' : ''}${isNow(modification_time) ? 'm' : ''}`
@@ -50,7 +50,7 @@ function inSequence(
   }
 }
 
-/** The attributes of the file that a link leads to. */
+/** Plans the attribute changes of a link's target. */
 function planTarget(spec: PathSpec, state: PathState): Change<PathChanges> | undefined {
   const { source } = state
   if (!setsTarget(spec) || !source || source.kind === 'absent' || source.kind === 'link') return undefined
@@ -132,7 +132,7 @@ function planTouch(spec: PathSpec, state: PathState): Change<PathChanges> | unde
   const { set, phrases } = attributesAfter(spec, followed)
   if (followed.kind !== 'absent' && preserve && phrases.length === 0) return undefined
   const made = followed.kind === 'absent'
-  // Whoever may write a file may touch it, but only its owner may set its mode.
+  // Skip chmod if possible: anyone with write access can touch a file, but only its owner can set the mode.
   const mode = made || phrases.length > 0 ? set.mode : ''
   return {
     summary: [...(made ? [`create ${path}`] : preserve ? [] : [`touch ${path}`]), ...phrases],
@@ -164,7 +164,7 @@ function planLink(spec: PathSpec, kind: 'link' | 'hard', state: PathState): Chan
   }
 }
 
-/** Whatever a link would replace must be given up by `force`, and a directory must be empty (Ansible's rules). */
+/** As in Ansible, replacing a file or directory with a link requires `force`, and the directory must be empty. */
 function refuseToReplace(
   { force, src }: PathSpec,
   kind: 'link' | 'hard',

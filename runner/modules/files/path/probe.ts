@@ -7,24 +7,24 @@ import { needsPolicyContext } from '../lib/selinux-context.js'
 import { type FileState, Reader, readState } from '../lib/state.js'
 import { probeTimes, type SameTimes, type WantedTimes } from './times.js'
 
-/** What is asked of a path. */
+/** The desired state of a path. */
 export interface PathSpec extends WantedAttributes, WantedTimes {
   readonly path: string
   readonly state?: 'file' | 'directory' | 'touch' | 'link' | 'hard' | 'absent' | undefined
   readonly src?: string | undefined
   readonly force: boolean
-  /** `recurse` also changes what links in the directory lead to. */
+  /** Whether `recurse` also changes the targets of symlinks in the directory. */
   readonly followsBelow?: boolean
 }
 
-/** What is not asked of a path. */
+/** The default flags of a `PathSpec`. */
 export const pathDefaults = {
   recurse: false,
   force: false,
   follow: false,
 } as const
 
-/** One kind of mode, owner and context among the files below a folder. */
+/** A distinct combination of mode, ownership and context among the files below a directory. */
 export interface Below {
   readonly mode: string
   readonly isDirectory: boolean
@@ -40,24 +40,24 @@ export interface PathState {
   readonly followed: FileState
   readonly source?: FileState
   readonly below: readonly Below[]
-  /** A directory with something in it, where a link is to replace it. */
+  /** Whether the path is a non-empty directory. Checked only if a link is to replace it. */
   readonly isFull: boolean
   readonly sameTimes?: SameTimes
 }
 
-/** One round trip, also for a whole tree. */
+/** Probes a path. A whole tree still needs only one round trip. */
 export async function probeFilePath(host: ProbeHost, spec: PathSpec): Promise<PathState> {
   const [state, sameTimes] = await Promise.all([probeState(host, spec), probeTimes(host, spec.path, spec)])
   if (spec.state !== 'hard' || !spec.src || state.followed.kind !== 'directory')
     return { ...state, sameTimes }
-  // As with `ln`, a hard link is made inside a directory that is named.
+  // As with `ln`, if the destination is a directory, the hard link is created inside it.
   const path = `${state.path}/${basename(spec.src)}`
   return { ...(await probeState(host, { ...spec, path })), sameTimes: await probeTimes(host, path, spec) }
 }
 
 async function probeState(host: ProbeHost, spec: PathSpec): Promise<PathState> {
   const { path } = spec
-  // A link that may lead to nothing may lead to what cannot be seen.
+  // Do not probe the target of a forced link, because it may be inaccessible and need not exist.
   const src = spec.state === 'link' && spec.force && !setsTarget(spec) ? '' : (spec.src ?? '')
   const { stdout } = await host.query(
     probePath({

@@ -6,7 +6,7 @@ import { shellScript, yesNo } from '../../kit/script.js'
 import { expandHome } from '../lib/fragments.js'
 import type { PathChanges } from '../lib/path-apply.js'
 
-/** `now`, `preserve`, or a time of the host's zone as `localTime` gives it. */
+/** The desired timestamps. Each is `now`, `preserve`, or a `localTime` string in the host's time zone. */
 export interface WantedTimes {
   readonly state?: string | undefined
   readonly follow: boolean
@@ -15,7 +15,7 @@ export interface WantedTimes {
   readonly access_time?: string | undefined
 }
 
-/** For each timestamp that is given as a date: whether the path has it already. */
+/** Whether the path already has each timestamp that was given as a date. */
 export interface SameTimes {
   readonly access_time?: boolean
   readonly modification_time?: boolean
@@ -24,12 +24,12 @@ export interface SameTimes {
 export const isDate = (time: string | undefined): time is string =>
   time !== undefined && time !== 'now' && time !== 'preserve'
 
-/** `2026-01-31 14:05:00`; undefined if the text is no date in this format of strptime. */
+/** Parses a date with a strptime format and returns it as `2026-01-31 14:05:00`, or undefined if it is invalid. */
 export function localTime(text: string, format: string): string | undefined {
   try {
     const time = readTime(text, format)
     if (!time) return undefined
-    // A 13th month is read as one of the next year.
+    // Format the date again to detect overflow, because month 13 would roll over into the next year.
     const again = (time.member('strftime') as (args: readonly string[]) => string)([format])
     const digits = (each: string): string => each.replace(/[^1-9]/g, '')
     return digits(again) === digits(text) ? time.toString().slice(0, 19) : undefined
@@ -54,7 +54,7 @@ below=$(find "$fs_path/" -exec stat -c "$field" -- {} +) || exit 1
 printf '%s\\n' "$below" | sort -u`,
 )
 
-/** The host is only asked for timestamps that are dates. */
+/** Compares the path's timestamps with the desired ones. Queries the host only for those given as dates. */
 export async function probeTimes(host: ProbeHost, path: string, times: WantedTimes): Promise<SameTimes> {
   const isSame = async (wanted: string | undefined, field: string): Promise<boolean> => {
     if (!isDate(wanted)) return false
@@ -68,7 +68,7 @@ export async function probeTimes(host: ProbeHost, path: string, times: WantedTim
   return { access_time, modification_time }
 }
 
-/** The timestamps to set, but for those that `state: touch` sets by itself. */
+/** Plans the timestamp changes, except those that `state: touch` already makes. */
 export function planTimes(
   path: string,
   times: WantedTimes,

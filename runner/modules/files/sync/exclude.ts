@@ -1,15 +1,15 @@
 import { matchesPathGlob } from '../../../glob.js'
 
-/** The patterns of `--exclude=PATTERN`; undefined where another option is among them. */
+/** Returns the patterns of `--exclude=PATTERN` options, or undefined if the list contains any other option. */
 export function excludesOf(options: readonly string[]): readonly string[] | undefined {
   const patterns = options.map((option) => /^--exclude=(.+)$/s.exec(option)?.[1])
   return patterns.every((pattern) => pattern !== undefined) ? patterns : undefined
 }
 
 /**
- * Whether a path is left out, itself or with a folder above it. As rsync has it: a pattern that begins with a slash is
- * anchored at the top, one that ends in a slash means folders alone, one with a slash within matches the end of a path,
- * any other the name alone.
+ * Returns whether a path or one of its ancestors is excluded, following rsync's rules. A leading slash anchors a pattern at the
+ * root, and a trailing slash matches only directories. A pattern with an inner slash matches the end of the path, and any other
+ * pattern matches the base name.
  */
 export function isExcluded(path: string, isFolder: boolean, patterns: readonly string[]): boolean {
   const parts = path.split('/')

@@ -4,7 +4,7 @@ import { isExcluded } from './exclude.js'
 import { probeSync } from './scripts.js'
 import type { SyncEntry, SyncSource } from './source.js'
 
-/** Something that stands at the destination. */
+/** An existing entry at the destination. */
 export interface Found {
   readonly kind: 'file' | 'directory' | 'link' | 'other'
   readonly mode: string
@@ -15,15 +15,15 @@ export interface Found {
 }
 
 export interface SyncState {
-  /** The destination, `~` expanded, without a final slash. */
+  /** The destination, with `~` expanded and no trailing slash. */
   readonly root: string
   readonly exists: boolean
   readonly found: ReadonlyMap<string, Found>
-  /** Every path below the folder that is kept the same, where that was asked for. */
+  /** Every path below the synchronized directory. Listed only with `delete`. */
   readonly all: readonly string[]
 }
 
-/** What is to be done, in this order. Paths are relative to the root. */
+/** The changes, in the order in which they are applied. Paths are relative to the root. */
 export interface SyncChanges {
   readonly root: string
   readonly exists: boolean
@@ -31,7 +31,7 @@ export interface SyncChanges {
   readonly folders: readonly string[]
   readonly files: readonly Extract<SyncEntry, { kind: 'file' }>[]
   readonly links: readonly Extract<SyncEntry, { kind: 'link' }>[]
-  /** A mode and a path each, what is deeper first. */
+  /** Entries of the form `MODE PATH`, deepest first. */
   readonly modes: readonly string[]
   readonly remove: readonly string[]
 }
@@ -44,7 +44,7 @@ interface SyncOptions {
   readonly exclude: readonly string[]
 }
 
-/** One round trip for the whole folder. */
+/** Probes the whole destination directory in one round trip. */
 export async function askSync(host: ProbeHost, source: SyncSource, options: SyncOptions): Promise<SyncState> {
   const { dest, checksum } = options
   const entries = source.entries.map(({ path }) => path).join('\n')
@@ -74,7 +74,7 @@ export async function askSync(host: ProbeHost, source: SyncSource, options: Sync
 
 export const plain = (path: string) => path.replace(/^\.\/?/, '').replace(/\/+$/, '')
 
-/** The last section may itself hold no empty line: no path is empty. */
+/** Splits lines into sections at empty lines. This is unambiguous because no path is empty. */
 export function sections(lines: readonly string[]): string[][] {
   const parts: string[][] = [[]]
   for (const line of lines) line === '' ? parts.push([]) : parts.at(-1)!.push(line)
@@ -84,7 +84,7 @@ export function sections(lines: readonly string[]): string[][] {
 export const pairs = (lines: readonly string[]) =>
   lines.flatMap((line, at) => (at % 2 === 0 ? [[line, lines[at + 1] ?? ''] as const] : []))
 
-// GNU's sha256sum marks a name with a backslash in it, and doubles that.
+// If a name contains a backslash, GNU sha256sum doubles it and prefixes the line with a backslash.
 export function readSum(line: string): [string, string] {
   const marked = line.startsWith('\\')
   const [, sum = '', name = ''] = /^\\?([0-9a-f]{64}) [ *](.*)$/s.exec(line) ?? []
@@ -101,8 +101,8 @@ export function readStat(line: string) {
 }
 
 /**
- * What would be sent, set and removed.
- * @throws ModuleFailure where a folder stands in the place of a file, or the other way round, and nothing may be removed
+ * Plans the transfers, mode changes and removals.
+ * @throws ModuleFailure if a directory must replace a file or vice versa, and `delete` is not set
  */
 export function planSync(
   source: SyncSource,
@@ -175,21 +175,21 @@ function differs(entry: SyncEntry, now: Found | undefined, { checksum }: SyncOpt
   return checksum ? entry.sha256 !== now.sha256 : entry.mtime !== now.mtime
 }
 
-/** Without `perms` what is there keeps its mode, and what is new gets that of the controller's as the usual umask has it. */
+/** Returns an entry's mode. Without `perms`, existing entries keep theirs, and new ones get the source mode with umask 022. */
 function modeFor({ kind, mode }: SyncEntry, now: Found | undefined, { perms }: SyncOptions): string {
   if (perms) return mode
   if (now?.kind === kind) return now.mode
   return (Number.parseInt(mode, 8) & 0o755).toString(8).padStart(4, '0')
 }
 
-/** Files that are sent come with their modes. */
+/** Returns whether an entry needs a separate chmod. New files do not, because they are sent with their modes. */
 function modeDiffers(entry: SyncEntry, now: Found | undefined, options: SyncOptions): boolean {
   if (entry.kind === 'link') return false
   if (now?.kind !== entry.kind) return entry.kind === 'directory'
   return now.mode !== modeFor(entry, now, options)
 }
 
-/** @throws ModuleFailure where it must not be removed */
+/** Returns the entry's path if it must be removed first. @throws ModuleFailure if removal is not allowed */
 function inTheWay(entry: SyncEntry, now: Found | undefined, mayRemove: boolean, root: string): string[] {
   if (now === undefined || (now.kind === 'directory') === (entry.kind === 'directory')) return []
   if (!mayRemove)
@@ -201,7 +201,7 @@ function inTheWay(entry: SyncEntry, now: Found | undefined, mayRemove: boolean, 
   return [entry.path]
 }
 
-/** What was found, without what a link that gives way to a folder only leads to. */
+/** Returns the existing entries, except those reached through a symlink that a directory will replace. */
 function stillThere({ entries }: SyncSource, { found }: SyncState): ReadonlyMap<string, Found> {
   const links = new Set(
     entries.flatMap(({ kind, path }) =>
@@ -211,7 +211,7 @@ function stillThere({ entries }: SyncSource, { found }: SyncState): ReadonlyMap<
   return new Map([...found].filter(([path]) => !above(path).some((folder) => links.has(folder))))
 }
 
-/** What stands below the folder and is not wanted, without what is below such a thing, and never what is excluded. */
+/** Returns the topmost destination paths that are not in the source. Excluded paths are never returned. */
 function unwanted({ entries, prefix }: SyncSource, { all }: SyncState, exclude: readonly string[]): string[] {
   const wanted = new Set([prefix, ...entries.map(({ path }) => path)])
   const folders = new Set(all.map((path) => path.slice(0, Math.max(0, path.lastIndexOf('/')))))
