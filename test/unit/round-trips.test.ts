@@ -21,9 +21,9 @@ import { scopeOf } from './expression/support.js'
 import { load } from './inventory/support.js'
 import { read } from './syntax/support.js'
 
-/* What is written in one format is read back as it was. YAML, vaults and scripts of a session have theirs beside their other tests. */
+/* Round-trip tests: parsing a serialized value returns the original. YAML, vaults and session scripts are tested elsewhere. */
 
-/** What people write around: quotes, marks of templates and comments, and anything else. */
+/** Arbitrary text, biased towards characters that need escaping: quotes, comment markers and template delimiters. */
 const text = fc.oneof(
   anyText(),
   fc
@@ -71,7 +71,7 @@ const value = fc.letrec((tie) => ({
   ),
 })).value
 
-/** As Python prints a value. */
+/** Formats a value as a Python literal. */
 function python(each: unknown): string {
   if (each === null) return 'None'
   if (typeof each === 'boolean') return each ? 'True' : 'False'

@@ -18,7 +18,7 @@ const ansible = (program: string, args: readonly string[], cwd: string): string 
 
 const playbookOf = (tasks: string): string => `- hosts: web\n  gather_facts: false\n  tasks: ${tasks}\n`
 
-/** The settings of ansible-core that tsplay neither uses nor warns of. None changes a result or a file of the user. */
+/** The ansible-core settings that tsplay ignores without a warning. None of them affects results or the user's files. */
 const silent =
   `action_warnings agnostic_become_prompt any_unparsed_is_failed bin_ansible_callbacks cache_plugins context cow_selection
   cowpath debug deprecation_warnings devel_warning display_args_to_stdout display_skipped_hosts editor enable_plugins force_color home

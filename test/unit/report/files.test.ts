@@ -155,7 +155,7 @@ describe.runIf(chromium)('--report html in a browser', () => {
       ...rest.slice(-2),
     ])
     expect(await page.evaluate(tasks)).toBe(50)
-    // A failure that differs in the name of the host alone is one entry.
+    // Failures that differ only in the host name share one entry.
     expect(await page.evaluate('document.querySelectorAll("#failures .entry").length')).toBe(7)
     expect(await page.evaluate('document.querySelector("#failures pre").textContent')).toContain('3 of …')
   })

@@ -9,7 +9,7 @@ import { journalRuns, openJournal, openProgress } from '../../../runner/report/j
 import { play, temporaryFolder } from '../../support/playbook.js'
 import { eventsOf, result } from './support.js'
 
-/** What `tsplay journal` prints. */
+/** Returns the output of `tsplay journal`. */
 function told(folder: string, ...argv: readonly string[]): string {
   let text = ''
   const stdout = { write: (more: string) => (text += more) }

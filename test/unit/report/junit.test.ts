@@ -22,7 +22,7 @@ it.skipIf(!hasLinter).each([
 ])('--report junit writes valid XML of a run %s', async (_, code, tasks, options) => {
   const dir = temporaryFolder()
   const report = join(dir, 'run.xml')
-  // A server of this test's own that hangs up.
+  // A local server that closes every connection, to make the host unreachable.
   const server = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1')
   onTestFinished(() => void server.close())
   await once(server, 'listening')

@@ -28,7 +28,7 @@ export const result = (host: string, over: Partial<ItemResult> = {}): HostTaskRe
 
 const stats = { ...emptyStats(), ok: 1, changed: 1 }
 
-/** A run of one play with one task and these results. */
+/** Returns the events of a run with one play and one task that has the given results. */
 export function eventsOf(results: readonly HostTaskResult[]): RunEvent[] {
   const info = task(1, 'write a file')
   const hosts = results.map((each) => each.host)

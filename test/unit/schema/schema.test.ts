@@ -14,7 +14,7 @@ const root = resolve(import.meta.dirname, '../../..')
 
 const schemas = new Map<SchemaName, z.ZodType>()
 
-/** What is wrong with a file's content, by the schema. */
+/** Validates content against a schema, and returns the issues. */
 function problems(name: SchemaName, content: unknown): readonly unknown[] {
   const schema = schemas.get(name) ?? z.fromJSONSchema(jsonSchema(name, library) as never)
   schemas.set(name, schema)

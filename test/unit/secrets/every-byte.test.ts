@@ -8,7 +8,7 @@ import { play, temporaryFolder } from '../../support/playbook.js'
 import { startProgram } from '../../support/program.js'
 import { type Faults, serverPassword, type TestServer, testServer } from '../transport/ssh-server.js'
 
-/** Twenty secrets, each on a way of its own through a run. What a run may show of them is nothing, in no form. */
+/** Generates a secret. Each of the twenty below takes a different path through a run, and none may leak in any encoding. */
 const word = (name: string) => `${name}-${randomBytes(9).toString('hex')}`
 const key = `-----BEGIN PRIVATE KEY-----
 ${randomBytes(48).toString('base64')}
@@ -157,7 +157,7 @@ auth: <%= b64encode('app:' + app_dict.password) %>
   'target/.keep': '',
 })
 
-/** Every form in which a secret could be read again. */
+/** Returns the encodings from which a secret could be recovered. */
 function formsOf(secret: string): string[] {
   const pieces = [
     secret,
@@ -169,7 +169,7 @@ function formsOf(secret: string): string[] {
     encodeURIComponent(piece),
     JSON.stringify(piece).slice(1, -1),
     Buffer.from(piece).toString('hex'),
-    // Without the characters that depend on what stands around it.
+    // Base64 at all three alignments, without the characters that depend on neighbouring bytes.
     ...['', 'x', 'xx'].map((before) =>
       Buffer.from(before + piece)
         .toString('base64')
@@ -196,7 +196,7 @@ interface Seen {
   readonly code: number | null
 }
 
-/** Runs the command as a process, and collects what it prints, what it writes, and what others see of its processes. */
+/** Runs tsplay as a process. Collects its output, the files it writes, and the command lines visible in /proc. */
 async function run(
   args: readonly string[],
   options: { files?: Readonly<Record<string, string>>; interruptAt?: string; times?: number } = {},
@@ -232,28 +232,28 @@ async function run(
   return { output: text(), processes: [...processes].join('\n'), written, code }
 }
 
-/** Nothing in what it printed and wrote, nor in any process list. */
+/** Asserts that no secret appears in the output, the written files or the process list. */
 function expectNothingSeen({ output, processes, written }: Seen): void {
   expectNothingOf(output)
   expectNothingOf(written)
-  // What a playbook gives to a program as an argument is seen there by all, as with Ansible.
+  // Arguments that a playbook passes to a command are visible in the process list, as with Ansible.
   const own = processes.split('\n').filter((words) => !/^(sh\0-c|true|cat)\0/.test(words))
   expect(own.join('\n')).toContain('play.yaml')
   expectNothingOf(own.join('\n'))
 }
 
-/** Of the program and whatever was started later. */
+/** Collects the command lines of the process `first` and of all processes with a higher PID. */
 function addArguments(found: Set<string>, first: number): void {
   for (const pid of readdirSync('/proc').filter((name) => Number(name) >= first)) {
     try {
       found.add(readFileSync(`/proc/${pid}/cmdline`, 'utf8'))
     } catch {
-      // It has ended.
+      // The process has exited.
     }
   }
 }
 
-/** The same variables for a host that is logged in to with one of the secrets, over SSH. */
+/** Returns the same inventory for an SSH host whose password is one of the secrets. */
 function inventoryOverSsh({ address, port, user, knownHostsFiles }: TestServer['target']): string {
   const { web } = JSON.parse(files()['inventory.yaml']!)
   const host = { ansible_host: address, ansible_port: port, ansible_user: user }
@@ -268,7 +268,7 @@ async function sshServer(faults: Faults): Promise<TestServer> {
   return started
 }
 
-/** A bound against hanging: a busy machine may take long for each run. */
+/** A generous timeout, because each run may be slow on a busy machine. */
 const timeout = 120_000
 
 describe('a run with twenty secrets', { timeout }, () => {

@@ -39,7 +39,7 @@ describe('redaction', () => {
       for (const rest of ['', '\n', '@host', ' and more']) {
         const encoded = Buffer.from(`${user}:S3cr3t-registry${rest}`).toString('base64')
         const [before = '', after = ''] = redactor.text(encoded).split('***')
-        // Whatever is left decodes to what stands around the secret.
+        // The unmasked rest decodes only to the text around the secret.
         expect(Buffer.from(before, 'base64').toString()).toBe(
           `${user}:`.slice(0, Math.floor((before.length * 6) / 8)),
         )

@@ -21,7 +21,7 @@ const texts = ['roles', 'playbooks', 'inventories', 'test/e2e', 'test/cases', 't
   .filter((folder) => existsSync(join(root, folder)))
   .flatMap((folder) => filesBelow(join(root, folder)).map((path) => readFileSync(path, 'utf8')))
 
-/** What both readers say; where the quick one gives up, it says nothing. */
+/** Parses text with both the fast and the full parser. `node` is undefined if the fast parser falls back. */
 function both(text: string) {
   const file = { path: 'x.yaml', text }
   const [quick, full]: [Diagnostic[], Diagnostic[]] = [[], []]
@@ -29,7 +29,7 @@ function both(text: string) {
   return { node, quick, other: parseAnyYaml(file, (each) => full.push(each), false), full }
 }
 
-/** Where a block ends is a matter of taste: before or after the comments that follow it. */
+/** Converts a node for comparison. Drops the end offset of blocks, which may or may not include trailing comments. */
 function trimmed(node: Node | undefined): unknown {
   if (!node) return undefined
   const { file, start, end } = node.span
@@ -113,7 +113,7 @@ describe('the reader of the plain part of YAML', () => {
       }),
       { numRuns: runs(500) },
     )
-    // Random: half of the usual is enough to show that it was not all given up.
+    // The input is random. Half the typical count is enough to show that the fast parser did not always fall back.
     expect(read).toBeGreaterThan(50)
   })
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { resolvePlain } from '../../../runner/syntax/scalars.js'
 
-/** What PyYAML 6.0.3's safe_load gives for each plain scalar (dates apart, which stay text here). */
+/** The results of PyYAML 6.0.3's safe_load for plain scalars, except that dates stay strings. */
 const pyyaml: readonly [string, unknown][] = [
   ['yes', true],
   ['Yes', true],

@@ -9,7 +9,7 @@ export interface Read {
   readonly node: Node | undefined
   readonly value: unknown
   readonly found: Diagnostic[]
-  /** `line:col message`, warnings with a `~` before them. */
+  /** The diagnostics as `line:col message`. Warnings are prefixed with `~`. */
   readonly messages: string[]
 }
 
@@ -28,7 +28,7 @@ export function brief({ span, message, severity }: Diagnostic): string {
   return `${severity === 'warning' ? '~' : ''}${place}${message}`
 }
 
-/** Files that stand in memory, by path. */
+/** Returns an in-memory file system with the given contents, keyed by path. */
 export function memoryFiles(texts: Readonly<Record<string, string>>): Files {
   const list = (dir: string): DirectoryEntry[] | undefined => {
     const prefix = dir === '.' ? '' : `${dir}/`

@@ -190,7 +190,7 @@ it('reads 60,000 lines', () => {
   expect(messages).toEqual([])
 }, 30_000)
 
-/** As PyYAML reads them: within quotes and brackets, a line may begin anywhere. */
+/** As in PyYAML, continuation lines inside quotes and brackets may have any indentation. */
 it.each<[string, unknown]>([
   ['a: "{{\n  x\n}}"\nb: 1\n', { a: '{{ x }}', b: 1 }],
   ["- a: '{{\n      x |\n    y }}\n\n  z'\n- b\n", [{ a: '{{ x | y }}\nz' }, 'b']],

@@ -14,7 +14,7 @@ function layer(name: Layer['name'], values: Readonly<Record<string, unknown>>): 
   return { name, vars: new Map(vars as never) }
 }
 
-/** Scopes that share their values, and differ in what tasks have set. */
+/** Returns a factory for scopes that share one value cache and differ only in the variables set by tasks. */
 function sharing(computed: Readonly<Record<string, string>>) {
   const vars = Object.entries(computed).map(([name, text]) => {
     const value = compileNode(read(JSON.stringify(text)).node!, () => expect.unreachable())

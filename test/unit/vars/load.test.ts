@@ -10,7 +10,7 @@ const secret = 'clear-token-123'
 const site = (keywords = '') =>
   `- { hosts: web, gather_facts: false, tasks: [debug: { msg: "{{ token }} {{ token | length }}" }], ${keywords} }`
 
-/** Debian has no package of sops, so a script takes its place. */
+/** Creates a project with a stub of sops, which Debian does not package. */
 function project(files: Record<string, string>, sops = `echo 'token: ${secret}'`) {
   const dir = temporaryFolder({ pw: 'pw', 'bin/sops': `#!/bin/sh\n${sops}\n`, ...files })
   chmodSync(join(dir, 'bin/sops'), 0o755)

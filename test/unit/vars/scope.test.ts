@@ -5,7 +5,7 @@ import { createScope } from '../../../runner/vars/scope.js'
 import { failure } from '../expression/support.js'
 import { read } from '../syntax/support.js'
 
-/** A layer of YAML values, with templates. */
+/** Builds a layer from YAML values, which may contain templates. */
 function layer(name: LayerName, values: Readonly<Record<string, string>>, note?: string): Layer {
   const compile = (text: string): Compiled => compileNode(read(text).node!, () => expect.unreachable())
   const vars = Object.entries(values).map(
