@@ -85,7 +85,7 @@ function python(each: unknown): string {
     : String(each)
 }
 
-it('Python literals', () => {
+it('round-trips Python literals', () => {
   fc.assert(
     fc.property(value, (each) => {
       expect(pythonLiteral(python(each))).toEqual(each)
@@ -95,7 +95,7 @@ it('Python literals', () => {
 
 const shellWord = (each: string): string => `'${each.replaceAll("'", "'\\''")}'`
 
-it('words of a command line', () => {
+it('round-trips shell words', () => {
   fc.assert(
     fc.property(fc.array(text), (words) => {
       expect(splitShellWords(words.map(shellWord).join(' '))).toEqual(words)
@@ -103,7 +103,7 @@ it('words of a command line', () => {
   )
 })
 
-it('variables of an inventory, in INI and in YAML', () => {
+it('round-trips inventory variables in INI and YAML', () => {
   fc.assert(
     fc.property(value, (each) => {
       const texts = {
@@ -119,7 +119,7 @@ it('variables of an inventory, in INI and in YAML', () => {
   )
 })
 
-it('text in Jinja: as a string, as JSON, as YAML', () => {
+it('round-trips text through Jinja string literals, to_json and to_yaml', () => {
   const string = (each: string): string => `'${each.replace(/[\\']/g, '\\$&')}'`
   const print = (source: string, x: string): unknown =>
     compileJinjaFile({ path: 'x.j2', text: source }, ({ message }) => expect.unreachable(message))?.evaluate(
@@ -135,7 +135,7 @@ it('text in Jinja: as a string, as JSON, as YAML', () => {
   )
 })
 
-it('values of ssh_config', () => {
+it('round-trips ssh_config values', () => {
   const quoted = (each: string): string => `"${each.replace(/["\\]/g, '\\$&')}"`
   fc.assert(
     fc.property(fc.array(text.filter(inOneLine), { minLength: 1 }), (words) => {
@@ -144,7 +144,7 @@ it('values of ssh_config', () => {
   )
 })
 
-it('settings of ansible.cfg', () => {
+it('round-trips ansible.cfg settings', () => {
   const plain = text.filter((each) => inOneLine(each) && !/(^|\s);/.test(each)).map((each) => each.trim())
   fc.assert(
     fc.property(fc.array(plain), (values) => {
@@ -155,7 +155,7 @@ it('settings of ansible.cfg', () => {
   )
 })
 
-it('keys of known_hosts, by name or hashed, for any port', async () => {
+it('round-trips plain and hashed known_hosts entries for any port', async () => {
   const field = (bytes: Buffer): Buffer => Buffer.concat([Buffer.from([0, 0, 0, bytes.length]), bytes])
   const key = (): Buffer => Buffer.concat([field(Buffer.from('ssh-ed25519')), field(randomBytes(32))])
   const letters = fc.constantFrom(...'abcXYZ019.-_')
@@ -187,7 +187,7 @@ it('keys of known_hosts, by name or hashed, for any port', async () => {
   await fc.assert(property, { numRuns: runs(50) })
 })
 
-it('files in a tar archive, however it is cut', async () => {
+it('round-trips files through a tar archive with any chunk size', async () => {
   const file = fc.record({
     content: fc.uint8Array({ maxLength: 1500 }),
     mtime: fc.nat(),
@@ -223,7 +223,7 @@ it('files in a tar archive, however it is cut', async () => {
   await fc.assert(property, { numRuns: runs(50) })
 })
 
-it('events of a journal', () => {
+it('round-trips journal events', () => {
   const folder = temporaryFolder()
   fc.assert(
     fc.property(fc.array(text), (texts) => {

@@ -29,7 +29,7 @@ const silent =
   )
 
 describe.skipIf(!hasAnsible)('with ansible-core', () => {
-  it('uses each setting of ansible-config, warns of it, or lists it as harmless', () => {
+  it('every setting in ansible-config is used, warned about, or listed as harmless', () => {
     const dir = temporaryFolder()
     const listed: Record<string, { ini?: { section: string; key: string }[] }> = JSON.parse(
       ansible('ansible-config', ['list', '--format', 'json'], dir),
@@ -50,7 +50,7 @@ describe.skipIf(!hasAnsible)('with ansible-core', () => {
     expect([...new Set(found.map(({ key }) => key))].sort()).toEqual(silent)
   })
 
-  it('shares the fact cache in both directions, and flushes it', async () => {
+  it('shares the fact cache with Ansible in both directions, and supports --flush-cache', async () => {
     const cfg = '[defaults]\nfact_caching = jsonfile\nfact_caching_connection = cache\n'
     const theirs = playbookOf('[{ set_fact: { back: ["{{ kept.a + 1 }}", text], cacheable: true } }]')
     const dir = temporaryFolder({ 'ansible.cfg': cfg, 'theirs.yml': theirs })
@@ -83,7 +83,7 @@ it.each([
   ['fact_caching = redis', {}, 'fact_caching'],
   ['retry_files_enabled = True', {}, 'retry_files_enabled'],
   ['retry_files_enabled = False', { ANSIBLE_STDOUT_CALLBACK: 'json' }, 'ignores ANSIBLE_STDOUT_CALLBACK'],
-])('warns of %s with %j', (line, env, text) => {
+])('warns about %s with %j', (line, env, text) => {
   const { warnings } = readAnsibleSettings(env, temporaryFolder({ 'ansible.cfg': `[defaults]\n${line}\n` }))
   expect(warnings.map(({ message }) => message)).toEqual([expect.stringContaining(text)])
 })

@@ -29,7 +29,7 @@ function report(create: CreateReport, events: readonly RunEvent[] = eventsOf(res
 }
 
 describe('--report junit', () => {
-  it('has a case for each task on each host; what went on after a failure is none', () => {
+  it('writes a test case per task and host, and does not count ignored failures', () => {
     expect(report(createJunitReport).split('\n')).toEqual([
       '<?xml version="1.0" encoding="UTF-8"?>',
       '<testsuites>',
@@ -53,7 +53,7 @@ describe('--report junit', () => {
     ])
   })
 
-  it('has no character that XML cannot hold', () => {
+  it('contains no characters that are invalid in XML', () => {
     expect(report(createJunitReport)).not.toMatch(
       /[\u0000-\u0009\u000b-\u001f\ufffe\uffff]|[\ud800-\udfff]|\]\]>/,
     )
@@ -83,7 +83,7 @@ it('--report trace has a row for each host, and times in microseconds', () => {
   })
 })
 
-it('writes the files when the run is over, and refuses before it what cannot be written', async () => {
+it('writes reports after the run, and rejects an unwritable path or unknown format before it', async () => {
   const dir = temporaryFolder()
   const playbook = '- { hosts: web, gather_facts: false, tasks: [{ command: "false" }] }\n'
   const path = join(dir, 'reports/run.xml')
@@ -106,7 +106,7 @@ describe.runIf(chromium)('--report html in a browser', () => {
   const search = (text: string) =>
     `document.getElementById('search').value = ${JSON.stringify(text)}; document.getElementById('search').dispatchEvent(new Event('input'))`
 
-  it('filters, searches and unfolds; what hosts say is text', async () => {
+  it('filters, searches and expands tasks, and escapes host output', async () => {
     const page = await open()
     expect(await page.evaluate('document.title')).toBe('play.yaml – tsplay')
     const failures = String(await page.evaluate('document.getElementById("failures").innerText'))

@@ -3,7 +3,7 @@ import { createGithubReporter } from '../../../runner/report/github.js'
 import { createPlainReporter } from '../../../runner/report/plain.js'
 import { eventsOf, result } from './support.js'
 
-it('annotates failed tasks, and lets no host give commands to GitHub', () => {
+it('annotates failed tasks, and prevents host output from injecting workflow commands', () => {
   const log: string[] = []
   const summaries: string[] = []
   const write = (text: string) => void log.push(text)

@@ -13,6 +13,6 @@ it.each([
     names(9, (n) => `host-${'abcdefghi'[n - 1]}`),
     `9 hosts: ${[...'abcdefghi'].map((l) => `host-${l}`).join(' ')}`,
   ],
-])('names few hosts one by one, and many as ranges', (hosts, text) => {
+])('lists a few hosts by name, and compresses many into ranges', (hosts, text) => {
   expect(hostList(hosts)).toBe(text)
 })

@@ -29,7 +29,7 @@ const failing = `- name: Two steps
 `
 
 describe('the journal', () => {
-  it('tells what the last run did, on which hosts, and where it stopped; of the user alone, without secrets', async () => {
+  it('records the tasks, hosts and failures of a run in private files, without secrets', async () => {
     const dir = temporaryFolder()
     const folder = join(dir, 'state/journal')
     const args = ['--journal', folder]
@@ -56,7 +56,7 @@ describe('the journal', () => {
     ])
   })
 
-  it('tells where a run was that was killed', () => {
+  it('shows the last task of a killed run', () => {
     const folder = temporaryFolder()
     const file = openJournal(folder, () => undefined)
     const journal = createJournal(file.write)
@@ -69,7 +69,7 @@ describe('the journal', () => {
     )
   })
 
-  it('has at once what a resumed run must not do again, and shortly afterwards the rest', async () => {
+  it('flushes progress immediately after a change, and on the next tick otherwise', async () => {
     const folder = temporaryFolder()
     const file = openProgress(folder, 'run', () => undefined)
     const line = (status: string) => `{"type":"done","host":"a","step":{"task":"0a","status":"${status}"}}\n`
@@ -86,7 +86,7 @@ describe('the journal', () => {
     file.close()
   })
 
-  it('holds what failed said at its end, and neither live output nor differences nor results', () => {
+  it('keeps the truncated output of failures, but no live output, diffs or successful results', () => {
     const lines: string[] = []
     const journal = createJournal((line) => lines.push(line))
     const [, , started] = eventsOf([])
@@ -107,7 +107,7 @@ describe('the journal', () => {
     expect(lines.join('')).not.toMatch(/live|facts|old|fine/)
   })
 
-  it('knows the hosts that failed last: --limit @failed', async () => {
+  it('provides the failed hosts of the last run for --limit @failed', async () => {
     const dir = temporaryFolder()
     const args = ['--journal', join(dir, 'journal')]
     const tasks = "tasks: [{ name: one, command: 'test <%= own %> != 2' }]"
@@ -123,7 +123,7 @@ describe('the journal', () => {
     expect(await onFailed()).toMatchObject({ exitCode: 6, stderr: expect.stringContaining('no host failed') })
   })
 
-  it('is bounded: only the end is added to one that is full', () => {
+  it('records only the final event once it reaches its size limit', () => {
     const lines: string[] = []
     const journal = createJournal((line) => lines.push(line))
     const events = eventsOf([result('a', { message: 'x'.repeat(2000) })])
@@ -133,7 +133,7 @@ describe('the journal', () => {
     expect(lines.slice(-2).map((line) => JSON.parse(line).type)).toEqual(['message', 'run_finished'])
   })
 
-  it('keeps a hundred runs, and leaves alone what is none', () => {
+  it('keeps the last 100 runs, and does not delete other files', () => {
     const folder = temporaryFolder({ 'notes.txt': '' })
     for (let n = 100; n < 220; n++) writeFileSync(join(folder, `2026-01-01T00-00-00-000Z-${n}.jsonl`), '')
     openJournal(folder, () => undefined).close()
@@ -142,7 +142,7 @@ describe('the journal', () => {
     expect(readdirSync(folder)).toContain('notes.txt')
   })
 
-  it('stops no run where it cannot be kept, and none is kept where none is wanted', async () => {
+  it('only warns if it cannot be written, and is disabled by --journal none', async () => {
     const dir = temporaryFolder({ 'a-file': '' })
     const playbook = '- { hosts: web, gather_facts: false, tasks: [{ ping: }] }\n'
     const ran = await play(playbook, { dir, args: ['--journal', 'a-file/journal'] })
@@ -152,7 +152,7 @@ describe('the journal', () => {
     expect(readdirSync(dir).sort()).toEqual(['a-file', 'inventory.yaml', 'play.yaml'])
   })
 
-  it('of which there is none is a mistake of the command line', () => {
+  it('reports an input error if the requested run is not recorded', () => {
     const folder = temporaryFolder()
     expect(() => told(folder)).toThrow(InputError)
     mkdirSync(join(folder, 'x'))

@@ -19,7 +19,7 @@ it.skipIf(!hasLinter).each([
     {},
   ],
   ['that was interrupted', 130, '[{ name: long, command: sleep 0.5 }, { ping: }]', { interruptAt: '"long"' }],
-])('--report junit writes valid XML of a run %s', async (_, code, tasks, options) => {
+])('--report junit writes valid XML for a run %s', async (_, code, tasks, options) => {
   const dir = temporaryFolder()
   const report = join(dir, 'run.xml')
   // A local server that closes every connection, to make the host unreachable.

@@ -23,20 +23,20 @@ function textOf(events: readonly RunEvent[], verbosity = 0): string {
 }
 
 describe('the plain reporter', () => {
-  it('shares a line between hosts that say the same', () => {
+  it('groups hosts with the same result on one line', () => {
     const text = shown([result('b'), result('a'), result('c', { summary: ['mode 0644 → 0600'] })])
     expect(text).toContain('  web : write a file  changed=3\n')
     expect(text).toContain('    ~ changed a b  create /etc/x\n')
     expect(text).toContain('    ~ changed c  mode 0644 → 0600\n')
   })
 
-  it('names a file of a loop once', () => {
+  it('omits a loop label that the summary already contains', () => {
     const items = (label: string) => shown([result('a', { label, summary: ['create /etc/x'] })])
     expect(items('/etc/x')).toContain('    ~ changed a  create /etc/x\n')
     expect(items('x')).toContain('    ~ changed a  x: create /etc/x\n')
   })
 
-  it('says nothing of hosts that were ok, but counts them', () => {
+  it('hides tasks without changes, but counts them', () => {
     const quiet = [
       result('a', { status: 'ok', summary: [] }),
       result('b', { status: 'skipped', summary: [] }),
@@ -47,7 +47,7 @@ describe('the plain reporter', () => {
     expect(shown(quiet, 1)).toContain('web : write a file  ok=1 skipped=1\n')
   })
 
-  it('shows why a task failed, with what it said and the hint', () => {
+  it('shows the message, stderr and hint of a failure', () => {
     const text = shown([
       result('a', {
         status: 'failed',
@@ -62,7 +62,7 @@ describe('the plain reporter', () => {
     )
   })
 
-  it('tells a failure of many hosts once, with their count, the command and the place of the task', () => {
+  it('prints a failure shared by many hosts once, with the host count, the command and the task position', () => {
     const failure = {
       status: 'failed',
       summary: [],
@@ -92,7 +92,7 @@ describe('the plain reporter', () => {
     expect(text).toContain('✖ failed c  c needs:\n          node-ip: 10.0.0.2\n')
   })
 
-  it('has a column for hosts that another run holds where there are some', () => {
+  it('shows the locked column only if a host is locked by another run', () => {
     const events = eventsOf([result('a', { status: 'locked', summary: [] }), result('b')])
     const last = events.at(-1)
     if (last?.type !== 'run_finished') throw new Error('the last event ends the run')
@@ -104,12 +104,12 @@ describe('the plain reporter', () => {
     expect(shown([result('b')])).not.toContain('locked')
   })
 
-  it('shows differences that the events carry', () => {
+  it('shows the diffs in a result', () => {
     const differences = [{ subject: '/etc/x', before: 'one\ntwo\n', after: 'one\n2\n' }]
     expect(shown([result('a', { differences })])).toMatch(/-two\n +\+2/)
   })
 
-  it('lets nothing from a host move the cursor, ring, forge a line or open a clipboard', () => {
+  it('neutralizes terminal control sequences and forged lines in host output', () => {
     const evil = '\u001b[2J\u001b]52;c;aGk=\u0007\rRECAP\u0008\u0085ok : ok=9'
     const text = shown(
       [result('a', { status: 'failed', summary: [evil], message: evil, result: { stdout: evil } })],
@@ -124,7 +124,7 @@ describe('the plain reporter', () => {
   })
 })
 
-it('leaves counters out of the recap that are zero everywhere, where the terminal is narrow', () => {
+it('omits all-zero counters from the recap on a narrow terminal', () => {
   const stats = { a: { ...emptyStats(), ok: 2, skipped: 1 }, b: { ...emptyStats(), ok: 1 } }
   expect(recapLines(stats, (_, text) => text, 80)).toEqual([
     'a : ok=2    changed=0    failed=0    skipped=1',
@@ -133,7 +133,7 @@ it('leaves counters out of the recap that are zero everywhere, where the termina
   expect(recapLines(stats, (_, text) => text)[0]).toContain('ignored=0')
 })
 
-it('writes one JSON object a line', () => {
+it('the JSONL reporter writes one object per line', () => {
   const lines: string[] = []
   const reporter = createJsonlReporter((text) => lines.push(text))
   for (const event of eventsOf([result('a', { message: 'two\nlines' })])) reporter.handle(event)
@@ -141,7 +141,7 @@ it('writes one JSON object a line', () => {
   expect(lines.map((line) => JSON.parse(line).v)).toEqual(lines.map(() => 1))
 })
 
-it('closes with what came of the run', () => {
+it('the closing line summarizes the run', () => {
   const closing = (hosts: readonly Partial<HostStats>[], check = false) => {
     const stats = Object.fromEntries(hosts.map((each, at) => [`h${at}`, { ...emptyStats(), ...each }]))
     return closingLine({ stats, check, durationMs: 1200 })

@@ -13,7 +13,7 @@ const through = (secrets: readonly string[], events: readonly RunEvent[]): RunEv
   return shown
 }
 
-it('masks what users and hosts wrote in every event', () => {
+it('masks secrets in the free-text fields of every event', () => {
   const secret = 'S3cr3t-value'
   const task = { id: 1, name: `set ${secret}`, module: 'copy', at: 'a.yaml:1:1', handler: false }
   const events: RunEvent[] = [
@@ -48,7 +48,7 @@ it('masks what users and hosts wrote in every event', () => {
   expect(JSON.stringify(through([secret], events))).not.toContain(secret)
 })
 
-it('leaves statuses, names of fields and modules, and hosts as they are, whatever a secret is', () => {
+it('never masks statuses, field names, module names or host names', () => {
   const events = eventsOf([result('web-1', { summary: [], result: { stdout: 'x' } })])
   const words = ['web-1', 'changed', 'copy', 'stdout', 'summary', 'host_finished', 'stats', 'play.yaml']
   expect(through(words, events)).toEqual(events)

@@ -12,14 +12,14 @@ const site = `- hosts: all
     - set_summary: { title: Plan, lines: ["  use <%= key %>", "two\\nlines"], data: { keys: [<%= key %>] } }
 `
 
-it('set_summary ends the JSON output, without secrets', async () => {
+it('set_summary appears in the last JSON event, without secrets', async () => {
   const { events } = await play(site, { hosts: 2 })
   expect(events.at(-1)).toMatchObject({
     summaries: [{ title: 'Plan', lines: ['  use ***', 'two\nlines'], data: { keys: ['***'] } }],
   })
 })
 
-it('set_summary ends the plain output, and is in the HTML report', async () => {
+it('set_summary appears at the end of the plain output and in the HTML report', async () => {
   const page = join(temporaryFolder(), 'run.html')
   const { events } = await play(site, { args: ['--report', `html=${page}`] })
   let stdout = ''
@@ -31,7 +31,7 @@ it('set_summary ends the plain output, and is in the HTML report', async () => {
   )
 })
 
-it('diff_mask of template masks the old and the new text, but not the file', async () => {
+it('diff_mask masks both sides of a template diff, but not the file', async () => {
   const dir = temporaryFolder()
   const files = { 'templates/a.ejs': 'port: 2\nKey: new\n', 'a.conf': 'port: 1\nkey: old\n' }
   const task = `template: { src: a.ejs, dest: ${dir}/a.conf, diff_mask: ['(?<=^key: ).+'] }`
@@ -46,7 +46,7 @@ it('diff_mask of template masks the old and the new text, but not the file', asy
   expect(readFileSync(join(dir, 'a.conf'), 'utf8')).toBe('port: 2\nKey: new\n')
 })
 
-it('no_log that is true for a later item of a loop hides the result', async () => {
+it('no_log hides the result even if it is true only for a later loop item', async () => {
   const task = `{ debug: { msg: "<%= item.repeat(5) %>" }, loop: [a, b], no_log: "<%= item === 'b' %>" }`
   const ran = await play(`- { hosts: all, gather_facts: false, tasks: [${task}] }\n`)
   expect([ran.exitCode, ran.stdout.includes('bbbbb')]).toEqual([0, false])

@@ -23,13 +23,13 @@ function problems(name: SchemaName, content: unknown): readonly unknown[] {
 
 const yaml = (text: string): unknown => parse(text, { merge: true })
 
-describe('what ships is valid', () => {
+describe('the shipped files', () => {
   it.each([
     ['playbook', 'playbooks', /^[^/]+\.yaml$/],
     ['tasks', 'roles', /^\w+\/(tasks|handlers)\/.*\.yaml$/],
     ['inventory', 'inventories', /\.yaml$/],
     ['meta', 'roles', /^\w+\/meta\/.*\.yaml$/],
-  ] as const)('%s files in %s', (name, folder, pattern) => {
+  ] as const)('the %s files in %s match their schema', (name, folder, pattern) => {
     const all = readdirSync(resolve(root, folder), { recursive: true, encoding: 'utf8' })
     const files = all.filter((file) => pattern.test(file))
     expect(files.length).toBeGreaterThan(4)
@@ -45,7 +45,7 @@ it.each([
   ['playbook', 'playbooks'],
   ['inventory', 'inventories'],
 ])(
-  '%s files that ship name their schema, where `tsplay schema --write .schemas` puts it',
+  'the shipped %s files refer to the schema that `tsplay schema --write .schemas` writes',
   async (name, folder) => {
     const files = readdirSync(resolve(root, folder)).filter((file) => file.endsWith('.yaml'))
     const lines = files.map((file) =>
@@ -79,7 +79,7 @@ it.each([
   expect(problems(name, yaml(text)).length === 0).toBe(isValid)
 })
 
-it('describes every keyword and argument', () => {
+it('has a description for every keyword and argument', () => {
   const known = new Set(Object.values(supported).flatMap((names) => [...names]))
   expect([...known].filter((name) => !keywordDocs[name] && !name.startsWith('with_'))).toEqual([])
   expect(Object.keys(keywordDocs).filter((name) => !known.has(name))).toEqual([])

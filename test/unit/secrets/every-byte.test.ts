@@ -276,7 +276,7 @@ describe('a run with twenty secrets', { timeout }, () => {
     ['-vvv --diff', ['-vvv', '--diff']],
     ['JSON lines', ['-vvv', '--diff', '--output', 'jsonl']],
     ['a terminal', ['-vvv', '--diff', '--output', 'tty']],
-  ])('shows none of them: %s', async (_name, args) => {
+  ])('leaks none: %s', async (_name, args) => {
     const seen = await run(args)
     expect(seen.output).toContain('the last task')
     expect(seen.code).toBe(0)
@@ -284,7 +284,7 @@ describe('a run with twenty secrets', { timeout }, () => {
     expectNothingSeen(seen)
   })
 
-  it('shows none of them over SSH, after a login with one', async () => {
+  it('leaks none over SSH with password authentication', async () => {
     const { target, attempts } = await sshServer({ methods: ['password'] })
     const seen = await run(['-vvv', '--diff'], { files: { 'inventory.yaml': inventoryOverSsh(target) } })
     expect(seen.output).toContain('the last task')
@@ -293,20 +293,20 @@ describe('a run with twenty secrets', { timeout }, () => {
     expectNothingSeen(seen)
   })
 
-  it('shows none of them when a host refuses the password', async () => {
+  it('leaks none when a host rejects the password', async () => {
     const { target } = await sshServer({ methods: ['password'], refuseAll: true })
     const seen = await run(['-vvv'], { files: { 'inventory.yaml': inventoryOverSsh(target) } })
     expect(seen.code).toBe(4)
     expectNothingSeen(seen)
   })
 
-  it.each([1, 2])('shows none of them when it is interrupted (%i×)', async (times) => {
+  it.each([1, 2])('leaks none when it is interrupted (%i×)', async (times) => {
     const seen = await run(['-vvv', '--diff'], { interruptAt: 'the last task', times })
     expect(seen.code).toBe(130)
     expectNothingSeen(seen)
   })
 
-  it('shows none of them in check mode', async () => {
+  it('leaks none in check mode', async () => {
     const { 'play.yaml': playbook, ...others } = files()
     const { stdout, exitCode } = await play(playbook!, { files: others, args: ['--check', '--diff'] })
     expect(stdout).toContain('the last task')
@@ -328,7 +328,7 @@ describe('a run with twenty secrets', { timeout }, () => {
         'play.yaml': '- { hosts: web, vars_files: [secrets.yaml], tasks: [{ debug: { msg: "<%= x" } }] }',
       },
     ],
-  ])('shows none of them in errors: %s', async (_name, more) => {
+  ])('leaks none in error messages: %s', async (_name, more) => {
     const { stderr, exitCode } = await play('- { hosts: web, tasks: [] }', { files: more })
     expect(exitCode).toBe(1)
     expect(stderr).toMatch(/error: /)

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { makeDirectory } from '../../../runner/secrets/make-directory.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
-it('makes what is missing, with the mode, and leaves what is there', () => {
+it('creates missing directories with the mode, and does not change existing ones', () => {
   const folder = temporaryFolder()
   makeDirectory(join(folder, 'a/b/c'), 0o700)
   makeDirectory(join(folder, 'a/b'), 0o755)
@@ -12,7 +12,7 @@ it('makes what is missing, with the mode, and leaves what is there', () => {
   expect(existsSync(join(folder, 'a/b/c'))).toBe(true)
 })
 
-it('fails where a file or a link to nothing stands in the way', () => {
+it('fails if the path contains a file or a dangling symlink', () => {
   const folder = temporaryFolder()
   writeFileSync(join(folder, 'file'), '')
   symlinkSync('nothing', join(folder, 'link'))

@@ -12,7 +12,7 @@ yQ==
 `
 
 describe('redaction', () => {
-  it('hides a value in every form it travels in', () => {
+  it('masks a secret in all common encodings', () => {
     const redactor = createRedactor()
     const secret = `p"a ss'w&rd/é`
     redactor.add(secret)
@@ -32,7 +32,7 @@ describe('redaction', () => {
     for (const form of forms) expect(redactor.text(`x ${form} y`)).toMatch(/^x ["']?\*\*\*=*["']? y$/)
   })
 
-  it('hides a password within base64 of more than it, wherever it begins', () => {
+  it('masks a password inside a longer base64 string, at any offset', () => {
     const redactor = createRedactor()
     redactor.add('S3cr3t-registry')
     for (const user of ['a', 'ab', 'abc', 'app:', ''])
@@ -47,7 +47,7 @@ describe('redaction', () => {
       }
   })
 
-  it('hides a key line by line, in base64 with line breaks, too', () => {
+  it('masks each line of a key, and its line-wrapped base64 encoding', () => {
     const redactor = createRedactor()
     redactor.add(pem)
     const lines = pem.trim().split('\n').slice(1, -1)
@@ -66,7 +66,7 @@ describe('redaction', () => {
       expect(shown).not.toContain(piece)
   })
 
-  it('leaves nothing of a secret in a text', () => {
+  it('masks an arbitrary secret in arbitrary text', () => {
     const texts = fc.string({ unit: 'binary' })
     fc.assert(
       fc.property(fc.string({ minLength: 4 }), texts, texts, (secret, before, after) => {
@@ -78,7 +78,7 @@ describe('redaction', () => {
     )
   })
 
-  it('leaves texts without a secret as they are', () => {
+  it('leaves text without secrets unchanged', () => {
     fc.assert(
       fc.property(fc.string(), (text) => {
         const redactor = createRedactor()
@@ -88,7 +88,7 @@ describe('redaction', () => {
     )
   })
 
-  it('hides in a text that was shown before what has become a secret since', () => {
+  it('masks a newly added secret in text that it has processed before', () => {
     const redactor = createRedactor()
     redactor.add('first secret')
     expect(redactor.text('name: second secret')).toBe('name: second secret')
@@ -97,14 +97,14 @@ describe('redaction', () => {
     expect(redactor.clean({ 'second secret': ['first secret'] })).toEqual({ '***': ['***'] })
   })
 
-  it('hides the longest of secrets that begin alike', () => {
+  it('masks the longest match among secrets with a common prefix', () => {
     const redactor = createRedactor()
     for (const end of ['a', 'ab', 'c'.repeat(5000)]) redactor.add(`the same${end}`)
     expect(redactor.text('the samed')).toBe('the samed')
     expect(redactor.text(`the sameab the same${'c'.repeat(5001)}`)).toBe('*** ***c')
   })
 
-  it('hides numbers, as numbers and as text', () => {
+  it('masks numeric secrets, both as numbers and in text', () => {
     const redactor = createRedactor()
     redactor.add({ pin: 48151623 })
     expect(redactor.clean({ msg: 48151623, other: 4815, text: 'the pin is 48151623' })).toEqual({
@@ -114,7 +114,7 @@ describe('redaction', () => {
     })
   })
 
-  it('hides what a later task may take out of an output', () => {
+  it('masks the parts of an output that a later task may extract', () => {
     const redactor = createRedactor()
     redactor.addOutput('{"access_token": "S3cr3t-access", "expires": 3600, "nested": [{"id": 123456789}]}')
     redactor.addOutput('user: app\npassword: S3cr3t-line\n')
@@ -123,7 +123,7 @@ describe('redaction', () => {
     expect(redactor.clean(123456789)).toBe('***')
   })
 
-  it('takes neither names of hosts nor common words that a task prints for secrets', () => {
+  it('does not treat host names or common words in an output as secrets', () => {
     const redactor = createRedactor(['web-1'])
     for (const output of ['web-1', 'changed', 'true', '']) redactor.addOutput(output)
     expect(redactor.text('web-1 changed: true')).toBe('web-1 changed: true')
@@ -131,13 +131,13 @@ describe('redaction', () => {
     expect(redactor.text('web-1')).toBe('***')
   })
 
-  it('does not blank out short words', () => {
+  it('does not mask very short secrets', () => {
     const redactor = createRedactor()
     redactor.add('abc')
     expect(redactor.text('abc')).toBe('abc')
   })
 
-  it('shows a Secret nowhere', () => {
+  it('a Secret hides its value in strings, JSON and inspect', () => {
     const secret = new Secret('hunter22')
     expect(
       [`${secret}`, JSON.stringify({ secret }), inspect(secret), inspect({ a: [secret] })].join(),

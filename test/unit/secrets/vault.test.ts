@@ -20,15 +20,15 @@ const recorded = `$ANSIBLE_VAULT;1.2;AES256;prod
 
 const key = (password: string, id?: string) => ({ id, password: new Secret(password) })
 
-describe('the format of ansible-vault', () => {
-  it('reads what ansible-vault wrote, and writes the same again', () => {
+describe('the ansible-vault format', () => {
+  it('decrypts the output of ansible-vault, and reproduces it with the same salt', () => {
     const envelope = readEnvelope(recorded)
     const content = decrypt(envelope, 'open sesame')!
     expect(content.toString()).toBe('tok-abcdef-123456')
     expect(writeEnvelope(encrypt(content, 'open sesame', envelope.id, envelope.salt))).toBe(recorded)
   })
 
-  it('gives back any content', () => {
+  it('round-trips arbitrary content', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 70 }), (bytes) => {
         const text = writeEnvelope(encrypt(Buffer.from(bytes), 'x', undefined))
@@ -42,7 +42,7 @@ describe('the format of ansible-vault', () => {
     ['$ANSIBLE_VAULT;1.0;AES\n00\n', /not a vault format/],
     ['$ANSIBLE_VAULT;1.1;AES256\n0x\n', /damaged/],
     ['$ANSIBLE_VAULT;1.1;AES256\n00\n', /damaged/],
-  ])('%j is refused', (text, message) => {
+  ])('rejects %j', (text, message) => {
     expect(() => readEnvelope(text)).toThrow(message)
   })
 
@@ -62,21 +62,21 @@ const playbook =
   '- hosts: web\n  gather_facts: false\n  tasks:\n    - debug: { msg: "{{ token }} {{ raw }}" }\n    - assert: { that: token == "tok-abcdef-123456" }\n'
 
 describe('a run', () => {
-  it('decrypts values when they are used, and shows none', async () => {
+  it('decrypts values lazily, and masks them in the output', async () => {
     const dir = temporaryFolder(files)
     const ran = await play(playbook, { dir, args: ['--vault-password-file', join(dir, 'pw')] })
     expect(ran).toMatchObject({ exitCode: 0, messages: ['h1: *** {{ not.a.template }}'] })
     expect(ran.stdout).not.toContain('tok-abcdef')
   })
 
-  it('says what is missing', async () => {
+  it('reports a missing vault password', async () => {
     const ran = await play(playbook, { files })
     expect(ran.exitCode).toBe(2)
     expect(JSON.stringify(ran.events)).toContain('no vault password is given')
   })
 })
 
-it('encrypts a file, shows it, changes its password and decrypts it', async () => {
+it('tsplay vault encrypts, views, rekeys and decrypts a file', async () => {
   const dir = temporaryFolder({ pw: 'one\n', pw2: 'two\n', 'a.yml': 'a: 1\n' })
   let output = ''
   const vault = (...argv: string[]) => {

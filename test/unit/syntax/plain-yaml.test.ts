@@ -54,8 +54,8 @@ function expectSame(text: string): boolean {
   return true
 }
 
-describe('the reader of the plain part of YAML', () => {
-  it('reads what the parser of all of YAML reads, and most of what ships', () => {
+describe('the fast parser for a subset of YAML', () => {
+  it('agrees with the full parser, and handles most of the YAML files in the repository', () => {
     const read = texts.filter(expectSame)
     expect(read.length).toBeGreaterThan(texts.length / 2)
   })
@@ -68,7 +68,7 @@ describe('the reader of the plain part of YAML', () => {
     '[{"a":1,"b":[true,null,-0.5]},{"c":{"d":"e: f"}}]\n',
     'a: [b,\n  c]\nd: {\n  e: f }\n',
     '---\na: <%= b %>/<%= c %>\nd: { e: <%= f %>, g: https://h/i?j=k&l }\n',
-  ])('takes %j', (text) => expect(expectSame(text)).toBe(true))
+  ])('parses %j', (text) => expect(expectSame(text)).toBe(true))
 
   it.each([
     'a: *b\n',
@@ -101,9 +101,9 @@ describe('the reader of the plain part of YAML', () => {
     'a: { b: c, b: d }\n',
     'a: [b: c]\n',
     'a: 0xFFFFFFFFFFFFFFFFFF\n',
-  ])('gives %j up', (text) => expect(expectSame(text)).toBe(false))
+  ])('falls back to the full parser for %j', (text) => expect(expectSame(text)).toBe(false))
 
-  it('folds lines as the other does', () => {
+  it('folds block scalars like the full parser', () => {
     const line = fc.constantFrom('  a', '  b c', '    d', '     e', '', '', '   ', 'x: y')
     const lines = fc.array(line, { minLength: 1, maxLength: 9 })
     let read = 0
@@ -117,7 +117,7 @@ describe('the reader of the plain part of YAML', () => {
     expect(read).toBeGreaterThan(50)
   })
 
-  it('never reads anything otherwise than the other, whatever stands in a file', () => {
+  it('never disagrees with the full parser on random input', () => {
     const piece = fc.constantFrom(
       ...[
         'a',

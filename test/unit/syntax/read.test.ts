@@ -24,7 +24,7 @@ describe('schema readers', () => {
     return { found, report: (diagnostic: Diagnostic) => void found.push(diagnostic) }
   }
 
-  it('give values of the wanted type', () => {
+  it('return values of the expected type', () => {
     const { found, report } = collect()
     expect(asString(entry('t'), 'x', report)).toBe('text')
     expect(asNumber(entry('n'), 'x', report)).toBe(1.5)
@@ -34,7 +34,7 @@ describe('schema readers', () => {
     expect(found).toEqual([])
   })
 
-  it('report anything else', () => {
+  it('report values of another type', () => {
     const { found, report } = collect()
     asString(entry('b'), 'name', report)
     asMapping(entry('l'), 'args', report)
@@ -47,21 +47,21 @@ describe('schema readers', () => {
     expect(found[0]!.hint).toBe('quote it: "yes"')
   })
 
-  it('report unknown keys with what was meant', () => {
+  it('report unknown keys with a suggestion', () => {
     const { found, report } = collect()
     unknownKeys(read('hots: all\n').node as MappingNode, ['hosts', 'tasks'], 'a play', report)
     expect(found[0]).toMatchObject({ message: 'a play has no key "hots"', hint: 'did you mean hosts?' })
   })
 })
 
-it('cuts long lines in code frames around what is meant', () => {
+it('truncates long lines in code frames around the marked text', () => {
   const file = source(`${'x'.repeat(5000)}HERE${'y'.repeat(5000)}`)
   const [line = '', carets = ''] = codeFrame({ file, start: 5000, end: 5004 }).split('\n')
   expect(line.length).toBeLessThan(200)
   expect(line.slice(carets.indexOf('^'), carets.lastIndexOf('^') + 1)).toBe('HERE')
 })
 
-describe('the disk', () => {
+describe('diskFiles', () => {
   const dir = mkdtempSync(join(tmpdir(), 'files-'))
   afterAll(() => rmSync(dir, { recursive: true }))
   const files = diskFiles()
@@ -74,18 +74,18 @@ describe('the disk', () => {
     expect(files.read(at('bom.yaml'))).toEqual({ path: at('bom.yaml'), text: 'a: 1\n' })
   })
 
-  it('tells what is not there', () => {
+  it('returns undefined or false for a missing path', () => {
     expect(files.read(at('none'))).toBeUndefined()
     expect(files.read(at('bom.yaml/none'))).toBeUndefined()
     expect(files.list(at('none'))).toBeUndefined()
     expect(files.isFile(at('none'))).toBe(false)
   })
 
-  it.each(['latin1', '.'])('refuses %s', (name) => {
+  it.each(['latin1', '.'])('throws when reading %s', (name) => {
     expect(() => files.read(at(name))).toThrow(InputError)
   })
 
-  it('lists by name and follows links', () => {
+  it('lists entries by name, and resolves symlinks', () => {
     expect(files.list(dir)?.map(({ name }) => name)).toEqual(['bom.yaml', 'latin1', 'link'])
     expect(files.realPath?.(at('link'))).toBe(files.realPath?.(at('bom.yaml')))
     expect(files.isDirectory(dir)).toBe(true)

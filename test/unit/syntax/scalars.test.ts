@@ -53,7 +53,7 @@ const pyyaml: readonly [string, unknown][] = [
 ]
 
 describe('plain scalars', () => {
-  it.each(pyyaml)('reads %j as PyYAML does', (text, value) => {
+  it.each(pyyaml)('parses %j as PyYAML does', (text, value) => {
     expect(resolvePlain(text).value).toEqual(value)
   })
 
@@ -62,15 +62,15 @@ describe('plain scalars', () => {
     ['1:30', '1:30 is read in base 60, as 90'],
     ['22:22', '22:22 is read in base 60, as 1342'],
     ['00112233', '00112233 is read as octal, as 38043'],
-  ])('warns of %s', (text, trap) => {
+  ])('warns about %s', (text, trap) => {
     expect(resolvePlain(text).trap).toBe(trap)
   })
 
-  it.each(['1.3', '0644', '10', '1.25'])('does not warn of %s', (text) => {
+  it.each(['1.3', '0644', '10', '1.25'])('does not warn about %s', (text) => {
     expect(resolvePlain(text).trap).toBeUndefined()
   })
 
-  it('keeps digits: as text, or by refusing the number', () => {
+  it('never loses digits: a number that is too large becomes a string or an error', () => {
     expect(resolvePlain('9007199254740991').problem).toBeUndefined()
     expect(resolvePlain('9007199254740993')).toEqual({
       value: '9007199254740993',

@@ -9,7 +9,7 @@ function spanOf(text: string, marked: string, hides: boolean): Span {
 }
 
 describe('code frames', () => {
-  it('show the lines around a mistake', () => {
+  it('show the lines around an error', () => {
     expect(codeFrame(spanOf('a: 1\nb: x\nc: 3\n', 'x', false))).toBe(
       '  1 | a: 1\n> 2 | b: x\n    |    ^\n  3 | c: 3',
     )
@@ -27,11 +27,11 @@ describe('code frames', () => {
     ],
     ['[web:childern]', '[', '> 1 | [web:childern]\n    | ^'],
     ['"pw": "S3cret", "x": {', '"x"', '> 1 | "pw": …\n    |       ^'],
-  ])('show no value of %j', (text, marked, frame) => {
+  ])('hide the values in %j', (text, marked, frame) => {
     expect(codeFrame(spanOf(text, marked, true))).toBe(frame)
   })
 
-  it('quote no value in what is said of YAML', () => {
+  it('hide values in YAML diagnostics', () => {
     const text = 'pin: 0123456'
     const diagnostic = {
       code: 'yaml-trap',

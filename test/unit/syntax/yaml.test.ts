@@ -6,13 +6,13 @@ import { read } from './support.js'
 
 describe('documents', () => {
   it.each(['', '\n', '# a comment\n', '---\n', '---\n...\n'])(
-    'gives nothing and no mistake for %j',
+    'parses %j as an empty document without errors',
     (text) => {
       expect(read(text)).toMatchObject({ node: undefined, found: [] })
     },
   )
 
-  it('keeps keys in order, as they are written', () => {
+  it('keeps keys as strings, exactly as written', () => {
     const { value } = read('on: 1\n"yes": 2\n1: 3\ny: 4\n0644: 5\n')
     expect(Object.entries(value as object)).toEqual([
       ['1', 3],
@@ -23,13 +23,13 @@ describe('documents', () => {
     ])
   })
 
-  it('keeps __proto__ a key', () => {
+  it('treats __proto__ as an ordinary key', () => {
     const { value } = read('__proto__: {polluted: true}\n')
     expect(Object.keys(value as object)).toEqual(['__proto__'])
     expect(({} as { polluted?: boolean }).polluted).toBeUndefined()
   })
 
-  it('knows places, styles and the text as written', () => {
+  it('records the position, style and source text of scalars', () => {
     const { node } = read('a:\r\n  - "x\\n"\r\n  - 1.30\r\n')
     const list = node?.kind === 'mapping' ? node.entries[0]!.value : undefined
     const [quoted, plain] = list?.kind === 'sequence' ? list.items : []
@@ -42,7 +42,7 @@ describe('documents', () => {
     expect(plain).toMatchObject({ value: 1.3, style: 'plain', raw: '1.30' })
   })
 
-  it('reads what it wrote', () => {
+  it('round-trips arbitrary values', () => {
     const text = fc
       .string({ unit: 'grapheme' })
       .filter((s) => !/[\u0000-\u0008\u000b-\u001f\u007f-\u009f]/.test(s))
@@ -63,7 +63,7 @@ describe('documents', () => {
 })
 
 describe('anchors', () => {
-  it('shares what an alias names', () => {
+  it('resolves an alias', () => {
     expect(read('a: &x [1]\nb: *x\n').value).toEqual({ a: [1], b: [1] })
   })
 
@@ -76,7 +76,7 @@ describe('anchors', () => {
     ['a: *x\n', '1:4 no anchor is defined for *x above'],
     ['a: &x [*x]\n', '1:8 &x contains itself'],
     ['a: {<<: 1}\n', '1:9 << can only merge mappings'],
-  ])('refuses %j', (text, message) => {
+  ])('rejects %j', (text, message) => {
     expect(read(text).messages).toEqual([message])
   })
 
@@ -92,7 +92,7 @@ describe('anchors', () => {
   })
 })
 
-describe('mistakes', () => {
+describe('errors', () => {
   it.each([
     ['a: 1\n---\nb: 2\n', '2:1 a second document starts here; a file can only have one'],
     ['a: {{ x }}\n', '1:4 an unquoted {{ … }} is a mapping in YAML'],
@@ -108,7 +108,7 @@ describe('mistakes', () => {
     ['x: @foo\n', '1:4 Plain value cannot start with reserved character @'],
     ['x: [<%= f(a, b) %>]\n', '1:5 YAML splits this template tag'],
     ['x: <%= "a #b" %>\n', '1:4 YAML splits this template tag'],
-  ])('%j: %s', (text, message) => {
+  ])('rejects %j with: %s', (text, message) => {
     const { node, messages } = read(text)
     expect(messages).toEqual([message])
     expect(node).toBeUndefined()
@@ -121,11 +121,11 @@ describe('mistakes', () => {
     ['a: b: c\n', /quote values/],
     ['a: 1\na: 2\n', /file\.yaml:1:1/],
     ['x: 1.30\n', /quote it: "1.30"/],
-  ])('hints for %j', (text, hint) => {
+  ])('gives a hint for %j', (text, hint) => {
     expect(read(text).found[0]!.hint).toMatch(hint)
   })
 
-  it('tells all of them at once', () => {
+  it('reports all errors at once', () => {
     expect(read('a: !x 1\nb: *y\nc: {d: 1, d: 2}\n').messages).toEqual([
       '1:4 unknown tag !x',
       '2:4 no anchor is defined for *y above',
@@ -133,11 +133,11 @@ describe('mistakes', () => {
     ])
   })
 
-  it.each([20_000, 200])('refuses %i levels of nesting', (depth) => {
+  it.each([20_000, 200])('rejects %i levels of nesting', (depth) => {
     expect(read('['.repeat(depth) + ']'.repeat(depth)).messages[0]).toMatch(/nested/)
   })
 
-  it('takes the last of two values in files of variables, with a warning', () => {
+  it('uses the last value of a duplicate key in a variable file, with a warning', () => {
     const found: string[] = []
     const file = { path: 'roles/r/defaults/main.yaml', text: 'a: 1\nb: 2\na: 3\n' }
     const node = parseYaml(file, ({ message, severity }) => {
@@ -147,7 +147,7 @@ describe('mistakes', () => {
     expect(found).toEqual(['warning the key "a" occurs twice in this mapping'])
   })
 
-  it('warns of traps and reads on', () => {
+  it('warns about surprising numbers, and continues', () => {
     expect(read('v: 1.30\nt: 1:30\nm: 0644\n')).toMatchObject({
       value: { v: 1.3, t: 90, m: 420 },
       messages: ['~1:4 1.30 is read as the number 1.3', '~2:4 1:30 is read in base 60, as 90'],
@@ -160,11 +160,11 @@ describe('templates in plain scalars', () => {
     ['x: <%= a %>\n', '<%= a %>'],
     ['x: <%= a.b %>/<%= c["d"] %> # comment\n', '<%= a.b %>/<%= c["d"] %>'],
     ['x: <%= list.map(p => p * 2) %>\n', '<%= list.map(p => p * 2) %>'],
-  ])('reads %j', (text, value) => {
+  ])('parses %j', (text, value) => {
     expect(read(text)).toMatchObject({ value: { x: value }, messages: [] })
   })
 
-  it('reads them in flow mappings', () => {
+  it('parses templates in flow mappings', () => {
     expect(read('u: { port: <%= item.port %>, from: <%= item.from %> }\n').value).toEqual({
       u: { port: '<%= item.port %>', from: '<%= item.from %>' },
     })
@@ -172,7 +172,7 @@ describe('templates in plain scalars', () => {
 })
 
 describe('explicit tags', () => {
-  it('reads the core ones', () => {
+  it('supports the core tags', () => {
     const text = 'a: !!str 0644\nb: !!int "3"\nc: !!bool "yes"\nd: ! 12\ne: !!map {x: 1}\nf: !!seq [1]\n'
     expect(read(text)).toMatchObject({
       value: { a: '0644', b: 3, c: true, d: '12', e: { x: 1 }, f: [1] },
@@ -181,7 +181,7 @@ describe('explicit tags', () => {
   })
 })
 
-it('reads 60,000 lines', () => {
+it('parses 60,000 lines', () => {
   const task = (n: number) =>
     `- name: task <%= n %> ${n}\n  copy:\n    src: a${n}\n    dest: /etc/b${n}\n    mode: "0644"\n  when: x === ${n}\n`
   const text = Array.from({ length: 10_000 }, (_, n) => task(n)).join('')
@@ -196,7 +196,7 @@ it.each<[string, unknown]>([
   ["- a: '{{\n      x |\n    y }}\n\n  z'\n- b\n", [{ a: '{{ x | y }}\nz' }, 'b']],
   ['a: ["{%\nif x %}",\n"b"\n]\nb: { c: 1,\nd: 2 }\n', { a: ['{% if x %}', 'b'], b: { c: 1, d: 2 } }],
   ['a:\n  - b: "x\n"\n    c: 1\n  - d\n', { a: [{ b: 'x ', c: 1 }, 'd'] }],
-])('%j', (text, value) => {
+])('parses under-indented continuation lines in %j', (text, value) => {
   const { node, messages } = read(text)
   expect(messages).toEqual([])
   expect(toPlain(node!)).toEqual(value)

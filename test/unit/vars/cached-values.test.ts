@@ -28,8 +28,8 @@ function sharing(computed: Readonly<Record<string, string>>) {
   }
 }
 
-describe('values that scopes share', () => {
-  it('are computed again where something that they depend on is set, and stay otherwise', () => {
+describe('cached values shared between scopes', () => {
+  it('are recomputed only if a dependency changes', () => {
     const scope = sharing({ a: '<%= [x] %>', b: '<%= [a] %>', c: '<%= [1] %>' })
     const one = layer('set-fact', { x: 1 }).vars
     const first = scope(one)
@@ -42,7 +42,7 @@ describe('values that scopes share', () => {
     expect(three.lookup('c')?.value).toBe(c)
   })
 
-  it('stay what they were in a scope that was made before', () => {
+  it('keep their old value in an older scope', () => {
     const scope = sharing({ a: '<%= [x] %>' })
     const before = scope(layer('set-fact', { x: 1 }).vars)
     const after = scope(layer('set-fact', { x: 2 }).vars)
@@ -50,7 +50,7 @@ describe('values that scopes share', () => {
     expect(after.lookup('a')?.value).toEqual([2])
   })
 
-  it('give way to the variables of a loop, however far away they are read', () => {
+  it('are recomputed for each loop item they depend on, even indirectly', () => {
     const scope = sharing({ a: "<%= [vars.item ?? 'none'] %>", b: '<%= [a] %>', c: '<%= [1] %>' })(new Map())
     expect(scope.lookup('b')?.value).toEqual([['none']])
     const items = [1, 2].map((item) => scope.extend([layer('loop-vars', { item })]))
@@ -59,7 +59,7 @@ describe('values that scopes share', () => {
     expect(items[0]!.lookup('c')?.value).toBe(items[1]!.lookup('c')?.value)
   })
 
-  it('are told with everything that they were computed from', () => {
+  it('report all their dependencies on a cache hit', () => {
     const scope = sharing({ a: '<%= [x] %>', b: '<%= [a] %>' })
     const set = layer('set-fact', { x: 1 }).vars
     scope(set).lookup('b')
@@ -70,8 +70,8 @@ describe('values that scopes share', () => {
   })
 })
 
-describe('the variables of tasks', () => {
-  it('follow other hosts where a role says which type they have', async () => {
+describe('variables in a run', () => {
+  it('a typed role variable follows changes on other hosts', async () => {
     const dir = temporaryFolder({
       'roles/r/meta/argument_specs.yaml': 'argument_specs: { main: { options: { size: { type: int } } } }\n',
       'roles/r/tasks/main.yaml': `- debug: { msg: <%= size + 1 %> }
@@ -89,7 +89,7 @@ describe('the variables of tasks', () => {
     expect(messages.filter((line) => line.startsWith('h1: '))).toEqual(['h1: 2', 'h1: 6'])
   })
 
-  it('follow a variable that is named like the facts', async () => {
+  it('a cached value follows changes to a variable named facts', async () => {
     const { messages } = await play(
       `- hosts: h1
   gather_facts: false
@@ -107,7 +107,7 @@ describe('the variables of tasks', () => {
     expect(messages.filter((line) => line.startsWith('h1: '))).toEqual(['h1: 1', 'h1: 2', 'h1: 2'])
   })
 
-  it('are those of their role, block and task, whatever the task before saw', async () => {
+  it('each task sees its own scope, regardless of the previous task', async () => {
     const { messages } = await play(
       `- hosts: h1
   gather_facts: false

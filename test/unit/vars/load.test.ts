@@ -60,7 +60,7 @@ describe.each([
   })
 })
 
-it('says that sops is not installed', async () => {
+it('reports that sops is not installed', async () => {
   vi.stubEnv('PATH', '/nonexistent')
   expect((await play(site(), { files: { 'inventory.yaml': sopsText } })).stderr).toContain(
     'sops is not in PATH',
@@ -84,7 +84,7 @@ it.each([
   [['-e', 'token: !unsafe a{{own}}'], 'a{{own}} 8', false],
   [['-e', 'token=a{{own}}', '--template-extra-vars'], 'a1 2', false],
   [['-e', '{"token": "a<%= own %>"}', '--template-extra-vars'], 'a1 2', false],
-])('%j gives %j', async (args, value, warns) => {
+])('evaluates the extra variables %j to %j', async (args, value, warns) => {
   const ran = await play(site(), { args })
   expect(ran.messages).toEqual([`h1: ${value}`])
   expect(ran.stderr.includes('--template-extra-vars')).toBe(warns)
@@ -97,6 +97,6 @@ it.each([
     `all: &a ${'x'.repeat(10_000_000)}`,
     'YAML may have 20 MB, and 10 MB with anchors',
   ],
-])('explains %s', async (_, text, message) => {
+])('explains the error for %s', async (_, text, message) => {
   expect((await play(site(), { files: { 'inventory.yaml': text } })).stderr).toContain(message)
 })

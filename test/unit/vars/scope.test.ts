@@ -19,12 +19,12 @@ const none = new Map<string, () => unknown>()
 describe('precedence', () => {
   const order = Object.keys(layerDocs) as LayerName[]
 
-  it("has Ansible's 22 levels, and the loop on top", () => {
+  it("has Ansible's 22 levels, plus loop variables at the top", () => {
     expect(order).toHaveLength(23)
     expect(order.map(rankOf)).toEqual(order.map((_, index) => index))
   })
 
-  it('lets each level win over all below, however the layers are given', () => {
+  it('lets each level override all lower ones, regardless of the order of the layers', () => {
     for (let top = 0; top < order.length; top++) {
       const layers = order.slice(0, top + 1).map((name) => layer(name, { v: name }))
       expect(createScope(layers, none).lookup('v')?.value).toBe(order[top])
@@ -32,12 +32,12 @@ describe('precedence', () => {
     }
   })
 
-  it('lets the later of two layers of one level win', () => {
+  it('lets the later of two layers at the same level win', () => {
     const layers = [layer('block-vars', { v: 'outer' }), layer('block-vars', { v: 'inner' })]
     expect(createScope(layers, none).lookup('v')?.value).toBe('inner')
   })
 
-  it('puts magic variables above all', () => {
+  it('gives magic variables the highest precedence', () => {
     const scope = createScope(
       [layer('extra-vars', { inventory_hostname: 'x' })],
       new Map([['inventory_hostname', () => 'h']]),
@@ -46,7 +46,7 @@ describe('precedence', () => {
     expect(scope.explain('inventory_hostname')).toBeUndefined()
   })
 
-  it('explains what won and what it hid', () => {
+  it('explains the winning definition and the overridden ones', () => {
     const layers = [
       layer('role-defaults', { v: '1' }),
       layer('extra-vars', { v: '3' }),
@@ -65,7 +65,7 @@ describe('precedence', () => {
 })
 
 describe('evaluation', () => {
-  it('is late: a variable sees the whole scope', () => {
+  it('is late-bound: a variable sees the whole scope', () => {
     const scope = createScope(
       [layer('role-defaults', { url: 'http://<%= host %>:<%= port %>', port: '80' })],
       none,
@@ -75,7 +75,7 @@ describe('evaluation', () => {
     expect(failure(() => scope.lookup('url')).message).toMatch(/nothing defines the variable host/)
   })
 
-  it('happens once, and only if needed', () => {
+  it('is lazy and cached', () => {
     let count = 0
     const value: Compiled = { names: new Set(), evaluate: () => ++count }
     const vars = new Map([['n', { value, origin: { layer: 'play-vars' as const } }]])
@@ -85,7 +85,7 @@ describe('evaluation', () => {
     expect([scope.lookup('n')?.value, scope.lookup('n')?.value]).toEqual([1, 1])
   })
 
-  it('tells cycles by their chain', () => {
+  it('reports the chain of a circular reference', () => {
     const layers = [
       layer('play-vars', { a: '<%= b %>', b: 'x<%= vars.c %>', c: '<%= a + 1 %>', s: '<%= s %>' }),
     ]
@@ -95,7 +95,7 @@ describe('evaluation', () => {
     expect(failure(() => scope.lookup('c')).message).toMatch(/c → a → b → c$/)
   })
 
-  it('never compiles a value, through however many variables it goes', () => {
+  it('never evaluates data as a template, even through several variables', () => {
     const evil = '<%= 6 * 7 %>'
     const variable: Variable = { value: constant(evil), origin: { layer: 'set-fact' } }
     const fact: Layer = { name: 'set-fact', vars: new Map([['fact', variable]]) }
@@ -115,7 +115,7 @@ describe('evaluation', () => {
     expect(scope.lookup('d')?.value).toEqual([`[${evil}]`, evil])
   })
 
-  it('gives values that nobody can change', () => {
+  it('returns deeply frozen values', () => {
     const scope = createScope([layer('play-vars', { l: '[1, {x: 2}]', m: '<%= l.map(x => x) %>' })], none)
     for (const name of ['l', 'm']) {
       const value = scope.lookup(name)?.value as unknown[]
@@ -125,7 +125,7 @@ describe('evaluation', () => {
 })
 
 describe('extending', () => {
-  it('keeps the order: extra vars win over a task, loop variables over all', () => {
+  it('keeps precedence: extra variables override task variables, and loop variables override both', () => {
     const scope = createScope([layer('extra-vars', { v: 'extra', item: 'extra' })], none)
     const task = scope.extend([layer('task-vars', { v: 'task' })])
     expect(task.lookup('v')?.value).toBe('extra')
@@ -133,7 +133,7 @@ describe('extending', () => {
     expect(new Set(task.names())).toEqual(new Set(['v', 'item']))
   })
 
-  it('computes magic variables once for all', () => {
+  it('computes a magic variable once for a scope and its extensions', () => {
     let count = 0
     const scope = createScope([], new Map([['groups', () => ++count]]))
     scope.extend([]).lookup('groups')

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { typedValue } from '../../../runner/vars/typed.js'
 import { play } from '../../support/playbook.js'
 
-describe('text that stands for a value of a type', () => {
+describe('typedValue', () => {
   it.each([
     ['yes', 'bool', true],
     ['On', 'bool', true],
@@ -21,9 +21,11 @@ describe('text that stands for a value of a type', () => {
     ['5', undefined, '5'],
     ['yes', 'toString', 'yes'],
     [1, 'bool', 1],
-  ])('%j as %s', (value, type, wanted) => expect(typedValue(value, { type })).toEqual(wanted))
+  ])('converts %j to the type %s where possible', (value, type, wanted) =>
+    expect(typedValue(value, { type })).toEqual(wanted),
+  )
 
-  it('is converted in lists too', () =>
+  it('converts list elements', () =>
     expect(typedValue('1,x', { type: 'list', elements: 'int' })).toEqual([1, 'x']))
 })
 
@@ -45,13 +47,13 @@ const playbook = '- hosts: web\n  gather_facts: false\n  roles: [r]\n'
 const said = ['h1: [true,5,["a","b"],"yes",true]']
 const words = ['sure=yes', 'replicas=5', 'lost=a,b', 'label=yes', 'late=true']
 
-describe('what a role says of its variables', () => {
-  it('makes values of words on the command line', async () => {
+describe('the variable types in an argument spec', () => {
+  it('convert strings from the command line', async () => {
     const ran = await play(playbook, { files: role, args: words.flatMap((word) => ['-e', word]) })
     expect(ran.messages).toEqual(said)
   })
 
-  it('makes values of what an INI inventory says, and of answers', async () => {
+  it('convert strings from an INI inventory and from prompts', async () => {
     const files = {
       ...role,
       'inventory.yaml':
@@ -61,7 +63,7 @@ describe('what a role says of its variables', () => {
     expect((await play(asking, { files, answers: ['yes'] })).messages).toEqual(said)
   })
 
-  it('holds where the role is included, with a name that only the run knows, and for its whole play', async () => {
+  it('apply to a dynamically included role, and to the whole play of a role', async () => {
     const late = playbook.replace(
       'roles: [r]',
       'vars: { which: r }\n  tasks: [{ include_role: { name: <%= which %> } }]',
@@ -72,7 +74,7 @@ describe('what a role says of its variables', () => {
     expect((await play(around, { files: role, args })).messages).toEqual([...said, 'h1: after'])
   })
 
-  it('refuses words that mean no such value, before any host is touched', async () => {
+  it('reject unconvertible strings before any host is contacted', async () => {
     const ran = await play(playbook, { files: role, args: ['-e', 'sure=maybe', '-e', 'replicas=many'] })
     expect(ran.exitCode).toBe(1)
     expect(ran.stderr).toContain("variable 'sure' must be of type bool, not string")
@@ -80,7 +82,7 @@ describe('what a role says of its variables', () => {
     expect(ran.events).toEqual([])
   })
 
-  it('leaves words as they are where no role has said what they are', async () => {
+  it('do not apply if the play does not use the role', async () => {
     const plain = playbook.replace('roles: [r]', 'tasks: [{ debug: { msg: "<%= typeof sure %>" } }]')
     expect((await play(plain, { files: role, args: ['-e', 'sure=yes'] })).messages).toEqual(['h1: string'])
   })

@@ -12,8 +12,8 @@ function variables(text: string) {
   return { vars, messages: found.map(brief) }
 }
 
-describe('variables of a mapping', () => {
-  it('know where they were written', () => {
+describe('variables parsed from a mapping', () => {
+  it('record their origin', () => {
     const { vars, messages } = variables('a: 1\nb: [<%= a %>]\n')
     expect(messages).toEqual([])
     expect(vars.get('a')?.value.constant?.value).toBe(1)
@@ -26,20 +26,17 @@ describe('variables of a mapping', () => {
     ...['a-b', '1a', 'a b', 'a.b', 'ä', ''],
     ...['default', 'class', 'package', 'vars', 'locals', 'escapeFn', '__append', 'include'],
     ...['env', 'toJson', 'JSON', 'process', 'undefined', 'inventory_hostname', 'facts', 'omit'],
-  ])('cannot be called %j', (name) => {
+  ])('cannot be named %j', (name) => {
     const { vars, messages } = variables(`${JSON.stringify(name)}: 1\nok: 2\n`)
     expect(messages).toEqual([`1:1 ${JSON.stringify(name)} is not a valid variable name`])
     expect([...vars.keys()]).toEqual(['ok'])
   })
 
-  it.each(['k3s_version', 'token', '_x', 'ansible_host', 'name', 'type', 'of'])(
-    'can be called %s',
-    (name) => {
-      expect(variableProblem(name)).toBeUndefined()
-    },
-  )
+  it.each(['k3s_version', 'token', '_x', 'ansible_host', 'name', 'type', 'of'])('can be named %s', (name) => {
+    expect(variableProblem(name)).toBeUndefined()
+  })
 
-  it('report mistakes in values', () => {
+  it('report errors in their values', () => {
     expect(variables('a: <%= 1 + %>\nb: "{{ x }}"\n').messages).toEqual([
       expect.stringMatching(/^1:\d+ Unexpected token/),
       '2:5 this playbook or role mixes two languages: {{ … }} is Jinja, other parts are JavaScript',

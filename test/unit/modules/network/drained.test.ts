@@ -13,7 +13,7 @@ test.each([
   ['fe80::1:2', false, ['FE800000000000000000000000010002']],
   ['0.0.0.0', true, ['????????', '0000000000000000FFFF0000????????']],
   ['::', true, ['?'.repeat(32)]],
-] as const)('%s as /proc/net/tcp has it (little endian: %s)', (address, little, expected) => {
+] as const)('encodes %s as in /proc/net/tcp (little endian: %s)', (address, little, expected) => {
   expect(addressesInProc(address, little)).toEqual(expected)
 })
 
@@ -69,7 +69,7 @@ describe.each(shells())('connections seen by $name', ({ argv, env, close }) => {
     ['mapped', { host: '0.0.0.0' }, false],
     ['mapped', { exclude_hosts: ['127.0.0.1'] }, true],
     ['idle', { host: '0.0.0.0' }, true],
-  ] as const)('%s %j', async (name, args, expected) => {
+  ] as const)('checks whether the %s port is drained, with %j', async (name, args, expected) => {
     expect(await drained(name, args)).toBe(expected)
   })
 })

@@ -98,7 +98,9 @@ describe('commands', () => {
     ['pacman', { names: ['a'], state: 'absent', purge: true, autoremove: true }, /^pacman .* -R -s -n -- a$/],
     ['apk', { state: 'latest' }, /^apk add -u a b=1\.2$/],
     ['apk', { names: ['a'], state: 'absent', purge: true }, /^apk del --purge a$/],
-  ] as const)('%s %j', (manager, more, words) => expect(main(manager, more)[0]).toMatch(words))
+  ] as const)('builds the %s command for %j', (manager, more, words) =>
+    expect(main(manager, more)[0]).toMatch(words),
+  )
 
   test('pacman rejects a pinned version', () => expect(() => main('pacman', {})).toThrow('b=1.2'))
 })

@@ -15,7 +15,7 @@ it.each([
   ['zypper', 'zypper --no-refresh --non-interactive install --dry-run --auto-agree-with-licenses -- a'],
   ['pacman', 'pacman --noconfirm --noprogressbar -S --needed --print -- a'],
   ['apk', 'apk --no-network --simulate add a'],
-] as const)('asks %s from the lists that the host has, and installs nothing', (manager, words) => {
+] as const)('simulates with %s, using only the cached package lists', (manager, words) => {
   expect(asked(manager)).toBe(words)
 })
 
@@ -31,14 +31,14 @@ it.each([
   ['zypper', "'a' not found in package names. Trying capabilities.\nNo provider of 'a' found.\n", ['a']],
   ['pacman', 'error: target not found: a\nerror: target not found: b\n', ['a', 'b']],
   ['apk', 'ERROR: unable to select packages:\n  a (no such package):\n    required by: world[a]\n', ['a']],
-] as const)('reads which packages %s does not know', (manager, text, missing) => {
+] as const)('parses the missing packages from the output of %s', (manager, text, missing) => {
   expect(readSimulation(manager, text)).toEqual({ missing, isBlind: false })
 })
 
 it.each([
   ['dnf', "Error: Cache-only enabled but no cache for 'lab'"],
   ['pacman', "warning: database file for 'lab' does not exist (use '-Sy' to download)\n"],
-] as const)('reads that %s has no lists yet', (manager, text) => {
+] as const)('detects that %s has no package lists yet', (manager, text) => {
   expect(readSimulation(manager, text).isBlind).toBe(true)
 })
 
@@ -49,6 +49,6 @@ it.each([
   ],
   ['deb file:/srv/apt ./', ['file:/srv/apt/InRelease', 'file:/srv/apt/Release']],
   ['deb cdrom:[x]/ stable main', []],
-] as const)('finds the files by which apt knows %s', (repo, files) => {
+] as const)('derives the URLs of the Release files from %s', (repo, files) => {
   expect(releaseFiles(repo)).toEqual(files)
 })

@@ -21,7 +21,7 @@ test.each([
   ['restarted', 'status 0', 'restart'],
   ['reloaded', 'status 0', 'reload'],
   ['reloaded', 'status 3', 'start'],
-] as const)('%s where it tells %s', (state, line, verb) => {
+] as const)('chooses the action for the state %s when the service reports %s', (state, line, verb) => {
   expect(plan({ state }, 'there', line)?.data.verb).toBe(verb)
 })
 
