@@ -1,4 +1,4 @@
-/** Callers that ask for the same key at the same time share one call of `work`. Nothing is kept after it has ended. */
+/** Deduplicates concurrent calls: callers with the same key share one call of `work`. Results are not cached. */
 export function sharedCalls<T>(): (key: string, work: () => Promise<T>) => Promise<T> {
   const running = new Map<string, Promise<T>>()
   return (key, work) => {

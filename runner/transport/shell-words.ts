@@ -1,7 +1,7 @@
-/** Text that cannot be split into words: a quote that is not closed. */
+/** The text cannot be split into words, for example because of an unclosed quote. */
 export class WordsError extends Error {}
 
-/** A word, with the offsets where it begins and ends. */
+/** A word with its start and end offsets. */
 export interface ShellWord {
   readonly text: string
   readonly start: number
@@ -9,8 +9,8 @@ export interface ShellWord {
 }
 
 /**
- * Split text into words as Python's `shlex.split` does, which Ansible uses: quotes and backslashes as in a POSIX shell, and
- * nothing is expanded. With `comments`, `#` begins a comment even inside a word.
+ * Splits text into words like Python's `shlex.split`, which Ansible uses: POSIX quoting rules, but no expansion.
+ * With `comments`, `#` starts a comment even inside a word.
  * @throws WordsError
  */
 export function readShellWords(line: string, { comments = false } = {}): ShellWord[] {

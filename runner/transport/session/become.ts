@@ -3,7 +3,7 @@ import { type Become, ConnectError } from '../transport.js'
 import type { Channel, ChannelEnd } from './channel.js'
 import { lastLine } from './signals.js'
 
-/** A program started as another user: its command line, and what to wait for before anything else is written to it. */
+/** The command line that starts a program as another user, and the handshake to complete before writing to it. */
 export interface BecomeCommand {
   readonly command: string
   readonly handshake: Handshake | undefined
@@ -11,19 +11,19 @@ export interface BecomeCommand {
 
 interface Handshake {
   readonly become: Become
-  /** Printed on stdout as soon as the right was given. */
+  /** The marker printed on stdout once privilege escalation has succeeded. */
   readonly granted: string
-  /** What the asking program prints on stderr when it wants the password. */
+  /** Matches the password prompt on stderr. */
   readonly prompt: RegExp
 }
 
 /**
- * The command that starts `/bin/sh -c program` (without a program: a /bin/sh that reads its standard input), as
- * another user if asked. `program` must not hold single quotes: so
- * the text means the same in sh, csh and fish, whichever the login shell is. Passwords never stand in it.
- * `sudo -n` neither asks nor reads its input, so what follows can be written without waiting; the others wait for the
- * word that proves that the right was given, as a program that asks would take our scripts for the password.
- * @throws ConnectError 'become' for a user name that cannot stand in a command line
+ * Builds the command that runs `/bin/sh -c program`, as the become user if there is one. Without a program, the shell
+ * reads stdin. `program` must not contain single quotes, so that sh, csh and fish all parse the command the same way.
+ * The command never contains a password.
+ * `sudo -n` neither prompts nor reads stdin, so input can be sent immediately. Methods that may prompt need a handshake,
+ * because the prompt would otherwise read a script as the password.
+ * @throws ConnectError 'become' if the user name is not safe in a command line
  */
 export function becomeCommand(become: Become | undefined, program?: string): BecomeCommand {
   const plain = program === undefined ? '/bin/sh' : `/bin/sh -c '${program}'`
@@ -48,9 +48,9 @@ export function becomeCommand(become: Become | undefined, program?: string): Bec
 }
 
 /**
- * doas reads a password from its terminal alone. `script` (of every util-linux) gives it one; its input and outputs
- * are the channel's all the same, and only the line with the password goes through that terminal. The program reaches
- * the inner shell as a variable, so that nothing has to be quoted twice.
+ * doas reads passwords only from a terminal, so util-linux `script` provides one. Only the password line goes through that
+ * terminal; stdin, stdout and stderr stay connected to the channel. The program is passed to the inner shell in a
+ * variable to avoid double quoting.
  */
 const doasProgram = [
   'tsplay_user=$1; tsplay_program=$2; export tsplay_user tsplay_program; exec 3<&0 4>&1 5>&2;',
@@ -66,8 +66,8 @@ function checkedUser(user: string): string {
 }
 
 /**
- * Carries a started program through its password prompt: the password is sent once, and only after the prompt was
- * seen. Resolves when the right was given; then the streams are untouched from there on.
+ * Answers the password prompt of a started program. The password is sent at most once, and only after the prompt appears.
+ * Resolves when escalation succeeds, and reads nothing from the streams after that.
  * @throws ConnectError 'become'
  */
 export function awaitGranted(channel: Channel, handshake: Handshake, timeoutMs: number): Promise<void> {
@@ -111,7 +111,7 @@ export function awaitGranted(channel: Channel, handshake: Handshake, timeoutMs: 
   })
 }
 
-/** Why a program that was to become another user ended before it ran anything, from what it said. */
+/** Derives an error from the output of a become command that exited before running anything. */
 export function refusal(become: Become, end: ChannelEnd, output: string, answered = false): ConnectError {
   const { method, user } = become
   if (end.code === null && end.signal === null) return new ConnectError('closed', 'the connection was lost')

@@ -6,8 +6,8 @@ import { join } from 'node:path'
 const programs = ['stat', 'md5sum', 'sha1sum', 'sha224sum', 'sha256sum', 'sha384sum', 'sha512sum']
 
 /**
- * `stat -c` and the checksum programs as the file modules call them. Any other call goes to the program of the system. It is a program
- * instead of shell functions because `find` and `xargs` start it, and in Perl because macOS has that and it starts fast.
+ * Emulates GNU `stat -c` and the checksum programs for the calls that the file modules make. Other calls go to the system's
+ * program. `find` and `xargs` must be able to run it, so it cannot be a shell function. Perl ships with macOS and starts fast.
  */
 const adapter = String.raw`#!/usr/bin/env perl
 use strict;
@@ -49,7 +49,7 @@ exit $status;
 
 const environments = new Map<string | undefined, Promise<NodeJS.ProcessEnv>>()
 
-/** The variables that the controller's shells need in addition: a PATH with the adapter, if the controller has BSD tools. */
+/** Returns extra environment variables for local shells: a PATH that includes the adapter if the controller has BSD tools. */
 export function bsdEnvironment(): Promise<NodeJS.ProcessEnv> {
   const { PATH } = process.env
   const environment =

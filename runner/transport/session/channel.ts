@@ -1,38 +1,38 @@
 import type { Readable, Writable } from 'node:stream'
 
-/** How a channel's program ended. Neither code nor signal: the connection was cut, nothing is known. */
+/** The exit status of a channel's program. If both fields are null, the connection was lost and the status is unknown. */
 export interface ChannelEnd {
   readonly code: number | null
   readonly signal: string | null
 }
 
-/** A program running on a host, its three streams and its end. */
+/** A program running on a host, with its standard streams and exit status. */
 export interface Channel {
   readonly stdin: Writable
   readonly stdout: Readable
   readonly stderr: Readable
-  /** Settles after the last byte of both output streams was delivered. Never rejects. */
+  /** Resolves after the last byte of both output streams has been delivered. Never rejects. */
   readonly ended: Promise<ChannelEnd>
-  /** Gives the channel up at once; the program may live on. */
+  /** Closes the channel immediately. The program may keep running. */
   close(): void
-  /** Asks the host to signal the program's process group, where the way there can do so. */
+  /** Sends a signal to the program's process group, if the transport supports it. */
   signal(name: 'KILL'): void
 }
 
-/** The way to one host that starts programs on it: one SSH connection, or this machine itself. */
+/** Starts programs on one host, either over an SSH connection or locally. */
 export interface Remote {
   /**
-   * Start a program through the login shell. The text must mean the same in every login shell (sh, csh, fish).
-   * @throws ConnectError 'closed' when the connection is gone, 'shell' when the host refuses another channel
+   * Starts a program through the login shell. The command must parse the same way in sh, csh and fish.
+   * @throws ConnectError 'closed' if the connection is lost, 'shell' if the host refuses another channel
    */
   exec(command: string): Promise<Channel>
-  /** Why nothing can be started any more, once the connection is gone. */
+  /** Returns the reason why the connection was lost, or undefined while it is open. */
   lostReason(): string | undefined
   close(): Promise<void>
-  /** How many kept shells of one user there may be; absent: a few, since sshd limits the sessions of a connection. */
+  /** The maximum number of persistent shells per user. The default is small, because sshd limits sessions per connection. */
   readonly mostShells?: number | undefined
-  /** Leaves it open for the next run, when nothing runs on it any more. */
+  /** Leaves the connection open for the next run. Call it only when nothing is running on it. */
   leave?(): Promise<void>
-  /** After how many seconds without a sign of life the connection is given up here for certain; absent: never. */
+  /** The seconds of silence after which the controller is certain to have dropped the connection. Absent means never. */
   readonly deadAfterSeconds?: number | undefined
 }

@@ -20,19 +20,19 @@ import type { Session, SessionOptions } from './session.js'
 import { ShellChoice } from './shell-choice.js'
 import { uploadFile, uploadInPieces } from './upload.js'
 
-/** The run's lock; the rest is what tests shorten. */
+/** Options of a host connection. Tests override the output limit and the grace period. */
 export interface ConnectionOptions {
   readonly outputLimit?: number
   readonly killGraceMs?: number
-  /** What the run holds a host with that it changes. */
+  /** The lock that the run acquires on each host that it changes. */
   readonly lock?: HostLock | undefined
-  /** Removes the parts of uploads that earlier runs could not remove. */
+  /** Whether to remove partial uploads left by earlier runs. */
   readonly sweeps?: boolean | undefined
-  /** Told why, where a user's shell cannot do that. */
+  /** Called with the reason if a shell cannot use locking. */
   readonly onUnlocked?: ((why: string) => void) | undefined
 }
 
-/** A kept shell of one become user, from when it was first asked for. */
+/** A persistent shell of one become user. The entry exists while the shell is still opening. */
 interface Lane {
   readonly user: string
   readonly become: Become | undefined
@@ -41,7 +41,7 @@ interface Lane {
 }
 
 const killMs = 15_000
-/** The connection of a dead run must have been silent for a while before its lock is released. */
+/** The timeout for releasing a dead run's lock. It is long because that run's connection must first be silent for a while. */
 const releaseMs = 60_000
 const removeMs = 4000
 const sessionTries = 3
@@ -49,8 +49,8 @@ const roomTries = 5
 const roomPauseMs = 100
 
 /**
- * One host: a kept shell per become user, or some if the tasks of several hosts come here; opened when first needed and again when one
- * has ended. A script that certainly did not begin is given to the next shell; any other is never sent twice.
+ * A connection to one host. It has one persistent shell per become user, or several if other hosts delegate tasks to it.
+ * Shells open on demand and reopen after they exit. A script is retried in a new shell only if it definitely did not start.
  */
 export class HostConnection implements Connection {
   readonly user: string
@@ -65,7 +65,7 @@ export class HostConnection implements Connection {
   #closed = false
   #mayHaveChanged = false
 
-  /** `another` opens a second connection to the host, for the one thing that cannot wait for room on this. */
+  /** `another` opens a second connection, used to kill a script or release a lock when this one has no free session. */
   constructor(
     remote: Remote,
     user: string,
@@ -132,12 +132,12 @@ export class HostConnection implements Connection {
   async upload(content: Readable | Buffer, path: string, options: RunOptions = {}): Promise<Outcome> {
     if (options.signal?.aborted) return { kind: 'aborted' }
     return this.#unlessLost(async () => {
-      // It also shows whether a password is right: that must not be tried on two channels.
+      // Opening the shell first also verifies the become password, which must not be tried on two channels.
       const session = await this.#session(options.become)
       session.removeAtEnd(path)
       try {
         const outcome = await this.#send(content, path, options)
-        // One that was refused wrote nothing: the file there is another's.
+        // A failed upload wrote nothing, so an existing file at this path must not be removed.
         if (outcome.kind === 'exited' && outcome.code !== 0) session.keep(path)
         else if (outcome.kind !== 'exited') await this.#removePart(path, options.become)
         return outcome
@@ -157,7 +157,7 @@ export class HostConnection implements Connection {
     }
   }
 
-  /** Whatever interrupted the upload does not interrupt this. */
+  /** Removes a partial upload. Deliberately ignores the abort signal that interrupted the upload. */
   async #removePart(path: string, become: Become | undefined): Promise<void> {
     if (this.#lostReason() !== undefined) return
     const removed = this.run({ body: 'rm -f -- "$path"', vars: { path } }, { become }).catch(() => undefined)
@@ -181,10 +181,10 @@ export class HostConnection implements Connection {
     for (const lane of this.#lanes.values()) void lane.session?.close()
   }
 
-  /** A login has the groups of its user as they were then. */
+  /** Whether the login still has its user's current groups. Group membership is fixed at login time. */
   async #hasItsGroups(): Promise<boolean> {
     if (this.user === 'root' || !this.#mayHaveChanged) return true
-    // Any shell can tell: to open another would take longer than the rest of the end.
+    // Reuse any idle shell: opening a new one would take longer than the rest of the shutdown.
     const open = [...this.#lanes.values()].find(({ session }) => session?.idle)
     const outcome = await this.run(sameGroups(this.user), { become: open?.become })
     return outcome.kind === 'exited' && outcome.code === 0
@@ -194,7 +194,7 @@ export class HostConnection implements Connection {
     return this.#closed ? 'the connection was closed' : this.#remote.lostReason()
   }
 
-  /** A connection that is gone is an outcome, not an error: nothing was sent. */
+  /** Runs `work`, and converts a closed connection to a `lost` outcome with `sent: false`. */
   async #unlessLost<T>(work: () => Promise<T>): Promise<T | Extract<Outcome, { kind: 'lost' }>> {
     const reason = this.#lostReason()
     if (reason !== undefined) return { kind: 'lost', sent: false, reason }
@@ -208,15 +208,15 @@ export class HostConnection implements Connection {
   }
 
   /**
-   * A kept shell of a become user. Not async: all who wait must wait for the same promise, so that they go on in
-   * the order in which they asked.
+   * Returns a persistent shell for a become user. Deliberately not async: all callers must await the same promise, so that
+   * they resume in call order.
    */
   #session(become: Become | undefined, shell = 0): Promise<Session> {
     const user = userOf(become)
     const key = `${user} ${shell}`
     const known = this.#lanes.get(key)
     if (known && known.session?.alive !== false) return known.opened
-    // The first one shows whether a password is right.
+    // Open further shells only after the first one has verified the password.
     const opened =
       shell === 0
         ? this.#open(become)
@@ -228,7 +228,7 @@ export class HostConnection implements Connection {
         lane.session = session
       },
       (error: unknown) => {
-        // A refused password stays refused: a second attempt could lock the account.
+        // Cache a become failure, because a second password attempt could lock the account.
         const refused = error instanceof ConnectError && error.code === 'become'
         if (!refused && this.#lanes.get(key) === lane) this.#lanes.delete(key)
       },
@@ -237,8 +237,8 @@ export class HostConnection implements Connection {
   }
 
   /**
-   * Where the host allows no more sessions on the connection, shells that do nothing make room. sshd counts a session
-   * until it has collected the shell's exit, so there are a few tries.
+   * Opens a shell. If the host's session limit is reached, closes idle shells and retries. Several attempts may be needed,
+   * because sshd counts a session until it has reaped the shell.
    */
   async #open(become: Become | undefined): Promise<Session> {
     const options = this.#sessionOptions(become)
@@ -267,13 +267,13 @@ export class HostConnection implements Connection {
     }
   }
 
-  /** The lock of a run of this machine whose process is gone: its connection broke, and the host has not noticed. */
+  /** Releases the lock of a local run whose process has exited, if the host has not yet noticed the broken connection. */
   async #release(holder: LockHolder, become: Become | undefined): Promise<void> {
     if (!hasEnded(holder)) return
     await this.#elsewhere(releaseScript(holder, this.#options.lock?.folder), become, releaseMs)
   }
 
-  /** Runs a script in a second shell of the same user; if sshd allows one alone, over a second login. */
+  /** Runs a script in a second shell of the same user. Uses a second connection if sshd refuses another session. */
   async #elsewhere(script: Script, become: Become | undefined, ms: number): Promise<boolean> {
     try {
       return await runOnce(this.#remote, script, become, ms)
@@ -295,7 +295,7 @@ export class HostConnection implements Connection {
 
 const userOf = (become: Become | undefined): string => (become ? `${become.method} ${become.user}` : '')
 
-/** Whether the script ended well. @throws ConnectError when there is no second shell */
+/** Runs a script in a temporary shell and returns whether it succeeded. @throws ConnectError if no shell can be opened */
 async function runOnce(
   remote: Remote,
   script: Script,
@@ -309,7 +309,7 @@ async function runOnce(
   return outcome.kind === 'exited' && outcome.code === 0
 }
 
-/** `Remote.exec` alone fails like this, before anything ran. */
+/** Whether the host refused a channel. `Remote.exec` throws this error before anything has run. */
 function isRefusedChannel(error: unknown): boolean {
   return error instanceof ConnectError && error.code === 'shell'
 }

@@ -5,17 +5,17 @@ import { leftoverFunctions, sweep } from './leftovers.js'
 import { assignments } from './script.js'
 import { splitBody } from './shared-functions.js'
 
-/** First byte of every marker: rare in output, so that live output is hardly ever held back. */
+/** The first byte of every marker. It is rare in real output, so streaming output is seldom delayed. */
 export const markerByte = '\u0001'
 
 /**
- * What a kept shell is told first: its nonce (never in argv, where other users of the host could read it), a locale
- * whose messages scripts can parse, the sbin folders that sshd's default PATH lacks, and the words that mark where a
- * script begins and ends. The begin marker carries the subshell's pid, which is what a timeout kills. `tsplay_say`
- * tries again because a program of the script may have left the shared pipe non-blocking and full.
+ * The first input of a persistent shell. It sets a locale whose messages scripts can parse, adds the sbin directories that
+ * sshd's default PATH lacks, and defines the functions that print each script's begin and end markers. The begin marker
+ * contains the subshell's pid, which is killed on timeout. `tsplay_say` retries because a script may have left the shared
+ * pipe non-blocking and full.
  *
- * `tsplay_define N BODY` makes a function of a body, so that the shell parses it once. What it cannot parse is left to
- * `eval` in the script's subshell: the message goes to that script, and the kept shell stays.
+ * `tsplay_define N BODY` turns a script body into a function, so that the shell parses it only once. A body with a syntax
+ * error is deferred to `eval` in the script's subshell, so that the script gets the error and the shell survives.
  */
 export const preludeBody = `tsplay_say() {
   for tsplay_try in 1 2 3 4 5; do
@@ -59,31 +59,34 @@ tsplay_say '\\001%s:0:b:%s\\n' "$tsplay_nonce" "$$"
 tsplay_say '\\001%s:0:b:%s\\n' "$tsplay_nonce" "$$" >&2
 `
 
-/** The prelude with the session's nonce (32 hexadecimal digits). `sweeps`: what earlier runs have left is removed. */
+/**
+ * Renders the prelude. The nonce (32 hex digits) is sent on stdin, because other users of the host could read it in argv.
+ * With `sweeps`, the shell also removes files left by earlier runs.
+ */
 export function renderPrelude(nonce: string, sweeps = false): Buffer {
   return Buffer.from(`tsplay_nonce=${nonce}\n${preludeBody}${sweeps ? sweep : ''}`)
 }
 
-/** Remembers which bodies a shell already holds. One per session. */
+/** Tracks the script bodies that a shell has already received. There is one per session. */
 export interface BodyCache {
   readonly names: Map<string, string>
-  /** The definitions of the shared functions that it has. */
+  /** The shared function definitions that were already sent. */
   readonly functions: Set<string>
-  /** The shell was told to take the run's lock. */
+  /** Whether the code that acquires the run's lock was already sent. */
   lockTaken?: boolean
 }
 
-/** Bodies are constant texts, so there are few; the bound is against a caller that breaks that rule. */
+/** Bodies are constants, so there are few. This limit guards against a caller that builds them dynamically. */
 const maxBodies = 1000
 
 /**
- * One script as the kept shell reads it. The body is sent once, and runs as a function in a subshell: so `exit`, `cd` or
- * `set -e` in it cannot touch the kept shell. The shell parses the whole compound command before it runs any of it, so a
- * frame that was cut short never runs.
+ * Renders one script as input for the persistent shell. The body is sent once and runs as a function in a subshell, so
+ * `exit`, `cd` and `set -e` cannot affect the shell. The shell parses the whole compound command before running it, so a
+ * truncated frame never runs.
  * @throws QuoteError on NUL in a variable or the body
  */
 export function renderFrame(script: Script, sequence: number, bodies: BodyCache, lock?: HostLock): Buffer {
-  // Before a body is taken as known: it throws.
+  // This may throw, so do it before recording the body as sent.
   const assigned = assignments(script)
   let frame = ''
   let name = bodies.names.get(script.body)
@@ -106,17 +109,17 @@ export function renderFrame(script: Script, sequence: number, bodies: BodyCache,
   return Buffer.from(`${frame}\ntsplay_end ${sequence} $?\n`, 'latin1')
 }
 
-/** Defines a body, and those of its shared functions that the shell lacks. */
+/** Renders the definition of a body, and of the shared functions in it that the shell does not have yet. */
 function renderDefinitions(body: string, number: string, defined: Set<string>): string {
   const { functions, rest } = splitBody(body)
-  // Before a function is taken as defined: it throws.
+  // This may throw, so do it before recording the functions as defined.
   const own = `tsplay_define '${number}' ${quoteLatin1(rest)}\n`
   const missing = functions.filter((text) => !defined.has(text))
   for (const text of missing) defined.add(text)
   return latin1(missing.join('')) + own
 }
 
-/** Bytes as one quoted word that printf, as its format, prints back: the only way to a NUL that every sh has built in. */
+/** Encodes bytes as a quoted printf format. printf is the only builtin that can output NUL in every sh. */
 function printfFormat(bytes: string): string {
   const text = bytes
     .replaceAll('\\', '\\\\')

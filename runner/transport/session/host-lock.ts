@@ -2,30 +2,33 @@ import { ConnectError, type Outcome } from '../transport.js'
 import { aliveSeconds, lockHolderFunctions, machineId } from './lock-holder.js'
 import { assignments } from './script.js'
 
-/** What a run locks the hosts with that it changes: other runs leave them alone as long as it is connected. */
+/** The lock that a run acquires on each host that it changes. It excludes other runs until this run disconnects. */
 export interface HostLock {
-  /** When it began, in ms, and a random word: `1764316962123-5f0c…`. */
+  /** The run ID: the start time in ms and a random suffix, such as `1764316962123-5f0c…`. */
   readonly run: string
-  /** Who it is, for the user whose run finds it: one line. */
+  /** A one-line description of the run, shown to users who are blocked by it. */
   readonly owner: string
-  /** How long it waits for another run to end. */
+  /** How long to wait for another run to release the lock. */
   readonly waitSeconds: number
-  /** After how many seconds of silence other runs may take a connection of this one for dead; 0: never. */
+  /** The seconds of silence after which other runs may consider this run's connection dead. 0 means never. */
   readonly deadAfterSeconds?: number | undefined
-  /** Where the file of the lock is, for tests. */
+  /** Overrides the directory of the lock file, for tests. */
   readonly folder?: string | undefined
 }
 
 /**
- * Takes the lock in the kept shell itself, which holds it by its descriptor 9 until it ends, however that comes about;
- * scripts get it closed, so that what they leave running holds nothing. Sets `tsplay_held` if another run has it. The file has
- * the run and its owner on the first line; on the second its machine, its process, after how many seconds of silence its
- * connection is dead, and the shell.
+ * Acquires the lock in the persistent shell, which holds it on file descriptor 9 until it exits for any reason. Scripts run
+ * with that descriptor closed, so background processes do not inherit the lock. Sets `tsplay_held` if another run holds it.
  *
- * A run may have several shells of one user on one machine, under two names: the second finds the first one's word. Of two runs
- * that each hold what the other wants, the one that began first waits for the other to give up. Who has just taken the lock has
- * yet to write its name: so it is read twice. A marker names the holder to the controller, which may know that it has ended; a
- * holder whose connection is dead is ended here. Without flock, or without a place for the file, a marker says that nothing is locked.
+ * Line 1 of the lock file has the run ID and the owner. Line 2 has the controller's machine ID and pid, the silence limit
+ * in seconds, and the shell's pid.
+ *
+ * - One run may reach the same machine under two host names. The second shell finds its run ID in the file and proceeds.
+ * - If two runs deadlock, the older one waits longer, so the newer one gives up first.
+ * - A new holder may not have written the file yet, so the file is read once more before giving up.
+ * - A marker reports the holder to the controller, which can check whether that process has exited.
+ * - A holder whose connection is dead is killed.
+ * - If flock is missing or the file cannot be created, a marker reports that the host is not locked.
  */
 const lockBody = `${lockHolderFunctions}tsplay_held=
 if [ -z "$tsplay_folder" ]; then
@@ -77,14 +80,14 @@ $(tsplay_silence "$tsplay_shell")"
 fi
 `
 
-/** Why nothing is locked, by the value of the marker. */
+/** Explains why locking is unavailable, given the value of the `u` marker. */
 export function whyUnlocked(value: number): string {
   return value === 1
     ? 'it has no flock'
     : 'one of the users that tasks run as can write neither to /tmp/.tsplay-UID nor to /run/user/UID'
 }
 
-/** The words that precede a session's first script that changes something. */
+/** Renders the code that acquires the lock. It is sent before a session's first exclusive script. */
 export function renderLock(lock: HostLock): string {
   const { run, owner, waitSeconds, deadAfterSeconds = 0, folder = '' } = lock
   const machine = machineId()
@@ -105,10 +108,10 @@ export function renderLock(lock: HostLock): string {
 
 const refusedCode = 113
 
-/** What keeps each such script from its work if the lock was not given. */
+/** Prefix of each exclusive script. It exits early if the lock was not acquired. */
 export const lockGuard = `[ -z "$tsplay_held" ] || { printf '%s\\n' "$tsplay_held" >&2; exit ${refusedCode}; }\n`
 
-/** @throws ConnectError 'locked' if that is how a script ended */
+/** @throws ConnectError 'locked' if the script exited because another run holds the lock */
 export function checkLock(outcome: Outcome, { run }: HostLock): void {
   if (outcome.kind !== 'exited' || outcome.code !== refusedCode) return
   const output = outcome.stderr.toString('utf8')

@@ -1,10 +1,10 @@
 import type { Outcome, RunOptions, Script } from '../transport.js'
 import { OutputBuffer, output } from './output-buffer.js'
 
-/** What a session answers: an outcome, or that the script certainly did not begin and may be given to another session. */
+/** The result of a script in a session. `notStarted` means that it definitely did not run and is safe to retry. */
 export type SessionOutcome = Outcome | { readonly kind: 'notStarted' }
 
-/** One script on its way through a session. */
+/** The state of one script in a session. */
 export interface Job {
   readonly script: Script
   readonly onOutput: RunOptions['onOutput']
@@ -13,17 +13,17 @@ export interface Job {
   readonly settle: (outcome: SessionOutcome) => void
   readonly fail: (error: Error) => void
   sequence: number
-  /** queued: still here. written: bytes went out. begun: its begin marker came. */
+  /** `queued`: not sent yet. `written`: sent to the shell. `begun`: its begin marker was received. */
   state: 'queued' | 'written' | 'begun'
-  /** When it began, by performance.now(). */
+  /** The start time, from performance.now(). */
   begunAt: number
-  /** The subshell's pid on the host; 0 when the host has no /proc. */
+  /** The subshell's pid on the host, or 0 if the host has no /proc. */
   pid: number
   code: number | undefined
   stderrEnded: boolean
-  /** It is not to wait for the lock any more. */
+  /** Whether the stop signal has fired. A stopped job does not wait for the lock. */
   stopped: boolean
-  /** Why it is being killed. */
+  /** The reason why the job is being killed. */
   ending: 'timedOut' | 'aborted' | undefined
   timer: NodeJS.Timeout | undefined
 }
@@ -54,7 +54,7 @@ export function newJob(
   }
 }
 
-/** The outcome of a job that was killed, undefined for one that was not. */
+/** Returns the outcome of a killed job, or undefined if the job was not killed. */
 export function killedOutcome(job: Job): Outcome | undefined {
   if (job.ending === 'aborted') return { kind: 'aborted' }
   if (job.ending === 'timedOut')

@@ -1,10 +1,10 @@
 import type { Script } from '../transport.js'
 
 /**
- * Ends the process tree of a script: TERM, so that traps can clean up, then KILL for what is left after 3 seconds.
- * `parent` is the kept shell, `child` the script's subshell; a child that is no longer the parent's has ended by
- * itself, and whoever has its pid now is left alone. With `whole`, the kept shell gets HUP first: it then starts no script
- * that waits in its input, removes its uploads, and ends. A process is known by pid and start time. Only /proc and sh are needed.
+ * Kills a script's process tree: TERM first, so that traps can clean up, then KILL after 3 seconds. `parent` is the
+ * persistent shell and `child` is the script's subshell. If `child` has a different parent, its pid was reused, and nothing
+ * is killed. With `whole`, the persistent shell gets HUP first, so that it skips its queued scripts, removes its uploads
+ * and exits. Processes are identified by pid and start time. Requires only /proc and sh.
  */
 const killBody = `look() {
   text=
@@ -106,7 +106,7 @@ strike KILL
 gone 10
 `
 
-/** What to kill: the script whose subshell is `child`, or with null everything including the kept shell. */
+/** The processes to kill: the subshell `child`, or, if `child` is null, the persistent shell and all its descendants. */
 export interface Victim {
   readonly parent: number
   readonly child: number | null

@@ -1,21 +1,21 @@
 import { quoteLatin1 } from '../quote.js'
 
 /**
- * Lists of files to be removed. A file cannot be removed from a file system that has become read-only, nor by a host without
- * power: the next run does it. So the lists outlast a reboot, and are seldom on the same file system.
+ * The mktemp template for lists of files to remove. If a file system turns read-only or the host loses power, the next run
+ * must remove the files. /var/tmp survives a reboot and is rarely on the same file system as the listed files.
  */
 export const listTemplate = '/var/tmp/.tsplay-left.XXXXXXXXXX'
 
-/** An upload whose name ends like this stays where it is until the shell ends. All others are soon moved to their places. */
+/** Marks an upload that stays in place until the shell exits. Other uploads are moved to their destination right away. */
 export const lastingSuffix = '.lasting'
 
 const lists = listTemplate.replace(/X+$/, '*')
 
 /**
- * sh: a kept shell removes its uploads when it ends, however that comes about, and lists them while it lives.
- * - `tsplay_note`: writes the list, after `tsplay_parts` has changed: quoted words.
- * - `tsplay_sweep`: removes what is in the lists of shells that have ended. The first line of a list has the shell and when that
- *   began; other users' lists are ignored.
+ * Shell functions that track uploads. A persistent shell lists its uploads in a file and removes them on any exit.
+ * - `tsplay_note` rewrites the list. Call it after changing `tsplay_parts`, which contains the quoted paths.
+ * - `tsplay_sweep` removes the files listed by shells that have exited. The first line of a list has the shell's pid and
+ *   start time. Lists owned by other users are ignored.
  */
 export const leftoverFunctions = `tsplay_parts=
 tsplay_list=
@@ -57,7 +57,7 @@ tsplay_sweep() {
 trap '[ -z "$tsplay_parts$tsplay_list" ] || { eval "rm -f -- $tsplay_parts" && rm -f -- "$tsplay_list"; }' EXIT
 `
 
-/** Removes what earlier runs could not, beside the run: a disk that hangs holds nothing up. Costs no process if there is nothing. */
+/** Removes files left by earlier runs. Runs in the background, so a hung disk blocks nothing, and forks only if a list exists. */
 export const sweep = `for tsplay_old in ${lists}; do
   if [ -f "$tsplay_old" ]; then
     tsplay_sweep </dev/null >/dev/null 2>&1 &
@@ -66,7 +66,7 @@ export const sweep = `for tsplay_old in ${lists}; do
 done
 `
 
-/** Files that the shell removes when it ends. */
+/** Renders the command that sets the files to remove when the shell exits. */
 export function renderParts(paths: Iterable<string>): Buffer {
   const words = [...paths].map(quoteLatin1).join(' ')
   return Buffer.from(`tsplay_parts=${quoteLatin1(Buffer.from(words, 'latin1'))}\ntsplay_note\n`, 'latin1')

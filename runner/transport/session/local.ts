@@ -2,10 +2,10 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { bsdEnvironment } from './bsd-tools.js'
 import type { Channel, ChannelEnd, Remote } from './channel.js'
 
-/** Tasks of so many hosts run at the same time on the controller. */
+/** The number of hosts whose tasks can run on the controller concurrently. */
 const mostShells = 100
 
-/** The controller itself as a host: programs are its child processes, in sessions of their own (no Ctrl-C from the terminal). */
+/** Runs programs on the controller. Each child gets a new session, so Ctrl-C in the terminal does not reach it. */
 export function localRemote(shell = '/bin/sh'): Remote {
   const children = new Set<ChildProcess>()
   return {
@@ -22,7 +22,7 @@ export function localRemote(shell = '/bin/sh'): Remote {
     close: async () => {
       for (const child of children) {
         closeStreams(child)
-        // Whatever it still runs must not keep this process.
+        // A child that is still running must not keep this process alive.
         child.unref()
       }
     },
@@ -35,13 +35,13 @@ type PipedChild = ReturnType<typeof spawn> & {
   stderr: NonNullable<ChildProcess['stderr']>
 }
 
-/** A child process as a channel. */
+/** Wraps a child process in a `Channel`. */
 export function childChannel(child: ChildProcess): Channel {
   const { stdin, stdout, stderr } = child as PipedChild
   const ended = new Promise<ChannelEnd>((resolve) => {
     child.once('close', (code, signal) => resolve({ code, signal }))
     child.once('error', () => resolve({ code: 127, signal: null }))
-    // A process left behind may hold the streams open: the program has ended all the same.
+    // A background process may keep the streams open after the program has exited.
     child.once('exit', () => setTimeout(() => closeStreams(child), 1000).unref())
   })
   return {
@@ -54,7 +54,7 @@ export function childChannel(child: ChildProcess): Channel {
   }
 }
 
-/** The input last: an upload takes its end for the end of the file if its output still finds a reader. */
+/** Closes stdin last. Otherwise an upload would mistake EOF for the end of a complete file, as its stdout is still open. */
 function closeStreams(child: ChildProcess): void {
   child.stdout?.destroy()
   child.stderr?.destroy()
@@ -66,6 +66,6 @@ function killGroup(child: ChildProcess, name: 'KILL'): void {
   try {
     process.kill(-child.pid, `SIG${name}`)
   } catch {
-    // It has ended meanwhile.
+    // The process has already exited.
   }
 }

@@ -3,24 +3,24 @@ import { readFileSync, readlinkSync } from 'node:fs'
 import { hostname, networkInterfaces } from 'node:os'
 import type { Script } from '../transport.js'
 
-/** The process that holds a host's lock, if it runs on this machine. */
+/** The controller process of the run that holds a host's lock. */
 export interface LockHolder {
-  /** 0: on another machine. */
+  /** The pid, or 0 if the process runs on another machine. */
   readonly pid: number
-  /** When its run began, in ms. */
+  /** The start time of the run, in ms. */
   readonly startedAt: number
 }
 
 /**
- * sh: what can be learnt of the shell that holds a lock, and how to end it. A shell whose connection is dead would hold it
- * until TCP gives up, after two hours.
- * - `tsplay_silence PID`: for how many seconds nothing has come from the other end of its connection; nothing if `ss` or the
- *   connection is missing.
- * - `tsplay_busy PID`: whether it still runs a command.
- * - `tsplay_release PID FILE LIMIT UNKNOWN`: ends it after LIMIT seconds of silence, which are UNKNOWN if they cannot be told.
- *   A busy one ends after its command. Nobody else's process is touched: it must have the lock's file open.
- * - `tsplay_place`: sets `tsplay_folder`, if it is empty, to where this user's lock is: /run for root, and for others a folder of
- *   their own. A user that tasks become has no /run/user/UID, or has it for a while: so that is the second choice.
+ * Shell functions that inspect and kill the shell that holds a lock. If its connection is dead, that shell would otherwise
+ * keep the lock until TCP times out after two hours.
+ * - `tsplay_silence PID` prints the seconds since its connection last received data. Prints nothing if `ss` is missing or
+ *   the connection is not found.
+ * - `tsplay_busy PID` succeeds if the shell is running a command.
+ * - `tsplay_release PID FILE LIMIT UNKNOWN` kills the shell after LIMIT seconds of silence. UNKNOWN is the silence to assume
+ *   if it cannot be measured. A busy shell exits after its command. Only a process that has the lock file open is signalled.
+ * - `tsplay_place` sets `tsplay_folder`, if empty, to the user's lock directory: /run for root, otherwise a private directory
+ *   in /tmp. /run/user/UID is only the fallback, because become users have it temporarily or not at all.
  */
 export const lockHolderFunctions = `tsplay_place() {
   tsplay_folder=\${tsplay_folder:-$TSPLAY_LOCK_DIR}
@@ -62,10 +62,10 @@ tsplay_release() (
 )
 `
 
-/** A live connection is heard of more often than this, in seconds: keepalives go out every 15. */
+/** A connection that is silent for this many seconds is presumed dead. Keepalives are sent every 15 seconds. */
 export const aliveSeconds = 40
 
-/** Ends the shell of a run whose process is gone, as soon as its connection has been silent for a while. */
+/** Kills the shell of a run whose controller process has exited, once its connection has been silent for `aliveSeconds`. */
 const releaseBody = `${lockHolderFunctions}tsplay_folder=$folder
 tsplay_place
 file=$tsplay_folder/.tsplay.lock
@@ -87,7 +87,7 @@ export function releaseScript({ startedAt }: LockHolder, folder = ''): Script {
   return { body: releaseBody, vars: { started: String(startedAt), folder } }
 }
 
-/** The same for all processes that can see each other's ids, and for nobody else. */
+/** Returns an ID that is shared by exactly those processes that can see each other's pids. */
 export function machineId(): string {
   return createHash('sha256').update(identity()).digest('hex').slice(0, 16)
 }
@@ -101,7 +101,7 @@ function identity(): string {
   }
 }
 
-/** Whether the process of a run on this machine has ended; another may have its number by now. */
+/** Whether a run's process on this machine has exited. Checks the start time, because the pid may have been reused. */
 export function hasEnded({ pid, startedAt }: LockHolder): boolean {
   if (pid === 0) return false
   try {
@@ -113,7 +113,7 @@ export function hasEnded({ pid, startedAt }: LockHolder): boolean {
   return began !== undefined && began > startedAt + 5000
 }
 
-/** When a process began, in ms, by /proc; its clock ticks a hundred times a second. */
+/** Returns a process's start time in ms, from /proc, which counts 100 ticks per second. */
 function beganAt(pid: number): number | undefined {
   try {
     const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1)!.split(' ')

@@ -1,9 +1,12 @@
 import { markerByte } from './frame.js'
 
 /**
- * A place in a session's output: script `sequence` begins (`value` is its pid) or has ended (its exit code). Before the
- * first of those that change something, that the shell could not take the run's lock (`u`: `value` says why), or that it waits
- * for another run's (`l`: `sequence` is when that began, in ms, `value` its process on this machine, or 0).
+ * A control message in a session's output. Its kind is one of:
+ * - `b`: script `sequence` has begun. `value` is its pid.
+ * - `e`: script `sequence` has ended. `value` is its exit code.
+ * - `u`: the shell cannot use locking. `value` encodes the reason.
+ * - `l`: the shell is waiting for another run's lock. `sequence` is that run's start time in ms, and `value` is its pid on
+ *   this machine, or 0.
  */
 export interface Marker {
   readonly sequence: number
@@ -11,7 +14,7 @@ export interface Marker {
   readonly value: number
 }
 
-/** What a demultiplexed stream consists of. */
+/** Receives the data and the markers of a demultiplexed stream. */
 export interface MarkerSink {
   data(bytes: Buffer): void
   marker(marker: Marker): void
@@ -20,10 +23,10 @@ export interface MarkerSink {
 const markerRule = /^(\d{1,15}):([beul]):(\d{1,10})\n/
 const longestTail = 32
 
-/** Feeds chunks of one stream of a session; finds markers however they are split; keeps less than 70 bytes. */
+/** Returns a function that splits a stream into data and markers. Markers may span chunks. Buffers less than 70 bytes. */
 export function markerReader(nonce: string, sink: MarkerSink): (chunk: Buffer) => void {
   const text = `${markerByte}${nonce}:`
-  // Memory of its own: in Node's pool, it would keep 8 KiB for as long as the connection is open.
+  // Avoid Node's buffer pool: a pooled buffer would retain 8 KiB for the lifetime of the connection.
   const start = Buffer.alloc(text.length, text)
   let carry: Buffer | undefined
   return (chunk) => {
@@ -48,7 +51,7 @@ export function markerReader(nonce: string, sink: MarkerSink): (chunk: Buffer) =
   }
 }
 
-/** How many of the last bytes may be the beginning of a marker. */
+/** Returns the number of trailing bytes that could be the start of a marker. */
 function partialStart(bytes: Buffer, start: Buffer): number {
   let at = bytes.indexOf(start[0]!, Math.max(0, bytes.length - start.length + 1))
   while (at >= 0) {

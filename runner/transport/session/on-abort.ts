@@ -1,8 +1,9 @@
 const listeners = new WeakMap<AbortSignal, Set<() => void>>()
 
 /**
- * Calls back once when the signal aborts; returns an unsubscribe function. A callback is one listener, however often it is given. All scripts of a run listen to the same signal, and an
- * EventTarget looks through all its listeners for each that comes and goes: so it gets one for all of them.
+ * Calls `callback` once when the signal aborts, and returns an unsubscribe function. Duplicate callbacks are merged.
+ * All scripts of a run share one signal, and EventTarget scans all listeners on each add and remove, so only one real
+ * listener is registered per signal.
  */
 export function onAbort(signal: AbortSignal, callback: () => void): () => void {
   let waiting = listeners.get(signal)

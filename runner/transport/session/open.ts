@@ -3,11 +3,11 @@ import { awaitGranted, becomeCommand, refusal } from './become.js'
 import type { Channel, Remote } from './channel.js'
 import { Session, type SessionOptions } from './session.js'
 
-/** How long a program that gives another user's rights may take to answer. */
+/** The timeout for sudo, su or doas to respond. */
 const becomeTimeoutMs = 30_000
 
 /**
- * Start a program on a host, as another user if asked; the password prompt is behind it when this resolves.
+ * Starts a program on a host, as the become user if there is one. Resolves after any password prompt has been answered.
  * @throws ConnectError
  */
 export async function startProgram(
@@ -21,7 +21,7 @@ export async function startProgram(
   return channel
 }
 
-/** Open a kept shell on a host. @throws ConnectError */
+/** Opens a persistent shell on a host. @throws ConnectError */
 export async function openSession(
   remote: Remote,
   become: Become | undefined,

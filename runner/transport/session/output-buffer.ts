@@ -1,9 +1,9 @@
 import type { Output } from '../transport.js'
 
-/** Keeps at most `limit` bytes of a stream; the rest is counted as truncated and forgotten. */
+/** Collects at most `limit` bytes of a stream. Further bytes are dropped and set `truncated`. */
 export class OutputBuffer {
   readonly #chunks: Buffer[] = []
-  /** Below zero once bytes were dropped. */
+  /** The remaining capacity. Negative once bytes have been dropped. */
   #room: number
 
   constructor(limit: number) {
@@ -11,7 +11,7 @@ export class OutputBuffer {
   }
 
   add(chunk: Buffer): void {
-    // A copy, because a view would keep the whole network buffer alive.
+    // Copy the bytes, because a view would keep the whole network buffer alive.
     if (this.#room > 0) this.#chunks.push(Buffer.from(chunk.subarray(0, this.#room)))
     this.#room -= chunk.length
   }
@@ -25,7 +25,7 @@ export class OutputBuffer {
   }
 }
 
-/** Two collectors as the output of a script. */
+/** Combines the stdout and stderr buffers into a script's output. */
 export function output(stdout: OutputBuffer, stderr: OutputBuffer): Output {
   return { stdout: stdout.bytes(), stderr: stderr.bytes(), truncated: stdout.truncated || stderr.truncated }
 }

@@ -3,22 +3,22 @@ import type { Job } from './job.js'
 import type { Victim } from './kill.js'
 
 export interface KillOptions {
-  /** Kills on the host, by another way than this session; false when it could not. */
+  /** Kills processes on the host through a separate session. Resolves to false on failure. */
   readonly kill: (victim: Victim) => Promise<boolean>
-  /** How long a killed script may take to end before the session is given up, in ms. */
+  /** How long to wait for a killed script to exit before abandoning the session, in ms. */
   readonly killGraceMs?: number
 }
 
-/** What the reaper sees of a session at any time. */
+/** The reaper's live view of a session. */
 interface Shell {
-  /** Unfinished, in order. */
+  /** Returns the unfinished jobs in order. */
   jobs(): readonly Job[]
-  /** 0 until it is known. */
+  /** Returns the shell's pid, or 0 if it is not known yet. */
   pid(): number
   ended(): boolean
 }
 
-/** Kills the scripts of a session that are marked as aborted or timed out; the shell itself where that is not enough. */
+/** Kills a session's aborted and timed-out scripts. If that fails, kills the shell itself. */
 export class Reaper {
   readonly #channel: Channel
   readonly #options: KillOptions
@@ -32,21 +32,21 @@ export class Reaper {
     this.#shell = shell
   }
 
-  /** Resolves when the last process of what was killed has ended. */
+  /** Resolves when all processes of the latest kill have exited. */
   get done(): Promise<unknown> {
     return this.#killing
   }
 
   /**
-   * Kills what is marked. If every script is aborted, the shell goes first, so that those written ahead never begin;
-   * otherwise one that has not begun is left until it does.
+   * Kills the jobs that are marked as ending. If all jobs are aborted, kills the shell, so that pipelined scripts never start.
+   * Otherwise a job that has not started yet is killed when it starts.
    */
   async killMarked(): Promise<void> {
     if (this.#shell.ended() || this.#isBusy) return
     const jobs = this.#shell.jobs()
     const head = jobs[0]
     if (!head) return
-    // The first one may wait in the shell itself, for the lock.
+    // The first job may not have begun because the shell is waiting for the lock.
     const isWaiting = jobs.length > 1 || head.state !== 'begun'
     if (isWaiting && jobs.every((job) => job.ending === 'aborted')) await this.#killShell()
     else if (head.ending !== undefined && head.state === 'begun') await this.killJob(head)
@@ -80,7 +80,7 @@ export class Reaper {
     return killing
   }
 
-  /** Waits until `condition` holds, at most the grace. */
+  /** Waits until `condition` is true, the shell exits or the grace period expires. */
   async #until(condition: () => boolean): Promise<void> {
     const deadline = Date.now() + (this.#options.killGraceMs ?? 5000)
     while (!condition() && !this.#shell.ended() && Date.now() < deadline)

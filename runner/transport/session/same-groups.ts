@@ -26,7 +26,7 @@ for group; do
 done`
 
 /**
- * Fails where a login has other groups than its user has by now. The login is the first process of the user above the shell that runs
- * this, which may be that of another user.
+ * Returns a script that fails if the user's groups have changed since login. It reads the login's groups from the nearest
+ * ancestor process owned by that user, because the script itself may run as a become user.
  */
 export const sameGroups = (user: string): Script => ({ body, vars: { user } })

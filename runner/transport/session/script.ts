@@ -3,10 +3,10 @@ import { quoteLatin1 } from '../quote.js'
 import type { Script } from '../transport.js'
 
 const nameRule = /^[A-Za-z_][A-Za-z0-9_]*$/
-/** Scripts are constants, so there are few names. */
+/** Cache of validated variable names. It stays small because scripts are constants. */
 const checkedNames = new Set<string>()
 
-/** What precedes a script's body: its directory, its environment, exported, then its variables; a character a byte. */
+/** Renders the lines that precede a script's body, as latin1: the `cd`, the exported environment and the variables. */
 export function assignments(script: Script): string {
   let text = script.directory === undefined ? '' : `cd -P -- ${quoteLatin1(script.directory)} 2>/dev/null\n`
   for (const [name, value] of Object.entries(script.environment ?? {}))
@@ -15,7 +15,7 @@ export function assignments(script: Script): string {
   return text
 }
 
-/** The whole program as one text, for a shell of its own (`sh -s`), for linting and for tests. */
+/** Renders a script as a standalone program, for `sh -s`, linting and tests. */
 export function renderScript(script: Script): Buffer {
   return Buffer.concat([Buffer.from(assignments(script), 'latin1'), Buffer.from(`${script.body}\n`)])
 }

@@ -6,12 +6,12 @@ import { deathSignal, lastLine } from './signals.js'
 
 const cut = 'the connection was lost'
 
-/** The host told how the program ended; otherwise the connection was cut, and nothing is known. */
+/** Whether the host reported an exit status. If not, the connection was lost. */
 export function isKnown(end: ChannelEnd): boolean {
   return end.code !== null || end.signal !== null
 }
 
-/** The login ended before the shell answered. */
+/** Creates the error for a login that exited before the shell was ready. */
 export function noShell(end: ChannelEnd, noise: string): ConnectError {
   const message = lastLine(noise)
   return new ConnectError(
@@ -21,7 +21,7 @@ export function noShell(end: ChannelEnd, noise: string): ConnectError {
   )
 }
 
-/** What became of a script whose shell is gone. */
+/** Returns the outcome of an unfinished script after its shell has exited. */
 export function endOutcome(job: Job, end: ChannelEnd): SessionOutcome {
   const known = isKnown(end)
   if (job.state === 'queued')

@@ -13,44 +13,44 @@ import { type KillOptions, Reaper } from './reaper.js'
 import { endOutcome, isKnown, noShell } from './session-end.js'
 
 export interface SessionOptions extends KillOptions {
-  /** Bytes kept of each output stream of a script. */
+  /** The maximum number of bytes to keep of each output stream of a script. */
   readonly outputLimit?: number
-  /** What the run holds a host with that it changes; without it nothing is locked. */
+  /** The lock that the run acquires before changing the host. If absent, the host is not locked. */
   readonly lock?: HostLock | undefined
-  /** Removes the parts of uploads that earlier runs could not remove. */
+  /** Whether to remove partial uploads left by earlier runs. */
   readonly sweeps?: boolean | undefined
-  /** Told why, where that is not possible here. */
+  /** Called with the reason if the shell cannot use locking. */
   readonly onUnlocked?: ((why: string) => void) | undefined
-  /** Told which run holds the lock that this shell waits for. */
+  /** Called with the current holder when the shell starts waiting for the lock. */
   readonly onHeld?: ((holder: LockHolder) => void) | undefined
-  /** How long an aborted script may take to end before nobody waits for it any more, in ms. */
+  /** How long to wait for an aborted script to exit, in ms. */
   readonly abortGraceMs?: number
-  /** How long the shell may take to answer at all, in ms. */
+  /** How long to wait for the shell to become ready, in ms. */
   readonly readyTimeoutMs?: number
-  /** Why the shell ended before it answered, from what the login printed. */
+  /** Builds the error for a shell that exited before it was ready, from the output of the login. */
   readonly refusal?: (end: ChannelEnd, said: string) => ConnectError
 }
 
 const defaultOutputLimit = 10 * 1024 * 1024
-/** Frames are written ahead up to this many bytes; the rest waits here, where it can still be withdrawn. */
+/** The maximum number of bytes of pipelined frames. Further scripts stay queued, where they can still be cancelled. */
 const writeAheadBytes = 1024 * 1024
 const noiseKept = 2048
 const closeGraceMs = 1000
-/** How many uploads the shell remembers: older ones have long been moved to their places. */
+/** The number of uploads that the shell tracks. Older ones have already been moved to their destinations. */
 const maxParts = 100
 
 /**
- * A kept /bin/sh: scripts go in as frames, written ahead without waiting, and their output comes back between markers
- * that hold a random nonce. What background processes print between two scripts is dropped; what they print while a
- * later script runs is mixed into its output, so a script that leaves a process behind must redirect it.
- * A script's exit code is reported as `exited`, also above 128; `signalled` means that the kept shell itself died.
+ * A persistent /bin/sh. Scripts are sent as pipelined frames, and their output returns between markers that contain a
+ * random nonce. Output of background processes is dropped between scripts, but is mixed into that of a running script, so
+ * a script must redirect the output of any process that it leaves running.
+ * Every exit code of a script is reported as `exited`, even above 128. `signalled` means that the shell itself was killed.
  */
 export class Session {
   readonly #channel: Channel
   readonly #options: SessionOptions
   readonly #nonce = randomBytes(16).toString('hex')
   readonly #bodies: BodyCache = { names: new Map(), functions: new Set() }
-  /** Unfinished, in order: begun or written ones first, then queued ones. */
+  /** The unfinished jobs in order: begun or written jobs first, then queued ones. */
   #jobs: Job[] = []
   #sequence = 0
   #aheadBytes = 0
@@ -87,19 +87,19 @@ export class Session {
     void channel.ended.then((end) => this.#onEnd(end))
   }
 
-  /** False once the shell has ended: a new session is needed. */
+  /** False once the shell has exited. */
   get alive(): boolean {
     return !this.#ended
   }
 
-  /** True when no script is on its way through it. */
+  /** True if the shell is alive and has no unfinished scripts. */
   get idle(): boolean {
     return !this.#ended && this.#jobs.length === 0
   }
 
   /**
-   * Queue a script. It is written at once, without waiting for those before it.
-   * @throws ConnectError 'shell' when the host gave no shell; QuoteError on NUL
+   * Queues a script. It is sent without waiting for earlier scripts to finish.
+   * @throws ConnectError 'shell' if the host did not start a shell; QuoteError on NUL
    */
   run(script: Script, options: RunOptions = {}): Promise<SessionOutcome> {
     if (this.#ended) return Promise.resolve({ kind: 'notStarted' })
@@ -128,7 +128,7 @@ export class Session {
       )
       const abort = (): void => {
         this.#abort(job)
-        // A host that does not answer any more cannot be told to kill anything.
+        // Give up after a grace period, because an unresponsive host cannot kill the script.
         const graceMs = this.#options.abortGraceMs ?? 7000
         lastResort = setTimeout(() => this.#giveUp(job), graceMs)
       }
@@ -143,7 +143,7 @@ export class Session {
     })
   }
 
-  /** The shell removes this file when it ends, however that comes about: a lost connection included. */
+  /** Registers a file for removal when the shell exits for any reason, including a lost connection. */
   removeAtEnd(path: string): void {
     this.#parts.add(path)
     const passing = [...this.#parts].filter((part) => !part.endsWith(lastingSuffix))
@@ -151,15 +151,15 @@ export class Session {
     this.#channel.stdin.write(renderParts(this.#parts))
   }
 
-  /** The file is not this run's. */
+  /** Cancels `removeAtEnd` for a file that this run did not create. */
   keep(path: string): void {
     this.#parts.delete(path)
     this.#channel.stdin.write(renderParts(this.#parts))
   }
 
   /**
-   * End the shell; resolves when it has ended. Scripts that are still unfinished are reported lost. An idle shell ends
-   * by itself on the end of its input, which frees its place among the host's sessions at once.
+   * Closes the shell and resolves when it has exited. Unfinished scripts are reported as lost. An idle shell exits by itself
+   * on EOF, which frees its sshd session slot immediately.
    */
   async close(): Promise<void> {
     if (this.#ended) return
@@ -278,11 +278,11 @@ export class Session {
       return
     }
     job.ending ??= 'aborted'
-    // Aborts come in swarms (one Ctrl-C): look when all of them are marked.
+    // One Ctrl-C aborts many jobs, so defer the kill until all of them are marked.
     setImmediate(() => void this.#reaper.killMarked())
   }
 
-  /** A script that is being killed has not ended before its last process has, whatever its subshell's end says. */
+  /** Settles a job. For a killed job, waits until all its processes have exited, not just its subshell. */
   #settle(job: Job, outcome: SessionOutcome): void {
     if (job.ending === undefined) job.settle(outcome)
     else void this.#reaper.done.then(() => job.settle(outcome))

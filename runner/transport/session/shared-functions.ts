@@ -1,12 +1,12 @@
-/** A function whose first and last line are not indented. */
+/** Matches a shell function definition whose first and last lines are not indented. */
 const definition = /^(\w+)\(\) \{\n[\s\S]*?^\}\n/gm
 
-/** Definitions by the name of their function. */
+/** The shared definitions by function name. */
 const shared = new Map<string, string>()
 
 /**
- * Marks the functions in a piece of sh as shared, and returns the piece. A kept shell receives and defines each of them once, instead of
- * once for each script. All later scripts see them, so their names need a prefix.
+ * Registers the functions in a shell snippet as shared, and returns the snippet. A persistent shell receives each shared
+ * function once instead of once per script. They stay visible to all later scripts, so their names need a prefix.
  */
 export function sharedFunctions(piece: string): string {
   for (const [text, name] of piece.matchAll(definition)) {
@@ -16,7 +16,7 @@ export function sharedFunctions(piece: string): string {
   return piece
 }
 
-/** Takes the shared functions out of the body of a script. */
+/** Splits a script body into its shared functions and the remaining code. */
 export function splitBody(body: string): { readonly functions: readonly string[]; readonly rest: string } {
   const functions: string[] = []
   const rest = body.replace(definition, (text, name: string) => {

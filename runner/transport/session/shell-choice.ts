@@ -1,12 +1,12 @@
-/** As many as Ansible runs at once, and fewer than the ten sessions that sshd allows: uploads need some, too. */
+/** Matches Ansible's default of 5 forks, and leaves room for uploads within sshd's default limit of 10 sessions. */
 const usualShells = 5
 
 /**
- * Chooses the kept shell of one user that runs a script. The scripts of one host's tasks keep their order: while one is under way, the
- * next goes to the same shell. Those of several hosts, which `delegate_to` brings here, run at the same time.
+ * Assigns scripts to one user's persistent shells. A host's scripts stay in order: while one is in flight, the next goes to
+ * the same shell. Scripts that different hosts send through `delegate_to` run concurrently.
  */
 export class ShellChoice {
-  /** Of each shell: how many scripts are under way, by the host whose tasks they are of. */
+  /** For each shell, the number of in-flight scripts per originating host. */
   readonly #underWay: Map<string, number>[] = []
   #most: number
 
@@ -14,7 +14,7 @@ export class ShellChoice {
     this.#most = most
   }
 
-  /** The number of the shell for a script that begins now. */
+  /** Picks a shell for a new script and returns its index. */
   take(host: string): number {
     const shell = this.#chosen(host)
     const scripts = this.#underWay[shell]!
@@ -22,7 +22,7 @@ export class ShellChoice {
     return shell
   }
 
-  /** That script is over. */
+  /** Records that a script has finished. */
   done(shell: number, host: string): void {
     const scripts = this.#underWay[shell]!
     const left = scripts.get(host)! - 1
@@ -30,7 +30,7 @@ export class ShellChoice {
     else scripts.delete(host)
   }
 
-  /** The host gives no shell of this number. */
+  /** Lowers the limit after the host refused to open the shell with this index. */
   refused(shell: number): void {
     this.#most = Math.min(this.#most, shell)
   }

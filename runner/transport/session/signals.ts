@@ -2,8 +2,8 @@ import { constants } from 'node:os'
 import type { ChannelEnd } from './channel.js'
 
 /**
- * The signal a program died of, if it did: told as such, or as 128 + number by a shell or su that stood between.
- * Only for a kept shell: the exit code of a script is always reported as it is, since `exit 137` cannot be told from
+ * Returns the signal that killed a program, reported either directly or as 128 + n by an intermediate shell or su.
+ * Do not use this for scripts: their exit codes are reported unchanged, because `exit 137` is indistinguishable from
  * a killed child.
  */
 export function deathSignal(end: ChannelEnd): string | undefined {
@@ -13,7 +13,7 @@ export function deathSignal(end: ChannelEnd): string | undefined {
   return Object.entries(constants.signals).find(([, value]) => value === number)?.[0]
 }
 
-/** The last line that is not blank, for a message: without control characters, at most 200 characters. */
+/** Returns the last non-blank line for an error message, without control characters and limited to 200 characters. */
 export function lastLine(text: string): string {
   const lines = text.split(/[\r\n]+/).filter((line) => line.trim() !== '')
   return (lines.at(-1) ?? '')

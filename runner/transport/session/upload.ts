@@ -13,9 +13,9 @@ const outputLimit = 64 * 1024
 const abortGraceMs = 3000
 
 /**
- * Bytes into a new file, on a channel of its own. Only `exited` with 0 means that all of them are there. After
- * `exited` with another code nothing was written; after anything else a part of the file may exist, and the caller removes it.
- * @throws ConnectError; what the content throws
+ * Uploads content to a new file on a dedicated channel. Only `exited` with code 0 means success. After any other exit code,
+ * nothing was written. After any other outcome, a partial file may exist, and the caller must remove it.
+ * @throws ConnectError, or an error from the content stream
  */
 export async function uploadFile(
   remote: Remote,
@@ -51,8 +51,8 @@ const pieceBytes = 48 * 1024
 const piecesAhead = 8
 
 /**
- * The same through a kept shell, for a host that allows no second session on the connection (MaxSessions 1): slower,
- * since the shell reads every byte.
+ * Uploads through the persistent shell, for hosts that allow only one session per connection (MaxSessions 1). This is
+ * slower, because the shell parses every byte.
  */
 export async function uploadInPieces(
   run: (script: Script) => Promise<Outcome>,
@@ -78,8 +78,8 @@ export async function uploadInPieces(
 }
 
 /**
- * `set -C` makes the redirection fail where a file exists. A path is spelled by printf's octal escapes, so that it
- * passes through every login shell; the `x` keeps newlines at its end.
+ * Builds the command that receives an upload. `set -C` makes it fail if the file exists. The path is encoded with printf's
+ * octal escapes so that it survives any login shell, and the `x` preserves trailing newlines.
  */
 function uploadProgram(path: string): string {
   const bytes = Buffer.from(path)
@@ -87,16 +87,16 @@ function uploadProgram(path: string): string {
   const spelled = bytes
     .toString('latin1')
     .replace(/[^A-Za-z0-9/._]/g, (char) => `\\${char.charCodeAt(0).toString(8).padStart(3, '0')}`)
-  // A cut connection looks like the end of the input, but nobody takes output any more either. The kept shell may have removed what
-  // it knows of before this file was there.
+  // A lost connection looks like EOF, but also makes `echo` fail. The file is then removed here, because the persistent
+  // shell may have finished its cleanup before the file was created.
   const write = 'trap "" PIPE; cat >&3 && echo || { rm -f -- "$p"; exit 1; }'
   return `umask 077; set -C; p=$(printf "${spelled}x"); p="\${p%x}"; exec 3>"$p" || exit 1; ${write}`
 }
 
 /**
- * Writes with backpressure; stops when the program has ended, since then nobody reads any more. By events: to race a
- * promise for each piece against the program's end would keep every piece in memory until that end.
- * @throws what the content throws
+ * Writes the content with backpressure, and stops when the program exits. Uses events, because racing a promise per chunk
+ * against the exit would retain every chunk in memory until then.
+ * @throws any error from the content stream
  */
 function feed({ stdin, ended }: Channel, content: Readable | Buffer): Promise<void> {
   const source: Readable = Buffer.isBuffer(content) ? Readable.from(slices(content, 256 * 1024)) : content

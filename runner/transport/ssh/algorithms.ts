@@ -3,8 +3,8 @@ import { matchesList } from './config/pattern.js'
 export type AlgorithmKind = keyof typeof supported
 
 /**
- * A list of ssh_config (`a,b`, `+a`, `-a`, `^a`, with wildcards after `-`) applied to what is supported here. A list
- * of which nothing is supported leaves the default: `unmet` says so.
+ * Applies an ssh_config algorithm list (`a,b`, `+a`, `-a` with wildcards, or `^a`) to the supported algorithms. If none
+ * would remain, returns the defaults and sets `unmet`.
  */
 export function applyList(
   kind: AlgorithmKind,
@@ -29,7 +29,7 @@ function atLeastOne(names: string[], usual: readonly string[]): { names: string[
   return names.length > 0 ? { names, unmet: false } : { names: [...usual], unmet: true }
 }
 
-/** What ssh2 1.17.0 speaks and OpenSSH offers by default; aes-gcm first: with AES in hardware it costs least. */
+/** The algorithms that ssh2 1.17.0 supports and OpenSSH offers by default. AES-GCM is first: it is fastest with hardware AES. */
 export const supported = {
   ciphers: [
     'aes128-gcm@openssh.com',
@@ -68,7 +68,7 @@ export const supported = {
   ],
 } as const
 
-/** Spoken only with a host for which ssh_config asks for it: old devices know nothing better. */
+/** Weak algorithms for old devices. They are offered only if ssh_config enables them. */
 const legacy: Readonly<Record<AlgorithmKind, readonly string[]>> = {
   ciphers: ['aes128-cbc', 'aes192-cbc', 'aes256-cbc', '3des-cbc'],
   kexalgorithms: [
@@ -80,7 +80,7 @@ const legacy: Readonly<Record<AlgorithmKind, readonly string[]>> = {
   hostkeyalgorithms: ['ssh-rsa', 'ssh-dss'],
 }
 
-/** The types that known_hosts holds come first; an RSA key is one type there and several algorithms here. */
+/** Moves algorithms whose key type is in known_hosts to the front. The `ssh-rsa` key type covers several algorithms. */
 export function knownFirst(names: readonly string[], known: readonly string[]): string[] {
   const isKnown = (type: string): boolean => known.includes(type.startsWith('rsa-') ? 'ssh-rsa' : type)
   return [...names.filter(isKnown), ...names.filter((type) => !isKnown(type))]

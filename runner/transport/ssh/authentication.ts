@@ -2,16 +2,16 @@ import type { Identity } from './keys/identities.js'
 import type { LoginHooks } from './patches/login.js'
 import type { Settings } from './settings.js'
 
-/** One way to log in, as ssh2's authHandler takes it. */
+/** An authentication method in the format of ssh2's authHandler. */
 type AuthMethod = { readonly type: string; readonly username: string } & Readonly<Record<string, unknown>>
 
-/** ssh2's authHandler: `next(false)` says that nothing is left. What it is told of the host is not always fresh. */
+/** ssh2's authHandler. `next(false)` means that no methods remain. The `left` and `partial` arguments can be stale. */
 type AuthHandler = (left: unknown, partial: unknown, next: (method: AuthMethod | false) => void) => void
 
 /** Offers each credential once, in the order of `methods`. */
 export interface Authentication {
   readonly handler: AuthHandler
-  /** What was offered so far, for the message. Not empty: host keys were verified and authentication has begun. */
+  /** The credentials offered so far, for error messages. If non-empty, the host key has been verified. */
   readonly tried: readonly string[]
 }
 
@@ -22,8 +22,8 @@ interface Offer {
 }
 
 /**
- * There is no `none` probe (it would cost a round trip). keyboard-interactive takes the password only where the
- * server does not take it by `password`: a wrong one must not count twice towards a lock-out.
+ * Creates the authentication handler. It skips the `none` probe to save a round trip. The password is sent through
+ * keyboard-interactive only if the server does not accept `password`, so a wrong one does not count twice towards a lockout.
  */
 export function authentication(
   settings: Settings,
@@ -61,9 +61,8 @@ function offersOf(type: Offer['type'], settings: Settings, identities: readonly 
 }
 
 /**
- * The password answers the first question whose answer is not shown. Whatever else the host asks (a code, a new
- * password, the same again) is answered with nothing: it is not the password's business, and a wrong one must not count
- * twice.
+ * Answers the first non-echoing prompt with the password, and all other prompts (a code, a new password, a retry) with an
+ * empty string. The password must not go to unrelated prompts, and a wrong one must not count twice.
  */
 function answerOnce(password: string): (...args: PromptArguments) => void {
   let given = false

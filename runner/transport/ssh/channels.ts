@@ -3,7 +3,7 @@ import type { Channel, ChannelEnd, Remote } from '../session/channel.js'
 import { ConnectError } from '../transport.js'
 import type { RawError } from './errors.js'
 
-/** A logged-in connection as the way to start programs. `forwardAgent` lets them use the agent of the controller. */
+/** Wraps an authenticated client in a `Remote`. With `forwardAgent`, programs can use the controller's ssh-agent. */
 export function sshRemote(client: Client, forwardAgent: boolean, deadAfterSeconds?: number): Remote {
   let lost: string | undefined
   let agentForward = forwardAgent
@@ -16,7 +16,7 @@ export function sshRemote(client: Client, forwardAgent: boolean, deadAfterSecond
       resolve()
     })
   })
-  /** sshd gives a channel no window before it has started the program: so nothing could be sent along with it. */
+  /** Starts a command. Input cannot be sent with it, because sshd grants no window until the program has started. */
   const start = (command: string): Promise<Channel> =>
     new Promise((resolve, reject) => {
       if (lost !== undefined) return reject(new ConnectError('closed', lost))
@@ -29,7 +29,7 @@ export function sshRemote(client: Client, forwardAgent: boolean, deadAfterSecond
           reject(lost === undefined ? refusedChannel(error) : new ConnectError('closed', lost))
         })
       } catch {
-        // ssh2 throws where the host has hung up, and `close` has not been emitted yet.
+        // ssh2 throws if the host has disconnected but `close` has not been emitted yet.
         onClose()
       }
     })
@@ -39,7 +39,7 @@ export function sshRemote(client: Client, forwardAgent: boolean, deadAfterSecond
         return await start(command)
       } catch (error) {
         if (!agentForward || !/agent forwarding/.test((error as Error).message)) throw error
-        // Like ssh: a host that lets no agent through is worked on without one.
+        // As ssh does, continue without the agent if the host refuses forwarding.
         agentForward = false
         return start(command)
       }
@@ -63,7 +63,7 @@ function refusedChannel(error: Error): ConnectError {
   )
 }
 
-/** ssh2 tells the exit by one event and the end of the output by another; a cut connection gives only the latter. */
+/** ssh2 emits `exit` for the status and `close` for the end of output. A lost connection emits only `close`. */
 function sshChannel(channel: ClientChannel): Channel {
   let end: ChannelEnd = { code: null, signal: null }
   channel.on('exit', (code: number | null, signal?: string) => {

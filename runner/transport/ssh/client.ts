@@ -24,7 +24,7 @@ export interface HandshakeOptions {
 }
 
 /**
- * Host key, then login, over a stream that is open; the stream is given up with the attempt.
+ * Verifies the host key and authenticates over an open stream. Destroys the stream on failure.
  * @throws ConnectError
  */
 export function handshake(
@@ -35,7 +35,7 @@ export function handshake(
 ): Promise<Client> {
   const { check } = options
   const client = new ssh2.Client()
-  // Whoever waits for a channel listens for the end; there is no leak to warn of.
+  // Each pending channel adds a `close` listener, so many listeners do not indicate a leak.
   client.setMaxListeners(0)
   let hooks: LoginHooks | undefined
   let refused: ConnectError | undefined
@@ -63,7 +63,7 @@ export function handshake(
     const unwatch = signal && onAbort(signal, interrupt)
     if (signal?.aborted) return interrupt()
     client.on('error', (error) => {
-      // A key that could not sign is not the end: ssh2 goes on to the next credential.
+      // A signing failure is not fatal: ssh2 tries the next credential.
       if ((error as RawError).level !== 'agent') fail(error)
     })
     client.once('close', () => fail(new Error('no SSH handshake took place')))
@@ -88,7 +88,7 @@ export function handshake(
   })
 }
 
-/** What every connection has in common. */
+/** Returns the ssh2 options for the socket, the user, keepalives and the agent. */
 function connectionOf(
   stream: Duplex,
   settings: Settings,
@@ -98,7 +98,7 @@ function connectionOf(
   return {
     sock: stream,
     username: settings.user,
-    // The time in which a person types a passphrase does not count, so it is measured here.
+    // Disable ssh2's timeout. The timer in `handshake` replaces it, and pauses while the user types a passphrase.
     readyTimeout: 0,
     keepaliveInterval: keepalive.intervalMs,
     keepaliveCountMax: keepalive.count,
@@ -106,7 +106,7 @@ function connectionOf(
   }
 }
 
-/** How often a silent host is asked for a sign of life, and how many such questions may go unanswered. */
+/** Returns the keepalive interval and the number of keepalives that may go unanswered. */
 export function keepaliveOf(
   settings: Settings,
   options: Pick<HandshakeOptions, 'keepaliveMs' | 'keepaliveCount'>,
@@ -117,7 +117,7 @@ export function keepaliveOf(
   }
 }
 
-/** Fires when it ran for so long in one go. */
+/** Starts a timer that can be stopped and restarted. Each start resets it to the full duration. */
 function stopwatch(ms: number, fire: () => void): { start(): void; stop(): void } {
   let timer = setTimeout(fire, ms)
   return {
@@ -154,13 +154,13 @@ function reasonOf(
   )
 }
 
-/** HostKeyAlgorithms names certificates by themselves; a list that only adds or takes away leaves all of them. */
+/** Returns the certificate algorithms to offer. An explicit HostKeyAlgorithms list must name them; `+`, `-` and `^` keep all. */
 function certificatesFor({ algorithms: { hostkeyalgorithms: list } }: Settings): string[] {
   const named = list === undefined || /^[-+^]/.test(list) ? undefined : list.split(',')
   return supported.hostkeyalgorithms.filter((name) => named?.includes(certificateAlgorithm(name)) ?? true)
 }
 
-/** Without HostKeyAlgorithms the types that known_hosts holds come first, else a good host looks like a false one. */
+/** Selects the algorithms. By default, key types in known_hosts come first, or a known host could present an unknown key. */
 function algorithmsFor(
   settings: Settings,
   knownTypes: readonly string[],

@@ -9,8 +9,8 @@ const cumulative = new Set(['identityfile', 'certificatefile'])
 const maxIncludes = 16
 
 /**
- * What is set for a host: `given` (command line and inventory) wins over the user's file, and that over the system's;
- * in each the first value. With `file` (ssh -F) that file alone is read; `none` reads nothing.
+ * Resolves the ssh_config values for a host. `given` (command line and inventory) overrides the user's file, which overrides
+ * the system's. In each, the first value wins. With `file` (ssh -F), only that file is read; `none` disables all files.
  * @throws ConnectError 'config' naming file and line
  */
 export function evaluateConfig(
@@ -82,7 +82,7 @@ function setValue(state: Evaluation, line: ConfigLine): void {
   else if (before === undefined && !isBeaten(values, keyword)) values.set(keyword, words)
 }
 
-/** ProxyJump and ProxyCommand: whichever comes first keeps the other out. */
+/** ProxyJump and ProxyCommand are mutually exclusive: the first one wins. */
 function isBeaten(values: Values, keyword: string): boolean {
   if (keyword === 'proxyjump') return values.has('proxycommand')
   return keyword === 'proxycommand' && values.has('proxyjump')

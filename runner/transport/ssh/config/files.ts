@@ -5,11 +5,11 @@ import { expandGlob } from '../../../glob.js'
 import { type ConfigLine, ConnectError } from '../../transport.js'
 import { parseConfig } from './lines.js'
 
-/** Reads each ssh_config file once a run. */
+/** Reads ssh_config files and caches them for the run. */
 export interface ConfigFiles {
-  /** No such file: no lines. @throws ConnectError 'config' for one that cannot be read */
+  /** Returns no lines for a missing file. @throws ConnectError 'config' if the file cannot be read */
   lines(file: string): readonly ConfigLine[]
-  /** The files that an `Include` means; `folder` is where a relative path starts. Sorted; none is not an error. */
+  /** Expands an `Include` pattern, relative to `folder`, into a sorted list of files. The list may be empty. */
   included(path: string, folder: string): readonly string[]
 }
 
@@ -31,7 +31,7 @@ export function configFiles(): ConfigFiles {
   }
 }
 
-/** The largest ssh_config that is read: 50 MB. */
+/** The size limit of an ssh_config file. */
 const maxBytes = 50 * 1024 * 1024
 
 function read(file: string): string {
