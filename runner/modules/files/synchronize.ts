@@ -47,7 +47,7 @@ const args = z
         always(true, 'directories are always copied whole, with links and times'),
       ]),
     ),
-    // There is no rsync, and the connection of the task is used.
+    // These options do not apply, because the module uses the task's connection instead of rsync.
     ...withoutEffect(
       'compress',
       'partial',
@@ -76,20 +76,20 @@ const args = z
   })
 
 type Args = z.output<typeof args> & {
-  /** Added by `prepare`, to send. */
+  /** The source tree. Added by `prepare` in push mode. */
   readonly source?: SyncSource
-  /** Added by `prepare`, to fetch: `dest` on the controller. */
+  /** The resolved `dest` on the controller. Added by `prepare` in pull mode. */
   readonly target?: string
 }
 
 const optionsOf = (args: Args) => ({
   ...args,
   exclude: excludesOf(args.rsync_opts)!,
-  // Beside a single file nothing is removed.
+  // `delete` does not apply if the source is a single file.
   delete: args.delete && !args.source?.isFile,
 })
 
-/** A file goes into a directory that is there, or whose name ends in a slash; else the destination is its new name. */
+/** Resolves a single file's destination. It goes into `dest` if that is a directory or ends in a slash, else it is renamed. */
 async function placeFile(host: ProbeHost, args: Args): Promise<Args> {
   const { source, dest } = args
   if (/(^|\/)$|^~$/.test(dest)) return args
@@ -100,7 +100,7 @@ async function placeFile(host: ProbeHost, args: Args): Promise<Args> {
   return { ...args, dest: above || (dest.startsWith('/') ? '/' : '.'), source: { ...source!, entries } }
 }
 
-/** Sends folders. */
+/** Synchronizes a directory between the controller and the host. */
 export const synchronize = defineModule({
   name: 'synchronize',
   doc: {
@@ -146,7 +146,7 @@ type Changes = { readonly push: SyncChanges } | { readonly pull: PullState }
 
 const pullOptions = (args: Args) => ({ ...optionsOf(args), dest: args.target! })
 
-/** A folder that is there is found as those to send are; a new one is made in the current directory. */
+/** Resolves a pull destination. An existing directory is looked up like a source, and a new one is relative to the cwd. */
 function localFolder(dest: string, controller: Controller): string {
   const place = dest.startsWith('~/') ? join(process.env.HOME ?? '/', dest.slice(2)) : dest
   const slash = dest.endsWith('/') ? '/' : ''
@@ -158,7 +158,7 @@ function localFolder(dest: string, controller: Controller): string {
   }
 }
 
-/** One round trip more where the destination is missing, and one for the stream where files are to be sent. */
+/** Applies a push. Creating the destination and uploading files each add one round trip. */
 async function send(host: ApplyHost, args: Args, work: SyncChanges): Promise<ResultFields> {
   const { root, files } = work
   const doing = `synchronize ${args.src} to ${root}`

@@ -50,7 +50,7 @@ printf '%s\\n' "$made"
 fs_state "$made" no no`,
 )
 
-/** A temporary file or folder. */
+/** Creates a temporary file or directory. */
 export const tempfile = defineModule({
   name: 'tempfile',
   doc: {

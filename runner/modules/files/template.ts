@@ -72,7 +72,7 @@ type Args = z.output<typeof args> & {
   readonly sums?: ResultFields
 }
 
-/** Renders a template to a file of a host. */
+/** Renders a template to a file on the host. */
 export const template = defineModule({
   name: 'template',
   doc: {
@@ -133,7 +133,7 @@ export const template = defineModule({
   result: (args, state) => ({ src: args.src, ...fileFields(state.path, state.file), ...args.sums }),
 })
 
-/** The options of Jinja that the task sets. */
+/** Returns the Jinja options that the task sets. */
 function syntaxOf(args: Args): Record<string, string | boolean> {
   const given = {
     block_start_string: args.block_start_string,

@@ -39,11 +39,11 @@ import { writeFile } from './lib/write.js'
 
 const isTar = (src: string) => /\.(tar|tar\.gz|tgz)$/i.test(src)
 
-/** Whether what is in it can be told before it is unpacked. */
+/** Returns whether the archive can be listed before it is transferred to the host. */
 const isSeen = (args: Source & { src: string }) => (isRemote(args) ? !isUrl(args.src) : isTar(args.src))
 
 type Args = z.output<typeof args> & {
-  /** Added by `prepare` for an archive of the controller. */
+  /** Added by `prepare` if the archive is on the controller. */
   readonly local?: { readonly sha256: string; stream(): Readable; readonly manifest: Manifest | undefined }
 }
 
@@ -54,13 +54,13 @@ const selectionOf = ({ include, exclude, extra_opts }: Args): Selection => {
 
 interface State {
   readonly skip?: string
-  /** undefined for an archive that is not looked at, or is not there. */
+  /** The selected entries, or undefined if the archive is missing or was not listed. */
   readonly manifest?: Manifest | undefined
   readonly missing?: readonly string[]
   readonly different?: readonly string[]
 }
 
-/** Unpacks archives. */
+/** Extracts archives on the host. */
 export const unarchive = defineModule({
   name: 'unarchive',
   doc: {
@@ -130,7 +130,7 @@ async function probe(host: ProbeHost, args: Args): Promise<State> {
   return compare(host, args, selectEntries(all, selectionOf(args)))
 }
 
-/** @param src the archive on the host; '' for one of the controller whose content is known */
+/** Compares the archive with the destination. @param src its path on the host, or '' if it was hashed on the controller */
 async function compare(
   host: ProbeHost,
   args: Args,
@@ -159,10 +159,10 @@ async function compare(
   return { manifest, different: different.length > 0 || sameContent ? different : ['other content'] }
 }
 
-/** The directory itself that the archive is unpacked into. */
+/** The entry for the destination directory itself. */
 const top: Entry = { kind: 'directory', path: '.', raw: '.', size: 0, target: '' }
 
-/** The names of the files that count, where not all do. unzip takes them for globs. */
+/** Returns the selected member names as shell words, or '' if all are selected. Escapes them for unzip, which expands globs. */
 function rawWords({ src, include, exclude, extra_opts }: Args, meant: readonly Entry[]): string {
   if (include.length === 0 && exclude.length === 0 && extra_opts.length === 0) return ''
   const raws = meant.map(({ raw }) => raw)
@@ -190,7 +190,7 @@ function isSame(entry: Entry, line: string, { owner, group, mode }: Args): boole
   return entry.kind === 'file' ? kind === 8 && Number(size) === entry.size : true
 }
 
-/** Whether it changed anything: an archive that could not be looked at before may have brought nothing new. */
+/** Extracts the archive. Returns `changed: false` if an archive that could not be listed earlier contains nothing new. */
 async function unpack(host: ApplyHost, args: Args, known: Manifest | undefined): Promise<ResultFields> {
   const { local, dest, owner = '', group = '', mode = '' } = args
   const base = dest === '/' ? '/' : dest.replace(/\/$/, '')
@@ -231,7 +231,7 @@ async function brings(host: ApplyHost, args: Args, manifest: Manifest, src: stri
   }
 }
 
-/** What could not be looked at before it was on the host. */
+/** Lists an archive after its transfer to the host, and removes the upload on failure. */
 async function lookAt(host: ApplyHost, args: Args, src: string): Promise<Manifest> {
   try {
     const all = await listed(host, src)

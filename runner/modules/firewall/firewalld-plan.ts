@@ -2,37 +2,37 @@ import { type Change, ModuleFailure, type ProbeHost } from '../kit/module.js'
 import { outputText } from '../kit/outcome.js'
 import { shellScript } from '../kit/script.js'
 
-/** Where a setting holds: after the next start, or now. */
+/** The configuration that a setting belongs to: the permanent one or the running one. */
 export type Side = 'permanent' | 'runtime'
 
-/** What is asked of firewalld. */
+/** The desired state of a firewalld setting or zone. */
 export interface FirewalldSpec {
-  /** '' for the default zone. */
+  /** The zone, or '' for the default zone. */
   readonly zone: string
-  /** As firewall-cmd names it: `service`, `rich-rule`; '' where the zone itself is meant. */
+  /** The setting's firewall-cmd name, such as `service` or `rich-rule`, or '' to manage the zone itself. */
   readonly element: string
-  /** '' for one that is only on or off. */
+  /** The setting's value, or '' for an on/off setting. */
   readonly value: string
   readonly wanted: boolean
   readonly sides: readonly Side[]
   readonly target: string
-  /** In seconds; 0 for none. */
+  /** The timeout in seconds, or 0 for none. */
   readonly timeout: number
 }
 
 export interface FirewalldState {
   readonly running: boolean
-  /** Whether it is set, by side; for a zone itself whether it exists permanently. */
+  /** Whether the setting is enabled in each configuration. For a zone, whether it exists in the permanent one. */
   readonly set: Readonly<Partial<Record<Side, boolean>>>
-  /** The permanent target of the zone, where it was asked for. */
+  /** The zone's permanent target, if it was queried. */
   readonly target: string
 }
 
-/** The words of every firewall-cmd that is run. */
+/** The arguments of each firewall-cmd call. */
 export type FirewalldChanges = readonly (readonly string[])[]
 
-// firewall-cmd exits 0 for yes, 1 for no and 252 where firewalld does not run; everything else is an error. Most of its time is the
-// start of Python: so nothing asks for the state alone.
+// firewall-cmd exits with 0 for yes, 1 for no and 252 if firewalld is not running. Any other code is an error. Each call pays
+// for starting Python, so there is no separate call to check whether firewalld is running.
 const script = shellScript(
   'probe-firewalld',
   'probe',
@@ -68,7 +68,7 @@ if [ "$permanent" = yes ]; then query --permanent \${zone:+"--zone=$zone"} "$set
 if [ "$runtime" = yes ]; then query \${zone:+"--zone=$zone"} "$setting"; fi`,
 )
 
-/** One round trip. */
+/** Queries firewalld in one round trip. */
 export async function probeFirewalld(host: ProbeHost, spec: FirewalldSpec): Promise<FirewalldState> {
   const { zone, element, value, sides, target } = spec
   const yesNo = (side: Side) => (sides.includes(side) ? 'yes' : 'no')
@@ -89,7 +89,7 @@ export async function probeFirewalld(host: ProbeHost, spec: FirewalldSpec): Prom
   return { running: true, set, target: '' }
 }
 
-/** What applying would run. */
+/** Plans the firewall-cmd calls. */
 export function planFirewalld(
   spec: FirewalldSpec,
   state: FirewalldState,

@@ -87,7 +87,7 @@ function specOf(args: Args): FirewalldSpec {
     ...(immediate ? (['runtime'] as const) : []),
   ]
   const zoneOnly = args.state === 'present' || args.state === 'absent'
-  // `masquerade: false` with enabled means that it shall be off, as in Ansible.
+  // As in Ansible, `masquerade: false` with `state: enabled` turns masquerading off.
   const wanted = (args.state === 'enabled' || args.state === 'present') && args.masquerade !== false
   return {
     zone: args.zone ?? '',
@@ -110,7 +110,7 @@ export PATH LC_ALL
 eval "$commands"`,
 )
 
-/** Zones of firewalld. */
+/** Manages firewalld zones and their settings. */
 export const firewalld = defineModule({
   name: 'firewalld',
   doc: {

@@ -1,6 +1,6 @@
 type Text = string | undefined
 
-/** What a rule of iptables says, by the names of the module's arguments. */
+/** The module arguments that define an iptables rule. */
 export interface RuleArgs {
   readonly protocol?: Text
   readonly source?: Text
@@ -41,10 +41,10 @@ export interface RuleArgs {
   readonly set_dscp_mark_class?: Text
 }
 
-/** The words of a rule, as iptables takes them after the chain: what it matches, then what happens. */
+/** Returns the iptables arguments that follow the chain name: the matches, then the target. */
 export function ruleWords(args: RuleArgs, version: 4 | 6): string[] {
   const loaded = new Set(args.match)
-  /** The options of an extension, which is loaded first unless `match` does it. */
+  /** Prefixes an extension's options with `-m NAME`, unless `match` already loads it. */
   const extension = (name: string, options: readonly string[]) =>
     options.length === 0 ? [] : [...(loaded.has(name) ? [] : ['-m', name]), ...options]
   const list = (flag: string, values: readonly string[]) =>
@@ -107,7 +107,7 @@ function targetWords(args: RuleArgs): string[] {
   ]
 }
 
-/** An option with its value; a value after `!` negates it. */
+/** Returns an option and its value. A leading `!` in the value negates the option. */
 function one(flag: string, value: Text): string[] {
   if (value === undefined) return []
   return value.startsWith('!') ? ['!', flag, value.slice(1).trim()] : [flag, value]

@@ -102,7 +102,7 @@ const args = z
 
 type Args = z.output<typeof args>
 
-// 1: no such rule or chain. A target that cannot be loaded is a chain that is not there yet.
+// Exit code 1 means that the rule or chain does not exist. A target that cannot be loaded is treated as a missing chain.
 const probeScript = shellScript(
   'probe-iptables',
   'probe',
@@ -154,7 +154,7 @@ interface Found {
 const programsOf = ({ ip_version }: Args) =>
   [...(ip_version === 'ipv6' ? [] : ['iptables']), ...(ip_version === 'ipv4' ? [] : ['ip6tables'])] as const
 
-/** Rules of iptables. */
+/** Manages iptables rules. */
 export const iptables = defineModule({
   name: 'iptables',
   doc: {
@@ -169,7 +169,7 @@ export const iptables = defineModule({
   },
   args,
   async probe(host, args: Args): Promise<Found[]> {
-    // Counters are no part of a rule's identity, and `-C` refuses them.
+    // Counters are not part of a rule's identity, and `-C` rejects them.
     const rule = (version: 4 | 6) => joinWords(ruleWords({ ...args, set_counters: undefined }, version))
     const values = {
       programs: programsOf(args).join(' '),

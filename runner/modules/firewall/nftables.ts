@@ -4,7 +4,7 @@ import { int, name, path, text } from '../kit/schema.js'
 import { applyNftables, type NftSpec, planNftables } from './nftables/plan.js'
 import { probeNftables } from './nftables/state.js'
 
-/** Braces that are closed in order, and nothing that would end the rule, or hide its comment. */
+/** Checks that braces and quotes are balanced, and that nothing would end the rule early or hide its comment. */
 function isOneRule(rule: string): boolean {
   let open = 0
   for (const char of rule) {
@@ -62,7 +62,7 @@ const specOf = ({ comment, rule = '', chain, state, table, priority, dest }: Arg
   dest,
 })
 
-/** Rules of nftables, in a table of our own. */
+/** Manages nftables rules in a dedicated table. */
 export const nftables = defineModule({
   name: 'nftables',
   doc: {

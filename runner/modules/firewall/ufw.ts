@@ -102,7 +102,7 @@ const sideOf = (direction: Args['direction']) =>
       ? 'outgoing'
       : 'incoming'
 
-// Many hosts' worth of rules are set while docker or another ufw holds the lock of iptables for a moment: ufw waits itself.
+// Docker or another ufw may briefly hold the iptables lock. No retry is needed here, because ufw waits for it.
 const script = shellScript(
   'apply-ufw',
   'apply',
@@ -122,7 +122,7 @@ const missingScript = shellScript(
   `grep -rqsxF -- "[$name]" /etc/ufw/applications.d || printf 'profile:%s\\n' "$name"`,
 )
 
-/** Rules and state of ufw. */
+/** Manages the rules and state of ufw. */
 export const ufw = defineModule({
   name: 'ufw',
   doc: {

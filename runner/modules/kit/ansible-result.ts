@@ -1,7 +1,7 @@
 import type { Difference } from '../../events.js'
 import type { AnyModule, ResultFields } from './module.js'
 
-/** A result as Ansible's tasks expect it. In diff mode it has `diff`. */
+/** Converts a result to the form that Ansible tasks expect, adding `diff` in diff mode. */
 export function asAnsibleReturns(
   module: Pick<AnyModule, 'ansibleDiff' | 'ansibleFields'>,
   own: ResultFields,
@@ -15,7 +15,7 @@ export function asAnsibleReturns(
   return diff.length === 0 ? fields : { diff, ...fields }
 }
 
-/** `Module.ansibleDiff` of modules whose `diff` is one text before and after, not a list. */
+/** Implements `Module.ansibleDiff` for modules whose `diff` is a single before/after pair instead of a list. */
 export const singleDiff = ([first]: readonly Difference[], { path }: ResultFields): unknown =>
   withHeaders(first ?? { subject: String(path), before: '', after: '' })
 

@@ -2,24 +2,24 @@ import { randomBytes } from 'node:crypto'
 import type { Script } from '../../transport/transport.js'
 import type { ScriptBuilder } from './script.js'
 
-/** A script that only reads. */
+/** A read-only script. */
 export interface Query extends Script {
-  /** How it is asked in one script with others of its kind that are asked of a host at the same time. */
+  /** Combines this query with concurrent queries of the same kind to the same host. */
   readonly batch?: BatchedQuery
 }
 
-/** A kind of questions that are cheaper in a batch: what each would start a program for, starts one for all of them. */
+/** A kind of query that is cheaper in a batch, because each program is started once for all queries. */
 export interface BatchedQuery {
   join(questions: readonly Script[]): Joined
 }
 
 export interface Joined {
   readonly script: Script
-  /** What each one's own script would have printed, in their order; undefined where that cannot be told. */
+  /** Splits the batch output into each query's output, in order. Returns undefined if it cannot be split. */
   answers(stdout: Buffer): readonly Buffer[] | undefined
 }
 
-/** A script with the variables of all questions, those of the first as `path_1`; and a line that no answer holds. */
+/** Builds a batch script with numbered variables (`path_1` for the first query) and a random separator line. */
 export function numbered(
   script: ScriptBuilder<'count' | 'mark'>,
   questions: readonly Script[],
@@ -34,7 +34,7 @@ export function numbered(
 
 const numberedNames = new Map<string, string[]>()
 
-/** Names of properties are found faster when they are the same texts each time. */
+/** Caches the numbered names, because property lookups are faster with reused strings. */
 function numberedName(name: string, at: number): string {
   const known = numberedNames.get(name) ?? []
   numberedNames.set(name, known)
@@ -42,7 +42,7 @@ function numberedName(name: string, at: number): string {
   return known[at]
 }
 
-/** sh: `load N` sets the variables of the Nth question. */
+/** Defines the shell function `load N`, which sets the variables of the Nth query. */
 export function loadQuery(vars: readonly string[]): string {
   const values = vars.map((name) => `${name}=\\$${name}_$1`).join(' ')
   return `${vars.map((name) => `${name}=''\n`).join('')}load() {
@@ -51,7 +51,7 @@ export function loadQuery(vars: readonly string[]): string {
 `
 }
 
-/** The answers, each followed by the mark on a line of its own. */
+/** Splits batch output at the separator lines. Returns undefined unless there are exactly `count` pieces. */
 export function piecesOf(stdout: Buffer, mark: string, count: number): readonly Buffer[] | undefined {
   const end = Buffer.from(`\n${mark}\n`)
   const pieces: Buffer[] = []

@@ -5,8 +5,8 @@ import { problemsOf } from './problems.js'
 type Values = Readonly<Record<string, unknown>>
 
 /**
- * The arguments of a module as Ansible's modules take them: what the schema refuses is left out where it is null or empty,
- * and turned into what Ansible would make of it. What cannot be, stays as it was, for the schema to say what is wrong.
+ * Coerces arguments as Ansible modules do. A value that the schema rejects is dropped if it is null or empty, and otherwise
+ * converted as Ansible would convert it. If no conversion helps, the value is left for the schema to report.
  */
 export function asAnsibleTakes(schema: z.ZodType, values: unknown): unknown {
   if (typeof values !== 'object' || values === null || Array.isArray(values)) return values
@@ -31,10 +31,10 @@ function withReading(values: Values, name: string, reading: unknown): Values {
   return reading === undefined ? others : { ...values, [name]: reading }
 }
 
-/** What Ansible may read a value as; undefined: as not given. */
+/** Returns the conversions that Ansible might apply to a value. An undefined entry means that the argument is omitted. */
 function readings(value: unknown): unknown[] {
   if (value === null || value === '') return [undefined]
-  // YAML has made true or false of a word that a module knows.
+  // YAML may have parsed a word that the module expects, such as `yes`, as a boolean.
   if (value === true) return ['True', 'yes', 'on', 'true', 1]
   if (value === false) return ['False', 'no', 'off', 'false', 0]
   if (typeof value === 'number') return [String(value), [value]]
@@ -49,7 +49,7 @@ function readings(value: unknown): unknown[] {
   return [JSON.stringify(value), [value]]
 }
 
-/** `{"a": 1}`, or `a=1, b=2`. */
+/** Parses a mapping written as `{"a": 1}` or `a=1, b=2`. */
 function mappingIn(value: string): unknown[] {
   if (/^\s*\{/.test(value)) {
     try {

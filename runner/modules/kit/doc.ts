@@ -4,20 +4,20 @@ import { unsupportedArguments } from './unsupported-arguments.js'
 import { usualDescription } from './usual-arguments.js'
 import { isWithoutEffect } from './without-effect.js'
 
-/** One argument, as people read of it. */
+/** The documentation of one argument. */
 export interface ArgumentDoc {
   readonly name: string
-  /** `text`, `boolean`, `integer`, `list of text`, or the words that it may be. */
+  /** The type, such as `text`, `boolean`, `integer` or `list of text`, or the allowed values. */
   readonly type: string
   readonly required: boolean
-  /** As it is written in YAML; undefined for none. */
+  /** The default value in YAML notation, if there is one. */
   readonly default?: string
   readonly description: string
-  /** Of a mapping that has fields of its own. */
+  /** The nested fields, if the argument is a mapping. */
   readonly fields?: readonly ArgumentDoc[]
 }
 
-/** The part of JSON Schema that the schemas of modules come out as. */
+/** The subset of JSON Schema that module schemas are converted to. */
 interface Schema {
   readonly type?: string | readonly string[]
   readonly description?: string
@@ -31,7 +31,7 @@ interface Schema {
   readonly required?: readonly string[]
 }
 
-/** The arguments of a module: those that are conditions, then its schema's in the order in which they are declared. */
+/** Returns a module's arguments: first the conditions, then the schema's fields in declaration order. */
 export function argumentsOf(
   module: Pick<AnyModule, 'name' | 'args' | 'aliases'> & { readonly conditions?: readonly string[] },
 ): ArgumentDoc[] {
@@ -70,14 +70,14 @@ function fieldsOf({ properties = {}, required = [] }: Schema, type: unknown): Ar
   })
 }
 
-/** Arguments and their fields, those by `argument.field`. */
+/** Flattens arguments and their nested fields, which are named `argument.field`. */
 const withFields = (rows: readonly ArgumentDoc[], prefix = ''): ArgumentDoc[] =>
   rows.flatMap((row) => [
     { ...row, name: `${prefix}${row.name}` },
     ...withFields(row.fields ?? [], `${prefix}${row.name}.`),
   ])
 
-/** What a schema holds of itself, as far as defaults are read from it: a default that is transformed is left out of the JSON Schema. */
+/** The zod internals needed to read defaults, because JSON Schema omits a default that is transformed. */
 interface Declared {
   readonly shape?: Readonly<Record<string, unknown>>
   readonly _zod: {
@@ -97,7 +97,7 @@ function defaultOf(type: unknown): Pick<ArgumentDoc, 'default'> {
   return written === undefined || ['""', '{}', '[]'].includes(written) ? {} : { default: written }
 }
 
-/** Numbers that may be written as text are numbers; words that are taken for booleans are booleans. */
+/** Returns the documented type. Numeric strings are documented as numbers, and boolean words as booleans. */
 function typeOf(schema: Schema): string {
   const parts = flatten(schema)
   const words = parts.flatMap((part) =>
@@ -117,7 +117,7 @@ function typeOf(schema: Schema): string {
   return names.join(' | ') || 'anything'
 }
 
-/** Text that must look like a number stands for one. */
+/** Returns `integer` or `number` if the schema accepts only numeric strings. */
 function numberType(parts: readonly Schema[]): string | undefined {
   const digits = parts.every(
     (part) => ![part.type].flat().includes('string') || part.pattern?.match(/^\^-?\??\\d/),
@@ -128,7 +128,7 @@ function numberType(parts: readonly Schema[]): string | undefined {
 
 const flatten = (schema: Schema): readonly Schema[] => schema.anyOf?.flatMap(flatten) ?? [schema]
 
-/** The arguments that do something, and the names of those that are taken without effect. */
+/** Splits the arguments into documented rows and the names of those that are accepted without effect. */
 function documented(module: AnyModule): { rows: readonly ArgumentDoc[]; ignored: readonly string[] } {
   const all = argumentsOf(module)
   return {
@@ -137,7 +137,7 @@ function documented(module: AnyModule): { rows: readonly ArgumentDoc[]; ignored:
   }
 }
 
-/** The page of a module for the terminal. */
+/** Renders a module's documentation for the terminal. */
 export function docText(module: AnyModule, width = 80): string {
   const { name, doc } = module
   const { rows: described, ignored } = documented(module)
@@ -193,7 +193,7 @@ function wrap(body: string, width: number): string[] {
   return lines
 }
 
-/** What Ansible's module takes and this one does not; arguments with one reason together. */
+/** Renders the Ansible arguments that the module does not support, grouped by reason. */
 function refusedParts(module: string): string[] {
   const byReason = new Map<string, string[]>()
   for (const [argument, reason] of Object.entries(unsupportedArguments[module] ?? {}))
@@ -203,7 +203,7 @@ function refusedParts(module: string): string[] {
   return [`Not supported, unlike in Ansible:\n\n${rows.join('\n')}`]
 }
 
-/** The same in Markdown, under a heading. */
+/** Renders a module's documentation as a Markdown section. */
 export function docMarkdown(module: AnyModule, aliases: readonly string[] = []): string {
   const { name, doc } = module
   const cell = (value: string) => value.replaceAll('|', '\\|').replaceAll('\n', ' ')

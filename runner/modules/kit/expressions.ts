@@ -1,10 +1,9 @@
 import { toRegex } from '../../expression/jinja/values/regex.js'
 
 /**
- * A regular expression of a playbook. It is JavaScript's; what only Python writes is understood, too: `(?i)` at the front,
- * `(?P<name>…)`, `\A` and `\Z`.
- * @param flags `m` and `s`, `g` for all matches, `y` for one at the front
- * @throws Error where it is none
+ * Compiles a playbook regular expression. The syntax is JavaScript's, plus Python's leading `(?i)`, `(?P<name>…)`, `\A` and `\Z`.
+ * @param flags any of `m`, `s`, `g` (all matches) and `y` (match at the start)
+ * @throws Error if the expression is invalid
  */
 export const expressionOf = (source: string, flags = ''): RegExp => toRegex(source, flags)
 
@@ -17,7 +16,7 @@ const classes: Readonly<Record<string, readonly [within: string, alone: string]>
   W: ['', '[^[:alnum:]_]'],
 }
 
-/** The same for `grep -E`, which knows neither `\d` nor groups that are not kept, nor quantifiers that take little. */
+/** Translates a regular expression for `grep -E`, which lacks `\d`, non-capturing groups and lazy quantifiers. */
 export function posixExpression(source: string): string {
   let isWithin = false
   return source.replace(

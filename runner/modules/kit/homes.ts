@@ -1,16 +1,16 @@
 import { ModuleFailure, type ProbeHost } from './module.js'
 import { shellScript } from './script.js'
 
-/** Arguments that name files of the host. `src` does where the module looks there for it. */
+/** The arguments that name files on the host. `src` is handled separately, because it may be on the controller. */
 const hostPaths = new Set(['path', 'dest', 'creates', 'removes', 'chdir', 'paths', 'file', 'shell'])
 
-/** The user whose home a path begins with. Scripts expand `~/` themselves, but `shell` is only stored: its user is ''. */
+/** Returns the user in a leading `~user`. Scripts expand `~/` themselves, except in `shell`, for which this returns ''. */
 function homeUser(key: string, value: unknown): string | undefined {
   const user = typeof value === 'string' ? /^~([\w.][\w.-]*|)(?=\/|$)/.exec(value)?.[1] : undefined
   return user === '' && key !== 'shell' ? undefined : user
 }
 
-/** Arguments without such a path. Where they have no templates, all hosts have the same object. */
+/** Caches argument objects without `~user` paths. Arguments without templates are the same object for all hosts. */
 const withoutHomes = new WeakSet<object>()
 
 const homeScript = shellScript(
@@ -27,9 +27,9 @@ printf '%s' "$entry" | cut -d: -f6`,
 )
 
 /**
- * Arguments with `~user/` at the beginning of a path as the home of that user on the host.
- * @param homes what is known of the host already; asked once for each user
- * @throws ModuleFailure for a user that is not there
+ * Expands a leading `~user/` in path arguments to that user's home directory on the host.
+ * @param homes the host's cache of home directories, so that each user is looked up only once
+ * @throws ModuleFailure if the user does not exist
  */
 export async function withHomes(
   args: unknown,
@@ -45,7 +45,7 @@ export async function withHomes(
     const user = homeUser(key, value)
     if (user === undefined) return value
     const home = homes.get(user) ?? homeOf(user, host)
-    // The own home depends on `become`.
+    // Do not cache the current user's home, because it depends on `become`.
     if (user !== '') homes.set(user, home)
     home.catch(() => homes.delete(user))
     return (await home) + (value as string).slice(user.length + 1)

@@ -8,7 +8,7 @@ import { joinExpandedWords } from './shell-words.js'
 type Values = Readonly<Record<string, unknown>>
 type WithPaths = Pick<AnyModule, 'args' | 'sourceOnHost'>
 
-/** `path` and `list` become absolute. `text` stays relative, because the module knows where it starts. */
+/** How an argument is resolved. `path` and `list` become absolute. `text` stays relative, for the module to resolve. */
 type Kind = 'path' | 'list' | 'text'
 
 const variable = /\$(?:[A-Za-z_]\w*|\{[A-Za-z_]\w*\})/
@@ -26,8 +26,8 @@ printf '%s\\000' "$@"`,
 )
 
 /**
- * The arguments with their paths as Ansible reads them: `$NAME` is a variable of the host's environment, if it is set, and a
- * relative path starts in `chdir` or in the working directory. The host is only asked if there is such a path.
+ * Resolves path arguments as Ansible does. `$NAME` is expanded from the host's environment if it is set, and relative paths are
+ * resolved against `chdir` or the working directory. The host is queried only if a path needs it.
  */
 export async function withHostPaths(module: WithPaths, args: unknown, host: ProbeHost): Promise<unknown> {
   const open: string[] = []
@@ -47,14 +47,14 @@ export async function withHostPaths(module: WithPaths, args: unknown, host: Prob
   )
 }
 
-/** The same before the run, to check the arguments: relative paths start in a directory that stands for any. */
+/** Resolves relative paths against a placeholder directory, so that arguments can be validated before the run. */
 export function withSamplePaths(module: WithPaths, args: Values): Values {
   return mapPaths(module, args, (value, kind) =>
     kind === 'text' ? value : inside('/a/b/c', value),
   ) as Values
 }
 
-/** Only leading dots are resolved: after a symbolic link, `..` is not the directory before it. */
+/** Joins a directory and a relative path. Resolves only leading dots, because `..` after a symlink is not the lexical parent. */
 function inside(directory: string, path: string): string {
   if (!isRelative(path)) return path
   const [dots] = /^(?:\.\.?(?:\/+|$))*/.exec(path)!
@@ -62,7 +62,7 @@ function inside(directory: string, path: string): string {
   return dots === path ? start : `${start.replace(/\/$/, '')}/${path.slice(dots.length)}`
 }
 
-/** The same object if no path changes, because arguments without templates are validated once for all hosts. */
+/** Maps the path arguments. Returns the same object if none changes, as untemplated arguments are validated only once. */
 function mapPaths(
   module: WithPaths,
   args: unknown,
@@ -85,7 +85,7 @@ function mapPaths(
   return result
 }
 
-/** `sourceOnHost` of modules with `remote_src`. */
+/** Implements `sourceOnHost` for modules with `remote_src`. */
 export const ifRemote = (remote_src: unknown): 'path' | undefined =>
   bool.safeParse(remote_src).data ? 'path' : undefined
 

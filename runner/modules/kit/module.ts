@@ -5,178 +5,181 @@ import type { Output, Script } from '../../transport/transport.js'
 import type { Query } from './batched-query.js'
 import type { RunStore } from './run-store.js'
 
-/** What a script printed, with its exit code. */
+/** The output and exit code of a script. */
 export interface Completed extends Output {
   readonly code: number
 }
 
-/** A host as a probe sees it: it can be asked. */
+/** The host interface available to a probe. */
 export interface ProbeHost {
   readonly name: string
-  /** The user that scripts run as, after becoming. */
+  /** The user that scripts run as, after `become`. */
   readonly user: string
-  /** Absent outside of a run. */
+  /** State shared within the run. Undefined outside of a run. */
   readonly store?: RunStore | undefined
   /**
-   * Run a script and take any exit code.
-   * @throws HostError when there is no exit code: killed by a signal, timed out, connection lost
+   * Runs a script and accepts any exit code.
+   * @throws HostError if there is no exit code because of a signal, a timeout or a lost connection
    */
   run(script: Script): Promise<Completed>
   /**
-   * Run a read-only script that must exit 0; with others of its kind that are asked at the same time, where it can be.
-   * @throws ModuleFailure with what it wrote to standard error: a probe that failed is never "absent"
+   * Runs a read-only script that must exit with 0. Concurrent queries of the same kind are batched if possible.
+   * @throws ModuleFailure with the script's stderr, so that a failed probe is never mistaken for "absent"
    */
   query(question: Query): Promise<Completed>
 }
 
-/** A host as an apply sees it: it can be changed. */
+/** The host interface available to `apply`. */
 export interface ApplyHost extends ProbeHost {
-  /** Stream bytes into a new file, mode 0600. */
+  /** Streams bytes into a new file with mode 0600. */
   upload(content: Readable | Buffer, path: string): Promise<void>
-  /** Run a script that removes what a task leaves behind, also after its time is over or the run was interrupted. Never rejects. */
+  /** Runs a cleanup script, even after the task has timed out or the run was interrupted. Never rejects. */
   cleanUp(script: Script): Promise<void>
 }
 
 export interface RenderOptions {
   /** The name of the template in the task. */
   readonly src?: string | undefined
-  /** Options of Jinja by their names. A template with any of them is in Jinja. */
+  /** Jinja options by name. If any is set, the template is rendered as Jinja. */
   readonly syntax?: Readonly<Record<string, string | boolean>>
-  /** What the template sees as `template_destpath`. */
+  /** The value of `template_destpath` in the template. */
   readonly dest?: string
 }
 
-/** What a module may use on the controller, before a host is asked. */
+/** The controller API available to a module before it probes a host. */
 export interface Controller {
-  /** Find a file as Ansible does: the role's `files/` or `templates/`, the role, then the playbook's folder. */
+  /** Finds a file as Ansible does: in the role's `files/` or `templates/`, then the role, then the playbook's directory. */
   find(kind: 'files' | 'templates', path: string): string
   readFile(path: string): Promise<Buffer>
   stream(path: string): Readable
-  /** Size in bytes and SHA-256 (hex) of a file; computed once a run for the same file. */
+  /** Returns a file's size in bytes and hex SHA-256. Cached for the run. */
   digest(path: string): Promise<{ size: number; sha256: string }>
-  /** Where relative paths of files that are written on the controller start; by default in the current directory. */
+  /** The base directory for relative paths of files written on the controller. Defaults to the current directory. */
   readonly outputDirectory?: string | undefined
-  /** Reads files as they are stored, also those that ansible-vault encrypted. */
+  /** Reads files as stored, without decrypting those that ansible-vault encrypted. */
   readonly encrypted?: Pick<Controller, 'readFile' | 'stream' | 'digest'>
-  /** Render a template of the controller with the task's variables. */
+  /** Renders a template on the controller with the task's variables. */
   render(path: string, options?: RenderOptions): string
 }
 
 /**
- * Something on a host that a task needs or brings, as `kind:name`: `file:/etc/x`, `unit:k3s.service`, `command:ufw`,
- * `package:ufw`, `user:debian`. `*` stands for things that cannot be told beforehand (a package, a command).
+ * A host resource that a task requires or provides, as `kind:name`: `file:/etc/x`, `unit:k3s.service`, `command:ufw`,
+ * `package:ufw` or `user:debian`. `*` means resources that cannot be predicted, such as those a package or command creates.
  */
 export type Resource = string
 
-/** What applying would do. `data` is what `apply` needs to know of it. */
+/** A planned change. `data` is passed on to `apply`. */
 export interface Change<C = undefined> {
-  /** Short phrases: `create /etc/x`, `mode 0644 → 0600`. */
+  /** Short phrases such as `create /etc/x` or `mode 0644 → 0600`. */
   readonly summary: readonly string[]
   readonly differences?: readonly Difference[]
-  /** Not there yet: applying fails unless an earlier task brings it. */
+  /** Resources that do not exist yet. Applying fails unless an earlier task provides them. */
   readonly requires?: readonly Resource[]
   readonly provides?: readonly Resource[]
   /**
-   * Applying only waits: it changes nothing, and counts as `ok`. What comes by itself or from elsewhere (a port, a node that gets
-   * ready) may never come: in check mode it is unknown. `time` passes.
+   * Set if applying only waits, so that it changes nothing and reports `ok`. `true` waits for an event that may never occur, such
+   * as an open port or a ready node, so check mode cannot predict the outcome. `time` waits for a fixed duration.
    */
   readonly waits?: true | 'time'
   readonly data: C
 }
 
-/** The fields of a registered result (`rc`, `stdout`, `stat`, …); `changed` and `failed` are the engine's. */
+/** The fields of a registered result, such as `rc`, `stdout` or `stat`. The engine sets `changed` and `failed`. */
 export type ResultFields = Readonly<Record<string, unknown>>
 
-/** What people read about a module: `tsplay doc NAME` and docs/modules. */
+/** A module's user documentation, shown by `tsplay doc NAME` and in docs/modules. */
 export interface ModuleDoc {
   readonly summary: string
   readonly description?: string
-  /** YAML of a task each. */
+  /** Example tasks in YAML, one per entry. */
   readonly examples: readonly string[]
 }
 
 /**
- * A module brings one kind of thing on a host to a wanted state, in two round trips at most: `probe` asks, `diff`
- * decides, `apply` writes. In check mode the engine holds no `apply`.
+ * A module brings one kind of host resource to a desired state in at most two round trips: `probe` reads the current state,
+ * `diff` plans the change and `apply` makes it. The engine never calls `apply` in check mode.
  */
 export interface Module<A = unknown, S = unknown, C = unknown> {
   readonly name: string
   readonly doc: ModuleDoc
-  /** An object schema; unknown arguments are refused. */
+  /** An object schema that rejects unknown arguments. */
   readonly args: z.ZodType<A>
-  /** Other names that Ansible has for arguments: the name here by the other. */
+  /** Maps Ansible's alternative argument names to the canonical ones. */
   readonly aliases?: Readonly<Record<string, string>>
-  /** The argument that `module: text` sets (Ansible's free form), for `command` and its kin. */
+  /** The argument that Ansible's free form `module: text` sets, as for `command`. */
   readonly freeForm?: string
   /**
-   * `apply` is one script, and its result is what that script printed and its exit code: it may go on by itself while the
-   * run does not wait (`async`).
+   * Whether the module supports `async`. This requires that `apply` runs a single script and derives its result from that
+   * script's output and exit code.
    */
   readonly canDetach?: true
   /**
-   * If several hosts delegate it to one, their scripts run there at the same time. For modules that run the user's commands or wait.
-   * Scripts of other modules take turns, because they could change the same file, user or package.
+   * Whether scripts may run concurrently when several hosts delegate to the same one. Set by modules that wait or run the user's
+   * commands. Other modules' scripts run one at a time, because they could change the same file, user or package.
    */
   readonly canOverlap?: true
-  /** It only reads or waits, so `--resume` may run it again. */
+  /** Whether the module only reads or waits, so that `--resume` may run it again. */
   readonly neverChanges?: true
-  /** Its `apply` needs no lock on the host: it works while another run holds it. */
+  /** Whether `apply` may run without the host lock, even while another run holds it. */
   readonly ignoresLock?: true
-  /** It waits for the host itself: a connection that cannot be opened is an error of a script, not of the task. */
+  /** Whether the module waits for the host itself. A failed connection is then an error of the script, not of the task. */
   readonly awaitsHost?: true
   /**
-   * Its probe is quick, waits for nothing, and asks only for what this host's tasks or people change: it may be sent before its
-   * turn, with those of the tasks before it, and counts if none of them changed anything.
+   * Whether the probe may be sent early, together with those of preceding tasks. Its result is used if none of those tasks changes
+   * anything. The probe must be quick, never wait, and read only state that changes through this host's tasks or manual edits.
    */
   readonly canPrefetch?: true
-  /** Its probe sends a request of the user's, which may have effects: it never runs early, in loops and batches either. */
+  /** Whether the probe sends a user-defined request that may have side effects. It never runs early, even in loops or batches. */
   readonly probeHasEffects?: true
-  /** @deprecated the former name of `canPrefetch`; both work */
+  /** @deprecated use `canPrefetch`, which has the same effect */
   readonly readsAhead?: true
   /**
-   * The paths that were probed, if all of them are regular files, or missing in directories that are there, and nothing else on the
-   * host decides the answer. It then still holds after other files were written.
+   * Returns the probed paths, if the probe's result depends only on them and each is a regular file or is missing from an existing
+   * directory. The result then stays valid after other files are written.
    */
   filesRead?(state: S): readonly string[] | undefined
-  /** The paths of all files and directories that applying creates or replaces, if it changes nothing else on the host. */
+  /** Returns all files and directories that `apply` creates or replaces, if it changes nothing else on the host. */
   filesWritten?(change: Change<C>): readonly string[] | undefined
-  /** What a task of Ansible's means where it leaves an argument out, if that is not the schema's default. */
+  /** Argument defaults for Ansible tasks, if they differ from the schema's. */
   readonly ansibleDefaults?: Readonly<Record<string, unknown>>
   /**
-   * Whether `src` names a file of the host, where the schema cannot say so. `text`: a relative one does not start in the working
-   * directory.
+   * Returns whether `src` is a path on the host, for modules whose schema cannot express that. `text` means that a relative path
+   * is not resolved against the working directory.
    */
   sourceOnHost?(given: Readonly<Record<string, unknown>>): 'path' | 'text' | undefined
-  /** Ansible's action plugins: read or render what stands on the controller. Runs in check mode too. */
+  /** Reads or renders files on the controller, like an Ansible action plugin. Also runs in check mode. */
   prepare?(args: A, controller: Controller): Promise<A>
-  /** Read-only: one script, one round trip. */
+  /** Reads the host's current state, in one round trip. Must not change anything. */
   probe(host: ProbeHost, args: A): Promise<S>
-  /** Pure. `undefined`: nothing would change. @throws ModuleFailure when the wanted state cannot be reached */
+  /**
+   * Plans the change without side effects. Returns undefined if nothing would change.
+   * @throws ModuleFailure if the desired state cannot be reached
+   */
   diff(args: A, state: S): Change<C> | undefined
   /**
-   * What applying needs and the host lacks, where the probe does not look for it: an owner, a package. Asked in check mode only,
-   * for a change that would be made.
-   * @throws ModuleFailure with the reason why applying would fail; Unpredictable where the host cannot tell whether it would
+   * Returns prerequisites that the host lacks and the probe does not check, such as an owner or a package. Called only in check
+   * mode, for a planned change.
+   * @throws ModuleFailure if applying would fail, or Unpredictable if that cannot be determined
    */
   findMissing?(host: ProbeHost, args: A, change: Change<C>): Promise<readonly Resource[]>
   /**
-   * Write atomically. Its fields are merged over those of `result`; `changed: false` says that the host is as it was, which only
-   * applying could tell.
+   * Applies the change, writing atomically. The returned fields override those of `result`. Return `changed: false` if applying
+   * reveals that nothing changed.
    */
   apply(host: ApplyHost, args: A, change: Change<C>): Promise<ResultFields>
-  /** The result's fields when nothing is applied. */
+  /** Returns the result fields that do not depend on `apply`. */
   result?(args: A, state: S): ResultFields
-  /** Fields of a result that only Ansible's tasks have, or that have another meaning there. */
+  /** Returns result fields that exist only for Ansible tasks, or that have a different meaning in them. */
   ansibleFields?(fields: ResultFields, differences: readonly Difference[]): ResultFields
-  /** The field `diff` that Ansible's tasks register in diff mode, if it is not a list of texts before and after. */
+  /** Returns the `diff` field that Ansible tasks register in diff mode, if it is not a list of before/after pairs. */
   ansibleDiff?(differences: readonly Difference[], fields: ResultFields): unknown
 }
 
-/** A module of any types, as the registry and the engine hold it. */
+/** A module with its type parameters erased, as the registry and the engine store it. */
 // biome-ignore lint/suspicious/noExplicitAny: the engine passes a module's own values back to it and looks at none.
 export type AnyModule = Module<any, any, any>
 
-/** Whether its probe may be sent before its turn. */
+/** Returns whether the module's probe may be sent early. */
 export function canPrefetch(module: Pick<AnyModule, 'canPrefetch' | 'readsAhead'>): boolean {
   return module.canPrefetch === true || module.readsAhead === true
 }
@@ -186,7 +189,7 @@ export function defineModule<A, S, C>(module: Module<A, S, C>): Module<A, S, C> 
   return module
 }
 
-/** The task cannot do what it was asked. Its fields become the failed result's. */
+/** A task failure. Its `fields` are added to the failed result. */
 export class ModuleFailure extends Error {
   constructor(
     message: string,
@@ -198,7 +201,7 @@ export class ModuleFailure extends Error {
   }
 }
 
-/** Check mode cannot tell whether applying would succeed. */
+/** Thrown if check mode cannot predict whether applying would succeed. */
 export class Unpredictable extends Error {
   constructor(message: string) {
     super(message)
@@ -206,7 +209,7 @@ export class Unpredictable extends Error {
   }
 }
 
-/** A script ended without an exit code. */
+/** Thrown if a script ends without an exit code. */
 export class HostError extends Error {
   constructor(
     readonly kind: 'signalled' | 'timedOut' | 'aborted' | 'lost',

@@ -10,5 +10,5 @@ const holdsNul = (value: unknown): boolean =>
       value !== null &&
       Object.entries(value).some(([key, part]) => key.includes('\0') || holdsNul(part))
 
-/** A value of any shape, with no NUL in any of its texts. */
+/** Extends a schema to reject NUL in any nested string or key. */
 export const withoutNul = <T extends z.ZodType>(type: T) => type.refine((v) => !holdsNul(v), nulMessage)

@@ -3,12 +3,12 @@ import type { Script } from '../../transport/transport.js'
 import type { Completed, ProbeHost } from './module.js'
 import { ModuleFailure } from './module.js'
 
-/** Output as people register it: UTF-8, without the line ends at its end. */
+/** Decodes output as UTF-8 and strips trailing newlines. */
 export function outputText(output: Buffer): string {
   return output.toString('utf8').replace(/[\r\n]+$/, '')
 }
 
-/** The lines of an output, without empty ones. */
+/** Returns the non-empty lines of the output. */
 export function outputLines(output: Buffer): string[] {
   return output
     .toString('utf8')
@@ -16,12 +16,12 @@ export function outputLines(output: Buffer): string[] {
     .filter((line) => line !== '')
 }
 
-/** Lines as Python's `splitlines` gives them, which is what `stdout_lines` holds in Ansible. */
+/** Splits text like Python's `splitlines`, which Ansible uses for `stdout_lines`. */
 function linesOf(text: string): string[] {
   return text === '' ? [] : text.replace(/\r?\n$/, '').split(/\r\n|\n|\r/)
 }
 
-/** `rc`, `stdout`, `stderr` and their lines. */
+/** Returns `rc`, `stdout`, `stderr` and their `_lines` variants. */
 export function outputFields(completed: Completed, strips = true) {
   const stdout = strips ? outputText(completed.stdout) : completed.stdout.toString('utf8')
   const stderr = strips ? outputText(completed.stderr) : completed.stderr.toString('utf8')
@@ -36,9 +36,9 @@ export function outputFields(completed: Completed, strips = true) {
 }
 
 /**
- * Run an apply's script, which must exit 0.
- * @param doing what failed, for the message: `write /etc/x`
- * @throws ModuleFailure with the last lines it wrote to standard error
+ * Runs a script that must exit with 0.
+ * @param doing the action for the error message, such as `write /etc/x`
+ * @throws ModuleFailure with the last lines of the script's stderr
  */
 export async function mustRun(host: ProbeHost, script: Script, doing: string): Promise<Completed> {
   const completed = await host.run(script)
@@ -46,13 +46,13 @@ export async function mustRun(host: ProbeHost, script: Script, doing: string): P
   return completed
 }
 
-/** What a script exits with where a file is another than the one that its new content was made from. */
+/** The exit code of a script that finds a file modified since it was read. */
 export const changedExit = 79
 
-/** A file has changed between the probe and the apply: the change must be made again, from what is there now. */
+/** Thrown if a file changed between probe and apply. The change must be planned again from the current content. */
 export class FileChanged extends ModuleFailure {}
 
-/** The failure of a script that ended with an exit code other than 0. */
+/** Builds the error for a script that exited with a non-zero code. */
 function scriptFailure(completed: Completed, doing: string): ModuleFailure {
   const fields = outputFields(completed)
   const printed = (fields.stderr || fields.stdout).split('\n').slice(-5).join('\n')
@@ -60,7 +60,7 @@ function scriptFailure(completed: Completed, doing: string): ModuleFailure {
   return new Failure(`could not ${doing}: ${printed || `exit code ${completed.code}`}`, fields)
 }
 
-/** Ansible's `start`, `end` (UTC) and `delta`, from milliseconds since the epoch. */
+/** Returns Ansible's `start`, `end` (both UTC) and `delta` fields for two times in epoch milliseconds. */
 export function timing(startMs: number, endMs: number) {
   const stamp = (ms: number) => `${new Date(ms).toISOString().slice(0, 23).replace('T', ' ')}000`
   const span = Math.max(0, endMs - startMs)
@@ -71,7 +71,7 @@ export function timing(startMs: number, endMs: number) {
   return { start: stamp(startMs), end: stamp(endMs), delta }
 }
 
-/** What a program printed as JSON. @throws ModuleFailure for anything else */
+/** Parses a program's output as JSON. @throws ModuleFailure if it is invalid or exceeds the limits */
 export function readJson(program: string, text: string): unknown {
   try {
     return parseLimitedJson(text)

@@ -1,14 +1,14 @@
 import type { z } from 'zod'
 
-/** What is wrong with an argument, and where in it. */
+/** A validation error and the path of the argument it concerns. */
 export interface Problem {
   readonly path: readonly PropertyKey[]
   readonly message: string
 }
 
 /**
- * What a schema says of values that it refuses. A value may be of several types (a number, or text of one): then what its
- * own type says of it is told, not that it is none of them.
+ * Converts a zod error to problems. For a union, such as a number or a numeric string, it reports the error of the branch that
+ * matches the value's type instead of a generic union error.
  */
 export function problemsOf(error: z.ZodError): Problem[] {
   return error.issues.map(told)

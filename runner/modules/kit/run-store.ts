@@ -3,7 +3,7 @@ export class RunStore {
   readonly #values = new Map<unknown, unknown>()
   readonly #cleanUps: (() => void)[] = []
 
-  /** The result of `create`, which is called once per run. The function itself is the key. */
+  /** Returns the result of `create`, which is called only once per run. The function itself is the cache key. */
   get<T>(create: (store: RunStore) => T): T {
     if (!this.#values.has(create)) this.#values.set(create, create(this))
     return this.#values.get(create) as T

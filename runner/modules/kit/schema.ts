@@ -5,25 +5,25 @@ import { withoutEffect } from './without-effect.js'
 
 export { withoutNul } from './nul.js'
 
-// zod would write and compile a function for each schema of an object: a run asks each too seldom for that to pay.
+// Disable zod's compilation of object schemas, because a run uses each schema too rarely for it to pay off.
 z.config({ jitless: true })
 
-/** Text; a number counts as its digits. NUL is refused. */
+/** A string without NUL. Numbers are converted to strings. */
 export const text = z.union([z.string().refine(noNul, nulMessage), z.number().transform(String)])
 
-/** Text that is not empty and fits one line: a name. */
+/** A non-empty, single-line string. */
 export const name = text.refine((v) => v !== '' && !/[\n\r]/.test(v), 'must be one line, not empty')
 
-/** Text, or a secret. */
+/** A string or a secret. */
 export const secretText = z.union([text, z.instanceof(Secret)])
 
-/** Text of one line, or a secret of one. */
+/** A single-line string or secret. */
 export const secretLine = secretText.refine((v) => !/[\n\r]/.test(reveal(v)), 'must be one line')
 
 const yes = new Set(['yes', 'true', 'on', 'y', 't', '1'])
 const no = new Set(['no', 'false', 'off', 'n', 'f', '0'])
 
-/** A boolean, or one of the words that Ansible takes for one. */
+/** A boolean, or a word that Ansible treats as one. */
 export const bool = z.union([
   z.boolean(),
   z
@@ -32,7 +32,7 @@ export const bool = z.union([
     .transform((v) => yes.has(`${v}`.toLowerCase())),
 ])
 
-/** An integer, or text of one. */
+/** An integer or an integer string. */
 export const int = z.union([
   z.number().int(),
   z
@@ -41,7 +41,7 @@ export const int = z.union([
     .transform(Number),
 ])
 
-/** Seconds; fractions are allowed. */
+/** A number of seconds, which may be fractional. */
 export const seconds = z.union([
   z.number().nonnegative(),
   z
@@ -53,7 +53,7 @@ export const seconds = z.union([
 /** A TCP or UDP port. */
 export const port = int.refine((v) => v > 0 && v < 65536, 'must be a port from 1 to 65535')
 
-/** One word that a program does not take for an option. */
+/** A single word that cannot be mistaken for an option. */
 export const word = name.refine((v) => /^[^\s-]\S*$/.test(v), 'must be one word')
 
 export const umask = text.refine((v) => /^0?[0-7]{3}$/.test(v), "must be octal: '022'")
@@ -64,22 +64,22 @@ const pathRule = z.refine<string>(
 )
 
 /**
- * A path on a host: absolute, or below the home of the user that the task runs as. A final slash is kept. That of another user,
- * `~user/`, is absolute before a module sees it (homes.ts); so are relative paths in Ansible's tasks (host-paths.ts).
+ * A path on a host that is absolute or starts with `~/`. A trailing slash is preserved. Before a module runs, homes.ts expands
+ * `~user/`, and host-paths.ts resolves the relative paths of Ansible tasks.
  */
 export const path = z.string().refine(noNul, nulMessage).check(pathRule)
 
-/** Whether a schema is `path`, possibly with further rules. */
+/** Returns whether a schema is `path`, possibly with further refinements. */
 export const isPathSchema = (schema: z.core.$ZodType): boolean =>
   schema instanceof z.ZodString && (schema.def.checks ?? []).includes(pathRule)
 
-/** A program on a host: its path, or a name that is searched in the PATH. */
+/** A program on a host: a path, or a name to look up in PATH. */
 export const program = name.refine((v) => !v.startsWith('-'), 'is not a program')
 
-/** A path on the controller, as `Controller.find` takes it. */
+/** A path on the controller, as accepted by `Controller.find`. */
 export const localPath = z.string().min(1).refine(noNul, nulMessage)
 
-/** A list of texts; one text is a list of one, and commas divide it as Ansible's lists do. */
+/** A list of strings. As in Ansible, a single string is split at commas. */
 export const textList = z.union([
   z.array(text),
   text.transform((v) =>
@@ -95,7 +95,7 @@ export const nameList = textList.refine((list) => list.every((v) => v !== '' && 
   message: 'every name must be one line, not empty',
 })
 
-/** A user or group: a name, or a number. */
+/** The name or numeric ID of a user or group. */
 export const owner = name.refine(
   (v) => /^[A-Za-z0-9_][A-Za-z0-9_.@\\-]*\$?$/.test(v),
   'is not a user or group name',
@@ -127,8 +127,8 @@ const usualDigits = new Set(
 const symbolicRule = /^([ugoa]*([-+=]([rwxXst]*|[ugo]))+)(,[ugoa]*([-+=]([rwxXst]*|[ugo]))+)*$/
 
 /**
- * A file's mode: octal digits, or symbolic as chmod takes it. A number is the bits themselves, as YAML gives `0644`; one
- * whose decimal digits look like a mode was written without its zero, and is refused rather than set as 01204.
+ * An octal or symbolic file mode. A number is used as the mode bits, because YAML parses `0644` as octal. A number such as 644,
+ * which looks like a mode without its leading zero, is rejected instead of being applied as 01204.
  */
 export const mode = z.union([
   z
@@ -147,15 +147,15 @@ export const mode = z.union([
     .transform((v) => (/^0?o?[0-7]+$/.test(v) ? v.replace(/^0?o?(?=[0-7])/, '').padStart(4, '0') : v)),
 ])
 
-/** `mode`, or `preserve`: that of the source. */
+/** A `mode`, or `preserve` to use the source's mode. */
 export const modeOrPreserve = z.union([z.literal('preserve'), mode])
 
-/** A part of an SELinux context. */
+/** A component of an SELinux context. */
 const contextPart = text
   .refine((v) => /^[A-Za-z0-9_][A-Za-z0-9_.,:-]*$/.test(v), 'is not part of an SELinux context')
   .optional()
 
-/** Owner, group, mode and SELinux context, shared by all that write files. */
+/** The owner, group, mode and SELinux arguments shared by all modules that write files. */
 export const attributes = {
   mode: mode
     .optional()
@@ -175,7 +175,7 @@ export const attributes = {
   ...withoutEffect('unsafe_writes'),
 }
 
-/** The plain text of a value that may be secret. */
+/** Returns the plain text of a value that may be a secret. */
 export function reveal(value: string | Secret): string {
   return value instanceof Secret ? value.reveal() : value
 }

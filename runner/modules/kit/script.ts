@@ -1,20 +1,19 @@
 import type { Secret } from '../../secrets/secret.js'
 import type { Script } from '../../transport/transport.js'
 
-/** What a script's variable may hold. */
+/** The value of a script variable. */
 export type ScriptValue = string | Buffer | Secret
 
-/** A flag as scripts compare it. */
+/** Converts a boolean to the `yes` or `no` that scripts expect. */
 export const yesNo = (value: boolean): string => (value ? 'yes' : 'no')
 
-/** What one use of a script may add to it. */
+/** The options for one invocation of a script. */
 export interface ScriptUse {
   readonly stdin?: string | Buffer | undefined
-  /** In milliseconds. */
   readonly timeoutMs?: number | undefined
 }
 
-/** Gives a script its values. Every variable must be named, so none comes from the host's environment. */
+/** Binds values to a script's variables. All are required, so that none is inherited from the host's environment. */
 export type ScriptBuilder<V extends string> = (
   values: Readonly<Record<V, ScriptValue>>,
   use?: ScriptUse,
@@ -26,12 +25,12 @@ interface Declared {
   readonly body: string
 }
 
-/** By body: a role's module is declared again when it is reloaded. */
+/** The declared scripts, keyed by body because a role's module declares its scripts again when it is reloaded. */
 const declared = new Map<string, Declared>()
 
 /**
- * Declares a constant sh program and the variables it reads. What is declared is linted (`npm run shellcheck`).
- * @param kind `probe` scripts only read, and may be sent again after a lost connection
+ * Declares a constant shell script and the variables it reads. `npm run shellcheck` lints all declared scripts.
+ * @param kind a `probe` script is read-only and may be retried after a lost connection
  */
 export function shellScript<const V extends string>(
   name: string,
@@ -49,7 +48,7 @@ export function shellScript<const V extends string>(
   })
 }
 
-/** Every script declared by the modules that were imported, with a sample value for each variable. */
+/** Returns the scripts declared by all imported modules, with a sample value for each variable. */
 export function declaredScripts(): readonly { readonly name: string; readonly script: Script }[] {
   return [...declared.values()].map(({ name, vars, body }) => ({
     name,

@@ -50,15 +50,15 @@ done`,
 )
 
 interface Entry extends Found {
-  /** Below the folder of the controller. */
+  /** The path relative to the destination directory on the controller. */
   readonly path: string
-  /** Where it is on the host. */
+  /** The path on the host. */
   readonly source: string
 }
 
 export interface PullOptions {
   readonly src: string
-  /** On the controller, absolute. */
+  /** The absolute destination on the controller. */
   readonly dest: string
   readonly checksum: boolean
   readonly copy_links: boolean
@@ -69,15 +69,15 @@ export interface PullOptions {
 
 export interface PullState {
   readonly isThere: boolean
-  /** The folder on the controller. */
+  /** The destination directory on the controller. */
   readonly root: string
-  /** What differs, a folder before what is in it. */
+  /** The entries that differ, with each directory before its content. */
   readonly differing: readonly Entry[]
-  /** What only the controller has, where that shall go. */
+  /** The paths that exist only on the controller. Listed only with `delete`. */
   readonly remove: readonly string[]
 }
 
-/** One round trip; then the folder of the controller is compared. */
+/** Lists the source in one round trip and compares it with the directory on the controller. */
 export async function askPull(host: ProbeHost, options: PullOptions): Promise<PullState> {
   const { src, dest, checksum, exclude } = options
   const values = { src, hash: yesNo(checksum), follow: yesNo(options.copy_links) }
@@ -109,7 +109,7 @@ export async function askPull(host: ProbeHost, options: PullOptions): Promise<Pu
   return { isThere: true, root, differing: [...top, ...differing], remove }
 }
 
-/** A file goes into a folder that is there, or that is named with a slash; otherwise it gets the name. */
+/** Handles a single file. It goes into `dest` if that is a directory or ends in a slash; otherwise `dest` is its new name. */
 async function oneFile(options: PullOptions, entry: Entry): Promise<PullState> {
   const { src, dest } = options
   const isFolder = dest.endsWith('/') || (await look(dest))?.isDirectory()
@@ -135,7 +135,7 @@ async function differs(target: string, entry: Entry, { checksum, perms }: PullOp
   return checksum ? (await sumOf(target)) !== entry.sha256 : Math.floor(now.mtimeMs / 1000) !== entry.mtime
 }
 
-/** What stands in the folder and not on the host, without what is in such a folder. */
+/** Returns the topmost paths in the local directory that do not exist on the host. */
 async function unwanted(
   root: string,
   wanted: ReadonlySet<string>,
@@ -150,7 +150,7 @@ async function unwanted(
       if (one.isDirectory()) gone.push(...(await walk(path)))
       else if (!wanted.has(path)) gone.push(path)
     }
-    // A directory stays if it holds an excluded file.
+    // Keep a directory that contains an excluded file.
     const removed = new Set(gone)
     return above !== '' && !wanted.has(above) && entries.every(({ name }) => removed.has(join(above, name)))
       ? [above]
@@ -190,7 +190,7 @@ export async function applyPull(
   makeDirectory(root, 0o777)
   for (const entry of differing) {
     const target = join(root, entry.path)
-    // What the host says is a link must not lead out of the folder.
+    // Do not let a symlink received from the host redirect writes outside the destination.
     await safeFolder(root, target)
     const now = await look(target)
     if (entry.kind === 'directory') {
@@ -207,7 +207,7 @@ export async function applyPull(
     if (entry.kind === 'file')
       await chmod(target, perms || !now ? Number.parseInt(entry.mode, 8) : now.mode & 0o7777)
   }
-  // Last, since a folder may be one that nobody may write to.
+  // Set directory modes last, because they may remove write permission.
   if (perms)
     for (const { path, kind, mode } of [...differing].reverse())
       if (kind === 'directory' && path !== '') await chmod(join(root, path), Number.parseInt(mode, 8))

@@ -5,9 +5,14 @@ import { dropTempFiles, removeStaleTempFiles, reportDiskFull } from '../lib/temp
 import { removeParts } from '../lib/upload.js'
 
 /**
- * What stands at the destination of the entries that shall be there: the home; `absent`, or `there` and then of those that
- * are found kind, size, time and path; an empty line; SHA-256 and path of files, where `hash` says so; an empty line; two lines for each
- * link; and with `walk` an empty line and every path below `prefix`. No process per file, but one per link.
+ * Probes the destination paths of `entries`. Prints the home directory and `absent` or `there`, followed by sections that are
+ * separated by empty lines:
+ * 1. the type, size, mtime and path of each existing entry
+ * 2. with `hash`, the SHA-256 and path of each file
+ * 3. two lines for each symlink: its path and its target
+ * 4. with `walk`, every path below `prefix`
+ *
+ * It starts one process per symlink, but none per file.
  */
 export const probeSync = shellScript(
   'probe-sync',
@@ -56,7 +61,7 @@ odd=$(find "./$prefix" -name '*
 find "./$prefix"`,
 )
 
-/** The destination itself, with the folders above it. */
+/** Creates the destination directory and its parents. */
 export const makeRoot = shellScript(
   'make-sync-root',
   'apply',
@@ -66,10 +71,10 @@ mkdir -p -- "$root"`,
 )
 
 /**
- * Brings what differs. `temp` is an archive of the files to be placed, named 0, 1, … in the order of `files`; '' where there
- * are none. All of it is unpacked before anything is touched; then what stands in the way goes (`clear`), folders, files and
- * links take their places, modes are set, and what is not wanted goes (`remove`). `links` are pairs of lines, a path and what it
- * leads to; `modes` a mode and a path in each line.
+ * Applies the sync changes. `temp` is an archive of the files, named 0, 1, … in the order of `files`, or '' if there are none.
+ * The archive is fully extracted before the destination is touched. The script then removes conflicting paths (`clear`), puts
+ * directories, files and links in place, sets modes, and deletes extraneous paths (`remove`). `links` has two lines per
+ * symlink: its path and its target. `modes` has a mode and a path on each line.
  */
 export const applySync = shellScript(
   'apply-sync',

@@ -5,28 +5,28 @@ import { lstat, readdir, readlink, stat } from '../../../disk.js'
 import { type Controller, ModuleFailure } from '../../kit/module.js'
 import { isExcluded } from './exclude.js'
 
-/** One thing that shall be on the host. Its path is relative to the destination. */
+/** An entry that should exist on the host. Its path is relative to the destination. */
 export type SyncEntry = { readonly path: string; readonly mode: string } & (
   | { readonly kind: 'directory' }
   | { readonly kind: 'link'; readonly target: string }
   | {
       readonly kind: 'file'
-      /** Bytes. */
+      /** The size in bytes. */
       readonly size: number
-      /** Seconds since the epoch. */
+      /** The modification time in seconds since the epoch. */
       readonly mtime: number
-      /** Hex; '' where content is not compared. */
+      /** The hex SHA-256, or '' if checksums are not compared. */
       readonly sha256: string
       stream(): Readable
     }
 )
 
-/** A folder of the controller as it shall stand on hosts: folders before what is in them. */
+/** The source tree on the controller, with each directory listed before its content. */
 export interface SyncSource {
-  /** The folder's own name below the destination, '' where only what is in it is meant. */
+  /** The source directory's name below the destination, or '' if only its content is copied. */
   readonly prefix: string
   readonly entries: readonly SyncEntry[]
-  /** It is a single file: as for rsync, the destination may be its new name. */
+  /** Whether the source is a single file. As in rsync, the destination may then be its new name. */
   readonly isFile?: true
 }
 
@@ -37,8 +37,8 @@ interface SourceOptions {
 }
 
 /**
- * Reads a folder of the controller, or a file; a final slash in `src` means what is in the folder, as for rsync.
- * @throws ModuleFailure for what is neither, and for names that cannot be sent
+ * Reads a directory or file on the controller. As in rsync, a trailing slash in `src` selects the directory's content.
+ * @throws ModuleFailure for special files and for names that cannot be sent
  */
 export async function readSource(
   controller: Controller,

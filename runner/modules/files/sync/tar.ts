@@ -8,9 +8,9 @@ type SyncFile = Extract<SyncEntry, { kind: 'file' }>
 const block = 512
 
 /**
- * Files as one tar archive, named 0, 1, … in their order, with their modes and times. They are read when the archive is:
- * no more than a piece of one is held.
- * @returns its bytes, and their SHA-256 (hex) once all were read
+ * Streams files as a tar archive with members named 0, 1, …, preserving modes and times. Files are read lazily, one chunk at
+ * a time.
+ * @returns the stream, and a function that returns its hex SHA-256 once it has been fully read
  */
 export function tarOf(files: readonly SyncFile[]): { stream: Readable; sha256(): string } {
   const hash = createHash('sha256')
@@ -37,7 +37,7 @@ export function tarOf(files: readonly SyncFile[]): { stream: Readable; sha256():
   return { stream: Readable.from(hashed(), { objectMode: false }), sha256: () => hash.digest('hex') }
 }
 
-/** A header in the format of POSIX (ustar). */
+/** Builds a POSIX ustar header. */
 function header(name: string, { mode, size, mtime }: SyncFile): Buffer {
   const head = Buffer.alloc(block)
   const octal = (value: number, from: number, digits: number) =>
@@ -46,7 +46,7 @@ function header(name: string, { mode, size, mtime }: SyncFile): Buffer {
   octal(Number.parseInt(mode, 8), 100, 7)
   octal(0, 108, 7)
   octal(0, 116, 7)
-  // What octal digits cannot tell is written in binary, as GNU's tar began to.
+  // A size too large for the octal field uses GNU tar's base-256 encoding.
   if (size < 8 ** 11) octal(size, 124, 11)
   else {
     head[124] = 0x80

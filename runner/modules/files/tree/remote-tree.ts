@@ -6,7 +6,7 @@ import { type FileAnswer, type FileQuestion, fileProgram, fileValues, readFileAn
 import { type FileState, Reader, readState } from '../lib/state.js'
 import type { TreeState, WantedTree } from './tree.js'
 
-/** What a source on the host is: a file, or a folder with what stands where its content shall be. */
+/** A probed source on the host: a file, or a directory tree together with the state of its destination. */
 export type RemoteSource =
   | { readonly kind: 'file'; readonly answer: FileAnswer }
   | { readonly kind: 'tree'; readonly wanted: WantedTree; readonly tree: TreeState }
@@ -49,8 +49,8 @@ done`,
 )
 
 /**
- * One round trip. Modes are copied with the files (Ansible's rules).
- * @param question its `from` is the source; its `base` the name that a folder keeps at the destination, '' for what is in it
+ * Probes a source on the host in one round trip. As in Ansible, modes are copied with the files.
+ * @param question `from` is the source, and `base` is a directory's name at the destination, or '' to copy only its content
  */
 export async function probeRemote(
   host: ProbeHost,
@@ -70,7 +70,7 @@ export async function probeRemote(
 
 function readTree(reader: Reader, at: { place: string; base: string; source: string }): RemoteSource {
   const root = readState(reader)
-  // What keeps its name stands in a directory that may be new, too.
+  // If the source directory is copied under its own name, the destination directory may need to be created too.
   const folders: [WantedTree['folders'][number], FileState][] = at.base === '' ? [] : [[{ path: '.' }, root]]
   const files: [WantedTree['files'][number], FileState][] = []
   const links: [WantedTree['links'][number], FileState][] = []

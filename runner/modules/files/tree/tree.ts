@@ -24,26 +24,26 @@ import { validatorOf } from '../lib/validate.js'
 import { planPath } from '../path/plan.js'
 import { pathDefaults } from '../path/probe.js'
 
-/** A directory of the controller or the host. Paths are relative to its place on the host; '.' is that place itself. */
+/** A source directory on the controller or the host. Paths are relative to the destination, and '.' is the destination itself. */
 export interface WantedTree {
   readonly folders: readonly {
     readonly path: string
-    /** Of a new one; undefined: the usual. */
+    /** The mode if the directory is created. Undefined selects the default. */
     readonly mode?: string
   }[]
   readonly files: readonly {
     readonly path: string
     readonly content: WantedFile['content']
-    /** Of the source, for `preserve`. */
+    /** The source file's mode, used for `mode: preserve`. */
     readonly mode: string
-    /** What is written gets the mode of the source, unless the task says another. */
+    /** Whether a written file gets the source's mode if the task sets none. */
     readonly keepMode?: boolean
   }[]
-  /** Those that are not followed. */
+  /** The symlinks that are copied as links. */
   readonly links: readonly { readonly path: string; readonly target: string }[]
 }
 
-/** What is there, in the order of the tree's folders, files and links. */
+/** The state of the destination paths, in the same order as the tree's directories, files and links. */
 export interface TreeState {
   readonly root: string
   readonly folders: readonly FileState[]
@@ -51,19 +51,19 @@ export interface TreeState {
   readonly links: readonly FileState[]
 }
 
-/** Directories to be made, outermost first, files to be written, and links to be made. */
+/** The directories (outermost first), files and links to create or update. */
 export interface TreeChanges {
   readonly root: string
   readonly folders: readonly { readonly path: string; readonly mode: string }[]
   readonly owner: string
   readonly group: string
-  /** As `plannedContext` gives it. */
+  /** The SELinux context parts returned by `plannedContext`. */
   readonly label: string
   readonly files: readonly FileChanges[]
   readonly links: readonly PathChanges[]
 }
 
-/** Reads a folder of the controller. Without a final slash in `src` the folder itself is copied, as rsync does. */
+/** Reads a directory on the controller. As in rsync, the directory itself is copied unless `src` ends in a slash. */
 export async function readTree(
   controller: Controller,
   root: string,
@@ -117,8 +117,8 @@ done`,
 )
 
 /**
- * One round trip for the whole tree.
- * @param policy with the SELinux context that the host's policy has for each path
+ * Probes the destination of the whole tree in one round trip.
+ * @param policy whether to look up the SELinux policy's context for each path
  */
 export async function probeTree(
   host: ProbeHost,
@@ -151,7 +151,7 @@ interface TreeArgs extends WantedAttributes {
   readonly validate?: string | undefined
 }
 
-/** What copying the tree would change. Directories that are there keep their owner and mode. */
+/** Plans copying the tree. Existing directories keep their owner and mode. */
 export function planTree(
   args: TreeArgs,
   tree: WantedTree,
@@ -232,7 +232,7 @@ const foldersScript = shellScript(
 done`,
 )
 
-/** One round trip for the directories that are missing, and one for each file and link that differs. */
+/** Applies the changes with one round trip for all missing directories, and one for each changed file or link. */
 export async function applyTree(host: ApplyHost, work: TreeChanges): Promise<ResultFields> {
   const { root, owner, group, label } = work
   const folders = work.folders.map(({ path, mode }) => `${mode} ${path}`).join('\n')

@@ -5,7 +5,7 @@ import { shellScript } from '../../kit/script.js'
 import { globFor, type NftState, namesOf } from './state.js'
 import { type NftRule, renderTable, withRule } from './table.js'
 
-/** What is asked of one rule. */
+/** The desired state of one rule. */
 export interface NftSpec {
   readonly wanted: NftRule
   readonly present: boolean
@@ -15,15 +15,15 @@ export interface NftSpec {
 }
 
 export interface NftChanges {
-  /** The file's text; undefined: neither file nor table stay. */
+  /** The new content of the table file, or undefined to remove both the file and the table. */
   readonly body: string | undefined
-  /** The file that shall take ours in, and does not yet. */
+  /** The configuration file that needs the include line, or '' if none does. */
   readonly conf: string
-  /** The rules of the table, then. */
+  /** The table's rules after the change. */
   readonly rules: readonly NftRule[]
 }
 
-/** @throws ModuleFailure on a host without nft */
+/** @throws ModuleFailure if a rule must be added and nft is not installed */
 export function planNftables(spec: NftSpec, state: NftState): Change<NftChanges> | undefined {
   const { wanted, present, table, dest } = spec
   if (!state.installed) {
@@ -58,7 +58,7 @@ const includeLine = (dest: string) => `include "${globFor(dest)}"\n`
 const sameNames = (wanted: readonly string[], loaded: readonly string[] | undefined) =>
   loaded !== undefined && wanted.length === loaded.length && wanted.every((one, at) => one === loaded[at])
 
-// The table is checked, then replaced in one step; only then does the file take the place of the old one.
+// The script validates the table and loads it atomically before it replaces the file.
 const applyScript = shellScript(
   'apply-nftables',
   'apply',
@@ -92,7 +92,7 @@ printf '%s' "$line" >>"$temp" || fs_unwritten "$temp" "\${conf%/*}"
 mv -f -- "$temp" "$conf"`,
 )
 
-/** @throws ModuleFailure with what nft said, and nothing changed */
+/** @throws ModuleFailure with nft's error message if it rejects the table, in which case nothing is changed */
 export async function applyNftables(
   host: ApplyHost,
   spec: NftSpec,

@@ -3,19 +3,19 @@ import type { ProbeHost } from '../../kit/module.js'
 import { shellScript } from '../../kit/script.js'
 import { type NftRule, readTable } from './table.js'
 
-/** What the host has of our table. */
+/** The state of the managed table on the host. */
 export interface NftState {
   readonly installed: boolean
-  /** The file that is loaded at boot, as the distribution names it; '' where there is none. */
+  /** The distribution's configuration file that is loaded at boot, or '' if there is none. */
   readonly conf: string
-  /** Whether that file takes in what lies beside our own. */
+  /** Whether `conf` includes the table file. */
   readonly included: boolean
-  /** Whether the service that loads it runs. */
+  /** The state of the nftables service, as printed by `systemctl is-active`. */
   readonly service: string
-  /** Our file, and its rules; undefined: not there. */
+  /** The content of the table file, or undefined if it does not exist. `kept` lists its rules. */
   readonly file: string | undefined
   readonly kept: readonly NftRule[]
-  /** The comments of the rules that the kernel has, by chain and in order; undefined: no such table. */
+  /** The names (see `namesOf`) of the rules loaded in the kernel, or undefined if the table does not exist. */
   readonly loaded: readonly string[] | undefined
 }
 
@@ -50,7 +50,7 @@ if fs_find "$dest"; then
 fi`,
 )
 
-/** One round trip. `root`: where the configuration is, usually /etc. */
+/** Probes the table in one round trip. `root` is the configuration directory. */
 export async function probeNftables(
   host: ProbeHost,
   asked: { readonly table: string; readonly dest: string },
@@ -60,7 +60,7 @@ export async function probeNftables(
   return readNftables(stdout.toString('utf8'), asked.dest)
 }
 
-/** Reads what the probe prints. */
+/** Parses the output of the probe script. */
 export function readNftables(text: string, dest: string): NftState {
   const [rest = '', file] = split(text, '== file\n')
   const [head = '', kernel] = split(rest, '== kernel\n')
@@ -79,10 +79,10 @@ export function readNftables(text: string, dest: string): NftState {
   }
 }
 
-/** A glob that matches nothing is fine to nft; a file that is not there is an error. */
+/** Returns the include pattern. It is a glob because nft accepts a glob without matches, but fails on a missing file. */
 export const globFor = (dest: string) => `${dest.slice(0, dest.lastIndexOf('/'))}/*.nft`
 
-/** The names of rules, by chain and in order: what the file and the kernel are compared by. */
+/** Returns each rule's chain and comment, grouped by chain. These names are used to compare the file with the kernel. */
 export const namesOf = (rules: readonly NftRule[]) =>
   [...new Set(rules.map((rule) => rule.chain))]
     .sort()

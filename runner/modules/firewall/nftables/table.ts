@@ -1,4 +1,4 @@
-/** One rule of our table. The comment is its name. */
+/** A rule in the managed table, identified by its comment. */
 export interface NftRule {
   readonly chain: string
   readonly rule: string
@@ -7,7 +7,7 @@ export interface NftRule {
 
 const head = '# Managed by tsplay. Manual changes are lost. Rules are identified by their comments.'
 
-/** The file of a table: loading it replaces the table as a whole, in one step, and touches no other. */
+/** Renders the table file. Loading it replaces the whole table atomically and leaves other tables alone. */
 export function renderTable(table: string, priority: number, rules: readonly NftRule[]): string {
   const chains = [...new Set(rules.map((rule) => rule.chain))]
   return [
@@ -28,7 +28,7 @@ export function renderTable(table: string, priority: number, rules: readonly Nft
   ].join('\n')
 }
 
-/** The rules of a table, as the file has them or as `nft list table` prints them. Rules without a comment are left out. */
+/** Parses the rules from a table file or from the output of `nft list table`. Skips rules without a comment. */
 export function readTable(text: string): NftRule[] {
   let chain = ''
   return text.split('\n').flatMap((line) => {
@@ -39,7 +39,7 @@ export function readTable(text: string): NftRule[] {
   })
 }
 
-/** The rules with one set in its place, or at the end of its chain; or without it. */
+/** Returns the rules with `wanted` replacing the rule that has the same comment, or appended to its chain. */
 export function withRule(rules: readonly NftRule[], wanted: NftRule): NftRule[] {
   const at = rules.findIndex((rule) => rule.comment === wanted.comment && rule.chain === wanted.chain)
   const others = rules.filter((rule) => rule.comment !== wanted.comment)

@@ -2,15 +2,15 @@ import { type Address, ipVersion, readAddress, writeAddress } from '../../../exp
 
 const widths = { 4: 32, 6: 128 } as const
 
-/** An address, and the length of its prefix in bits. */
+/** An address and its prefix length in bits. */
 interface Network {
   readonly address: Address
   readonly length: number
 }
 
 /**
- * An address or network as ufw keeps it: without the bits that its mask hides, without a mask that hides none, IPv6 in its
- * short form; `any` for every address. What is none of these comes back as it is.
+ * Normalizes an address or network as ufw does: clears the host bits, drops a full-length mask and shortens IPv6. Returns `any`
+ * for a network that matches every address. Invalid input is returned unchanged.
  */
 export function normalAddress(value: string): string {
   const written = value.trim().toLowerCase()
@@ -24,13 +24,13 @@ export function normalAddress(value: string): string {
   return hidden === 0n ? text : `${text}/${length}`
 }
 
-/** Whether it is an address or network that ufw can take. */
+/** Returns whether the value is a valid ufw address or network. */
 export const isAddress = (value: string): boolean => value === 'any' || readNetwork(value) !== undefined
 
-/** Whether a rule with this address only exists for IPv4 (4), for IPv6 (6), or for both (0). */
+/** Returns the IP version that an address restricts a rule to, or 0 for both versions. */
 export const familyOf = (value: string): 0 | 4 | 6 => ipVersion(value.replace(/\/.*/, '')) ?? 0
 
-/** The mask is a length, or for IPv4 also an address such as 255.255.0.0. */
+/** Parses a network. The mask is a prefix length or, for IPv4, a netmask such as 255.255.0.0. */
 function readNetwork(value: string): Network | undefined {
   const [written = '', mask] = value.split('/')
   const address = readAddress(written)
@@ -46,7 +46,7 @@ function maskLength(mask: string): number | undefined {
   return /^1*0*$/.test(bits) && bits !== '' ? bits.replaceAll('0', '').length : undefined
 }
 
-/** The bytes of an IPv4 or IPv6 address as 8 or 32 hexadecimal digits, the first byte first. */
+/** Returns an IPv4 or IPv6 address as 8 or 32 big-endian hex digits. */
 export function hexOf(written: string): string {
   const { version, value } = readAddress(written)!
   return value.toString(16).padStart(widths[version] / 4, '0')

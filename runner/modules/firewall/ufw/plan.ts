@@ -3,7 +3,7 @@ import { familyOf, normalAddress } from './address.js'
 import { isSameRule, type Rule, ruleWords } from './rule.js'
 import type { UfwState } from './state.js'
 
-/** What is asked of ufw. */
+/** The desired state of ufw. */
 export interface UfwSpec {
   readonly state?: 'enabled' | 'disabled' | 'reloaded' | 'reset' | undefined
   readonly policy?:
@@ -15,10 +15,10 @@ export interface UfwSpec {
   readonly insert?: number | undefined
 }
 
-/** The arguments of each `ufw` that applying runs. */
+/** The arguments of each `ufw` call. */
 type Commands = readonly (readonly string[])[]
 
-/** Rules come before enabling, so that turning the firewall on cannot lock anyone out. */
+/** Plans the ufw calls. Rules are added before the firewall is enabled, so that enabling it cannot lock anyone out. */
 export function planUfw(spec: UfwSpec, state: UfwState): Change<Commands> | undefined {
   const after = spec.state === 'reset' ? { ...state, enabled: false, active: false, rules: [] } : state
   const steps = [
@@ -57,14 +57,14 @@ function ruleStep(spec: UfwSpec, state: UfwState): string[][] {
   if (!spec.rule) return []
   const rule = normalRule(spec.rule)
   const { delete: remove, insert } = spec
-  // Unlike `any`, 0.0.0.0/0 and ::/0 mean one IP version.
+  // Unlike `any`, 0.0.0.0/0 and ::/0 restrict the rule to one IP version.
   const { from, to } = spec.rule
   const family = familyOf(from) || familyOf(to)
   const addresses = rule.from === 'any' && rule.to === 'any' ? { from, to } : {}
   const found = state.rules.filter(
     (other) => isSameRule(other, rule) && (family === 0 || other.v6 === (family === 6)),
   )
-  // ufw replaces the whole rule: without the old comment it would be lost.
+  // Repeat the old comment, because ufw replaces the whole rule.
   const comment = rule.comment || (found[0]?.comment ?? '')
   const words = ruleWords({ ...rule, ...addresses, comment }, !remove)
   const command = rule.route ? ['route'] : []
@@ -78,14 +78,14 @@ function ruleStep(spec: UfwSpec, state: UfwState): string[][] {
     other.log === rule.log &&
     (rule.comment === '' || other.comment === rule.comment)
   if (needed.every((v6) => found.some((other) => other.v6 === v6 && right(other)))) return []
-  // ufw numbers the IPv6 rules after those of IPv4.
+  // ufw numbers the IPv6 rules after the IPv4 rules.
   const own = state.rules.filter((other) => other.v6 === (family === 6)).length
   const count = family === 6 && own > 0 ? state.rules.length : own
   const place = insert !== undefined && found.length === 0 && insert <= count ? ['insert', `${insert}`] : []
   return [[...command, ...place, ...words]]
 }
 
-/** Addresses as ufw keeps them. */
+/** Normalizes the rule's addresses as ufw stores them. */
 function normalRule(rule: Omit<Rule, 'v6'>): Omit<Rule, 'v6'> {
   return { ...rule, from: normalAddress(rule.from), to: normalAddress(rule.to) }
 }

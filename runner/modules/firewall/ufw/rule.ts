@@ -1,26 +1,26 @@
 import { normalAddress } from './address.js'
 
-/** What makes a rule of ufw that rule. Its action, logging and comment can be changed in place. */
+/** The fields that identify a ufw rule. Its action, logging and comment can be changed in place. */
 export interface RuleIdentity {
   readonly route: boolean
   readonly direction: 'in' | 'out'
-  /** '' for any. With `route`, the incoming one. */
+  /** The interface, or '' for any. With `route`, this is the incoming interface. */
   readonly interface: string
-  /** Only with `route`: the outgoing one. */
+  /** The outgoing interface. Used only with `route`. */
   readonly interfaceOut: string
-  /** `tcp`, `udp`, …, or `any`. */
+  /** The protocol, such as `tcp` or `udp`, or `any`. */
   readonly proto: string
-  /** `22`, `80,443`, `2379:2380`, or `any`. */
+  /** The destination ports, such as `22`, `80,443` or `2379:2380`, or `any`. */
   readonly port: string
   readonly fromPort: string
-  /** Normal form, or `any`. */
+  /** The normalized destination address, or `any`. */
   readonly to: string
   readonly from: string
-  /** The application profile that the rule was made from, or ''. */
+  /** The application profile that the rule was created from, or ''. */
   readonly app: string
 }
 
-/** A rule as ufw keeps it. */
+/** A rule as ufw stores it. */
 export interface Rule extends RuleIdentity {
   readonly action: 'allow' | 'deny' | 'reject' | 'limit'
   readonly log: '' | 'log' | 'log-all'
@@ -31,7 +31,7 @@ export interface Rule extends RuleIdentity {
 const tuple = /^### tuple ### (.*)$/
 
 /**
- * Reads the rules of /etc/ufw/user.rules or user6.rules: ufw writes each as a comment line
+ * Parses /etc/ufw/user.rules or user6.rules, where ufw records each rule in a comment line of the form
  * `### tuple ### action proto dport dst sport src [dapp sapp] direction[_interface] [comment=hex]`.
  */
 export function readRules(text: string, v6: boolean): Rule[] {
@@ -66,7 +66,7 @@ function readTuple(body: string, v6: boolean): Rule {
   }
 }
 
-/** `in`, `out_eth0`, and for routes `in_eth0!out_eth1`. */
+/** Parses a direction field such as `in`, `out_eth0` or, for routes, `in_eth0!out_eth1`. */
 function readSide(side: string): Pick<Rule, 'direction' | 'interface' | 'interfaceOut'> {
   const parts = side
     .split('!')
@@ -79,13 +79,13 @@ function readSide(side: string): Pick<Rule, 'direction' | 'interface' | 'interfa
 const sides = ['route', 'direction', 'interface', 'interfaceOut', 'to', 'from', 'app'] as const
 const ports = ['proto', 'port', 'fromPort'] as const
 
-/** Whether two rules are the same to ufw, whatever they do and say. An application profile stands for its protocols and ports. */
+/** Compares the identities of two rules. If an application profile is set, the protocol and ports are ignored. */
 export function isSameRule(a: RuleIdentity, b: RuleIdentity): boolean {
   const keys = a.app === '' ? [...sides, ...ports] : sides
   return keys.every((key) => a[key] === b[key])
 }
 
-/** A rule in ufw's own words: the arguments of `ufw allow …`. */
+/** Returns the ufw command-line arguments for a rule, such as `allow in …`. */
 export function ruleWords(rule: Omit<Rule, 'v6'>, withComment: boolean): string[] {
   const log = rule.log === '' ? [] : [rule.log]
   const on = rule.interface === '' ? [rule.direction] : [rule.direction, 'on', rule.interface]

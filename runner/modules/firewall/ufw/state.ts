@@ -3,7 +3,7 @@ import type { ProbeHost } from '../../kit/module.js'
 import { shellScript } from '../../kit/script.js'
 import { type Rule, readRules } from './rule.js'
 
-/** What ufw's own files say, and whether its chains are in the kernel. */
+/** The ufw configuration from its files, and whether its chains are loaded in the kernel. */
 export interface UfwState {
   readonly installed: boolean
   readonly active: boolean
@@ -14,8 +14,8 @@ export interface UfwState {
   readonly rules: readonly Rule[]
 }
 
-// `ufw status` and `ufw show added` start Python twice, 0.3 s; what they print stands in these files (ufw writes each rule
-// as a `### tuple ###` line there, and reads them back from it).
+// Read ufw's files directly, because `ufw status` and `ufw show added` would start Python twice (0.3 s). The files contain the
+// same data: ufw itself stores and reloads each rule as a `### tuple ###` line.
 const script = shellScript(
   'probe-ufw',
   'probe',
@@ -34,7 +34,7 @@ for file in ufw/ufw.conf default/ufw ufw/user.rules ufw/user6.rules; do
 done`,
 )
 
-/** One round trip, a few milliseconds: a loop of many rules asks once for each. */
+/** Probes ufw in one round trip of a few milliseconds. Speed matters, because a loop probes once per rule. */
 export async function probeUfw(host: ProbeHost, root = '/etc'): Promise<UfwState> {
   const { stdout } = await host.query(script({ root }))
   return readUfw(new Reader(stdout))
@@ -42,7 +42,7 @@ export async function probeUfw(host: ProbeHost, root = '/etc'): Promise<UfwState
 
 const verbs: Readonly<Record<string, string>> = { ACCEPT: 'allow', DROP: 'deny', REJECT: 'reject' }
 
-/** Reads what the probe prints. */
+/** Parses the output of the probe script. */
 export function readUfw(reader: Reader): UfwState {
   const installed = reader.must('state of ufw') === 'there'
   const chains = installed && reader.must('chains of ufw') === 'chains'
