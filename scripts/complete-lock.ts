@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 
 /**
- * Adds to package-lock.json the optional packages of other platforms that npm left out because the registry at hand does
- * not carry them: `npm ci` refuses a lock file without them, on every platform. Run it after `npm install` (npm run lock).
+ * Adds the optional packages for other platforms to package-lock.json. npm omits them if the configured registry lacks them,
+ * and `npm ci` then rejects the lock file on every platform. Run it after `npm install` (npm run lock).
  */
 interface Entry {
   version?: string
@@ -24,7 +24,7 @@ const systems: Readonly<Record<string, string>> = {
 }
 const processors = ['arm64', 'arm', 'ia32', 'ppc64', 'riscv64', 's390x', 'x64']
 
-/** `@scope/binding-linux-x64-musl` names its platform in its last words. */
+/** Derives the platform from a package name such as `@scope/binding-linux-x64-musl`. */
 function platformOf(name: string): Pick<Entry, 'os' | 'cpu' | 'libc'> | undefined {
   const words = name.split(/[/-]/)
   const os = words.map((word) => systems[word]).find((word) => word !== undefined)

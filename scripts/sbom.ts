@@ -3,8 +3,8 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 
 /**
- * Writes the software bill of materials that comes with a release: what is installed with the package, by package-lock.json.
- * `npm sbom --omit dev` leaves out what a development tool needs as well, so its full list is filtered here.
+ * Writes the software bill of materials for a release: the runtime dependencies according to package-lock.json.
+ * `npm sbom --omit dev` also drops runtime packages that a development tool depends on, so this filters the full list instead.
  */
 interface Bom {
   metadata: { component: { name: string } }
@@ -16,7 +16,7 @@ const root = new URL('..', import.meta.url)
 const args = ['sbom', '--package-lock-only', '--sbom-format', 'cyclonedx', '--sbom-type', 'application']
 const bom = JSON.parse(execFileSync('npm', args, { cwd: root, encoding: 'utf8' })) as Bom
 
-// npm takes the name of the folder.
+// npm uses the directory name, so replace it with the package name.
 const { name } = JSON.parse(readFileSync(new URL('package.json', root), 'utf8')) as { name: string }
 bom.metadata.component.name = name
 const isForDevelopment = (property: { name: string }) => property.name === 'cdx:npm:package:development'

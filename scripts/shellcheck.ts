@@ -10,7 +10,7 @@ import '../runner/python/call.js'
 import { diskFiles } from '../runner/syntax/files.js'
 import { renderScript } from '../runner/transport/session/script.js'
 
-/** Lints every script that a module may send to a host, as it is sent, and every *.sh file of the repository. */
+/** Lints every script that a module may send to a host, in its rendered form, and every *.sh file in the repository. */
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const skipped = /^(?:node_modules|dist|\.dist-.*|\.git|\.lab.*)$/
@@ -24,7 +24,7 @@ function shellFiles(folder: string): string[] {
   })
 }
 
-/** All files in one go: to start shellcheck takes longer than to read most of them. */
+/** Checks all files in one call, because starting shellcheck takes longer than checking a typical file. */
 function check(folder: string, files: readonly string[], ...args: string[]): boolean {
   const options = { encoding: 'utf8', cwd: folder } as const
   const { error, status, stdout, stderr } = spawnSync(
@@ -37,7 +37,7 @@ function check(folder: string, files: readonly string[], ...args: string[]): boo
   return status === 0
 }
 
-/** A folder with every script that a module declares, by its name. */
+/** Writes every script that a module declares to `folder`, and returns the file names. */
 function written(folder: string): string[] {
   // Modules declare their scripts when they are loaded.
   allModules(loadLibrary({ cwd: root, files: diskFiles() }))

@@ -9,13 +9,13 @@ import { runTsplay } from './process.js'
 
 const agents = 20
 const newcomer = `agent-${agents + 1}`
-/** Who has a firewall: ufw takes some fifty calls on each of them, and all hosts share the processors of one machine. */
+/** The hosts with a firewall. Only a few have one: ufw needs about fifty calls per host, and all hosts share one machine. */
 const fenced = ['server-1', 'agent-1', 'agent-2', newcomer]
-/** Roles that install or configure more than a firewall: a peer of the new agent has no part in them. */
+/** Roles that must run only on the new agent. An existing agent may change nothing but its firewall. */
 const ofNewcomer =
   'node_prep container_runtime cgroup_driver k3s_binary k3s_service k3s_agent k3s_server'.split(' ')
 
-/** One agent more in a cluster of three servers and twenty agents: how long it takes, and who has to do something for it. */
+/** Adds one agent to a cluster of three servers and twenty agents. Measures the time, and which hosts run tasks. */
 export const addAgent: Bench = {
   name: 'add-agent',
   run: {
@@ -44,7 +44,7 @@ export const addAgent: Bench = {
   },
 }
 
-/** @throws Error when an agent that was there had to do more than its firewall */
+/** Formats the results as tables. @throws Error if an existing agent did more than update its firewall */
 function describe(made: number, again: number, added: number, ran: readonly Ran[]): string {
   const on = (is: (host: string) => boolean) =>
     ran.flatMap(({ task, results }) =>

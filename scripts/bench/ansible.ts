@@ -8,14 +8,14 @@ export interface AnsibleOptions {
   readonly forks: number
   readonly mitogen?: boolean
   readonly timeoutMs?: number
-  /** Another ansible-playbook, for content that needs collections. */
+  /** An alternative ansible-playbook executable, for content that needs collections. */
   readonly program?: string
   readonly env?: Readonly<Record<string, string>>
 }
 
 /**
- * Runs ansible-playbook with pipelining. Its ssh masters get a folder of their own and are ended with it: every run
- * logs in.
+ * Runs ansible-playbook with pipelining. Its ssh control sockets are in a temporary directory and are closed afterwards, so
+ * every run has to log in.
  */
 export async function runAnsible(args: readonly string[], options: AnsibleOptions): Promise<Finished> {
   const folder = mkdtempSync(join(tmpdir(), 'tsb-'))
@@ -25,7 +25,7 @@ export async function runAnsible(args: readonly string[], options: AnsibleOption
   const env = {
     // Ansible refuses to start in a locale that is not UTF-8.
     LC_ALL: 'C.UTF-8',
-    // Empty: neither the user's settings nor the system's count.
+    // An empty file, so that the user's and the system's settings do not apply.
     ANSIBLE_CONFIG: config,
     ANSIBLE_PIPELINING: '1',
     ANSIBLE_FORKS: `${options.forks}`,
@@ -56,7 +56,7 @@ async function mitogenSettings(): Promise<Record<string, string>> {
   }
 }
 
-/** Ends the ssh masters whose control sockets stand in a folder, and deletes it. */
+/** Stops the ssh masters whose control sockets are in a directory, then deletes the directory. */
 export async function endMasters(folder: string): Promise<void> {
   const sockets = readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isSocket())
   await Promise.all(

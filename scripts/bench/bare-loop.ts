@@ -7,10 +7,10 @@ import type { Access, BenchHost } from './lib/inventory.js'
 import type { MixTask } from './lib/mix-tasks.js'
 
 /**
- * The least that a program over ssh2 can do for the mix: all hosts at once, one connection and one kept `sh` a host,
- * each script sent when the one before it has answered. No playbook, no validation, no report, no timeouts, no retry,
- * no waiting for the other hosts at each task. It connects as tsplay does: TCP_NODELAY, aes128-gcm, one key, the host
- * key compared with known_hosts. A program of its own: `node bare-loop.js FILE`, where FILE is a BareOrder as JSON.
+ * The baseline: a minimal ssh2 program that runs the task mix. It works on all hosts concurrently, with one connection and one
+ * persistent `sh` per host, and sends each script when the previous one has finished. It has no playbook, validation, reporting,
+ * timeouts or retries, and hosts do not wait for each other. It connects like tsplay: TCP_NODELAY, aes128-gcm, one key, and the
+ * host key checked against known_hosts. Usage: `node bare-loop.js FILE`, where FILE contains a BareOrder as JSON.
  */
 export interface BareOrder {
   readonly hosts: readonly BenchHost[]
@@ -19,7 +19,7 @@ export interface BareOrder {
 }
 
 interface Shell {
-  /** What the script printed. @throws Error when it ended with another code than 0 */
+  /** Runs a script and returns its stdout. @throws Error if the exit code is not 0 */
   run(script: string): Promise<string>
   close(): void
 }

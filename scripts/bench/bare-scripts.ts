@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto'
 import type { MixTask } from './lib/mix-tasks.js'
 
 /**
- * What a person would write by hand for a task of the mix. `probe` reads what tsplay's probe of the same module reads:
- * kind, mode, owner, times (one `stat`), the SHA-256 of a file, its content where a line is looked for, the same
- * properties of a unit. `apply` tells from what was read what to run to make it so, or undefined for nothing: a file
- * is written beside its place, verified, given its mode and renamed, as tsplay does.
+ * A hand-written shell equivalent of a task in the mix. `probe` reads the same state as tsplay's probe for the module: type,
+ * mode, owner and times (one `stat`), the SHA-256 of a file, its content for lineinfile, or the properties of a unit.
+ * `apply` takes the output of the probe and returns the script that makes the change, or undefined if there is nothing to do.
+ * Like tsplay, it writes to a temporary file in the same directory, verifies it, sets its mode and renames it.
  */
 export interface BareTask {
   readonly probe: string
@@ -32,7 +32,7 @@ const properties =
 
 const modeIs = (read: string, mode: string): boolean => read.split(' ')[1] === mode
 
-/** The scripts of one task. */
+/** Returns the scripts for a task. */
 export function bareTask(task: MixTask): BareTask {
   switch (task.kind) {
     case 'copy':

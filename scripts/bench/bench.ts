@@ -1,10 +1,10 @@
 import type { TestBed } from './test-bed.js'
 
-/** A benchmark: measures, checks that what it measured was done, and gives its section of the docs. */
+/** A benchmark. It takes measurements, verifies that the work was really done, and returns its section of the docs. */
 export interface Bench {
-  /** On the command line, and of its section. */
+  /** The name used on the command line and for the section in the docs. */
   readonly name: string
-  /** On the hosts of the bench's own lab, or without any. */
+  /** Where it runs: on the hosts of a dedicated lab, or on the controller alone. */
   readonly run:
     | { readonly on: 'lab'; measure(bed: TestBed): Promise<string> }
     | { readonly on: 'controller'; measure(): Promise<string> }

@@ -2,7 +2,7 @@ import { mkdirSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { build } from 'esbuild'
 
-/** A program of this folder as JavaScript, its packages beside it, as tsplay itself runs: no compiler is measured. */
+/** Compiles a program in this directory to JavaScript, so that measurements exclude compilation. Returns the output path. */
 export async function bundled(name: string): Promise<string> {
   const outfile = resolve(import.meta.dirname, `../../dist/bench/${name}.js`)
   mkdirSync(resolve(outfile, '..'), { recursive: true })

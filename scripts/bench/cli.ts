@@ -29,7 +29,7 @@ const benches: readonly Bench[] = [
   fleet,
 ]
 
-/** @throws Error for a name that no benchmark has */
+/** Returns the named benchmarks, or all if no name is given. @throws Error for an unknown name */
 function chosen(names: readonly string[]): readonly Bench[] {
   const unknown = names.filter((name) => !benches.some((bench) => bench.name === name))
   const all = benches.map(({ name }) => name).join(', ')

@@ -1,20 +1,20 @@
 import { once } from 'node:events'
 import { connect, createServer, type Server, type Socket } from 'node:net'
 
-/** A TCP proxy on the loopback that holds back whatever passes: a network as far away as one likes. */
+/** A TCP proxy on the loopback interface that delays all traffic, to simulate network latency. */
 export interface DelayProxy {
   readonly port: number
   /**
-   * How often the near side said something after it had heard something: the round trips of whoever waits for an answer
-   * before it asks again, whatever the machine's load. What answers a question that is still being asked counts, too.
+   * Returns how often the client sent data after having received some. For a client that waits for each response, this is the
+   * number of round trips, regardless of machine load. A response that arrives while the client is still sending also counts.
    */
   trips(): number
   close(): Promise<void>
 }
 
 /**
- * Both ways each byte arrives `delayMs` later, in order, with no bound on what is under way. TCP's own handshake is not
- * delayed: to the first round trips of a connection one would have to be added.
+ * Starts a proxy that delays each byte by `delayMs` in both directions, in order and with unlimited bandwidth. The TCP handshake
+ * is not delayed, so a real connection needs one more round trip.
  */
 export async function startDelayProxy(
   target: { readonly host: string; readonly port: number },
@@ -45,7 +45,7 @@ export async function startDelayProxy(
   }
 }
 
-/** Timers of one length run in the order in which they were set: so the bytes stay in theirs. */
+/** Forwards data with a delay. Timers of equal duration fire in the order they were set, so the bytes stay in order. */
 function relay(from: Socket, to: Socket, delayMs: number, open: Set<Socket>, passed: () => void): void {
   open.add(from)
   const later = (work: () => void): void => {
@@ -70,7 +70,7 @@ async function listen(server: Server): Promise<number> {
   return address.port
 }
 
-/** How long a byte takes there and back through such a proxy, in ms: timers are late, so it is more than twice the delay. */
+/** Measures the round-trip time through a proxy, in ms. It exceeds twice the delay, because timers fire late. */
 export async function measureRoundTrip(delayMs: number): Promise<number> {
   const echo = createServer({ noDelay: true }, (socket) => socket.pipe(socket))
   const proxy = await startDelayProxy({ host: '127.0.0.1', port: await listen(echo) }, delayMs)

@@ -2,7 +2,7 @@ import type { Bench } from './bench.js'
 import { bundled } from './bundle.js'
 import { runProcess } from './process.js'
 
-/** How many conditions, texts and templates are evaluated in a second, in both languages. */
+/** Measures how many conditions, strings and templates each language evaluates per second. */
 export const evaluations: Bench = {
   name: 'evaluations',
   run: {

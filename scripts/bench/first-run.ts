@@ -4,10 +4,10 @@ import { table } from './page.js'
 import { runTsplay } from './process.js'
 import { fiveHosts } from './second-run.js'
 
-/** What the services take for themselves: a start that returns when k3s is ready, and what the cluster needs after that. */
+/** The tasks that only wait for k3s: starting the service, and waiting for the node to become Ready. */
 const ownStart = /^(Start k3s|Wait until the node is Ready)$/
 
-/** How long a run of cluster.yaml takes on three servers and two agents as they come, and how much of it is the services'. */
+/** Measures cluster.yaml on three fresh servers and two fresh agents, and how much of that time is spent waiting for k3s. */
 export const firstRun: Bench = {
   name: 'first-run',
   run: {

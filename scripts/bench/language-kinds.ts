@@ -17,7 +17,7 @@ import { table } from './page.js'
 type Language = keyof Pair
 
 const rounds = 7
-/** Each round of a kind takes about so long. */
+/** The approximate duration of one round. */
 const roundMs = 200
 
 const scope: Scope = {
@@ -26,7 +26,7 @@ const scope: Scope = {
   names: () => Object.keys(variables),
 }
 
-/** What is measured, ready to be evaluated. */
+/** The benchmark cases. Each function compiles its expressions in the given language. */
 export const kinds: Readonly<Record<string, (language: Language) => readonly Compiled[]>> = {
   conditions: (language) => conditions.map((pair) => compiled(pair, language, condition)),
   'texts of arguments': (language) => texts.map((pair) => compiled(pair, language, argument)),
@@ -65,11 +65,11 @@ function compiled(pair: Pair, language: Language, compile: Compile): Compiled {
 
 export const evaluate = (each: Compiled): unknown => each.evaluate(scope)
 
-/** A table of both languages. */
+/** Measures evaluations per second in both languages, and returns a Markdown table. */
 export function measureEvaluations(): string {
   const rows = Object.entries(kinds).map(([name, compile]) => {
     const [jinja, javascript] = [compile('jinja'), compile('javascript')]
-    // In turns, so that a machine that is busy for a while is so for both.
+    // Alternate between the languages, so that temporary load affects both equally.
     const taken = Array.from({ length: rounds }, () => [rateOf(jinja), rateOf(javascript)] as const)
     const rates = [median(taken.map(([rate]) => rate)), median(taken.map(([, rate]) => rate))]
     return [name, ...rates.map((rate) => Math.round(rate).toLocaleString('en'))]

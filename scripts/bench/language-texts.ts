@@ -1,10 +1,10 @@
-/** The same thing said in both languages. */
+/** Equivalent source text in both languages. */
 export interface Pair {
   readonly jinja: string
   readonly javascript: string
 }
 
-/** What the texts name. */
+/** The variables that the expressions refer to. */
 export const variables = {
   inventory_hostname: 'web-1',
   group_names: ['server', 'web'],
@@ -21,7 +21,7 @@ export const variables = {
   })),
 }
 
-/** Conditions as tasks have them. */
+/** Typical task conditions. */
 export const conditions: readonly Pair[] = [
   { jinja: "state == 'present'", javascript: "state === 'present'" },
   {
@@ -39,7 +39,7 @@ export const conditions: readonly Pair[] = [
   { jinja: 'missing is not defined', javascript: 'vars.missing === undefined' },
 ]
 
-/** Texts of arguments. */
+/** Typical argument values with templates. */
 export const texts: readonly Pair[] = [
   {
     jinja: '/etc/{{ state }}/{{ inventory_hostname }}.conf',
@@ -53,7 +53,7 @@ export const texts: readonly Pair[] = [
   },
 ]
 
-/** A template of a web server's configuration: twenty sites, each with a condition and a loop of its own. */
+/** A web server configuration template: twenty sites, each with a condition and an inner loop. */
 export const file: Pair = {
   jinja: `# {{ inventory_hostname }}
 {% for host in vhosts %}

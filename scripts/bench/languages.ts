@@ -8,7 +8,7 @@ import { runTsplay } from './process.js'
 
 const rounds = 7
 
-/** The mix on ten hosts, written in both languages. */
+/** Measures the task mix on ten hosts, written once in Jinja and once in JavaScript. */
 export const languages: Bench = {
   name: 'languages',
   run: {
@@ -21,7 +21,7 @@ export const languages: Bench = {
         return { name: language === 'jinja' ? 'Jinja' : 'JavaScript and EJS', rounds, run }
       })
       const times = contenders.map((): Times => ({ first: [], second: [] }))
-      // In turns, so that a machine that is busy for a while is so for both.
+      // Alternate between the languages, so that temporary load affects both equally.
       for (let round = 0; round < rounds; round++)
         for (const [index, contender] of contenders.entries()) await compete(bed, contender, times[index]!)
       const rows = contenders.map(({ name }, index) => [

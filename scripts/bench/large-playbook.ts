@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
-/** Five tasks as people write them, each with something to parse and to check; `n` makes them different. */
+/** Returns five realistic tasks with templates and conditions. `n` makes them unique. */
 function fiveTasks(n: number): string {
   return `    - name: make the folder ${n}
       file: { path: <%= base %>/d${n}, state: directory, mode: '0755' }
@@ -30,7 +30,7 @@ function fiveTasks(n: number): string {
 `
 }
 
-/** A playbook of that many tasks (a multiple of five), and an inventory of one host that is never connected to. */
+/** Returns a playbook with the given number of tasks, which must be a multiple of five. */
 function largePlaybook(tasks: number): string {
   return `- name: ${tasks} tasks
   hosts: all
@@ -42,7 +42,7 @@ ${Array.from({ length: tasks / 5 }, (_, index) => fiveTasks(index)).join('')}  h
 `
 }
 
-/** Runs something with such a playbook in a folder that is gone afterwards. */
+/** Writes a large playbook and a one-host inventory to a temporary directory, and calls `run` with their paths. */
 export async function withLargePlaybook<T>(
   tasks: number,
   run: (playbook: string, inventory: string) => Promise<T>,

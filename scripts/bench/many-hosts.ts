@@ -3,11 +3,11 @@ import { type Access, type BenchHost, renderInventory } from './lib/inventory.js
 import { runProcess } from './process.js'
 import type { TestBed } from './test-bed.js'
 
-/** Of 198.18.0.0/15, which RFC 2544 keeps for benchmarks. */
+/** Part of 198.18.0.0/15, which RFC 2544 reserves for benchmarks. */
 const range = '198.18.0.0/16'
 const port = 2200
 
-/** sshd as it is, but that it takes many at once and does not start a session of systemd-logind for each. */
+/** A default sshd, except that it accepts many concurrent logins and starts no systemd-logind session for each. */
 const sshdConfig = `Port ${port}
 HostKey /etc/ssh/ssh_host_ed25519_key
 PermitRootLogin prohibit-password
@@ -17,9 +17,9 @@ PidFile none
 `
 
 /**
- * One sshd on one lab host that answers at many addresses, each of which is a host to the controller. The route to
- * them, on the controller, is taken away at the end.
- * @param moreConfig lines for sshd_config
+ * Starts one sshd on a lab host that answers on many addresses, each of which the controller treats as a separate host.
+ * Adds a route to these addresses on the controller, and removes it afterwards.
+ * @param moreConfig additional lines for sshd_config
  */
 export async function withManyHosts<T>(
   bed: TestBed,
@@ -56,7 +56,7 @@ export async function withManyHosts<T>(
   }
 }
 
-/** Without the route, the last packets of a kept connection would go to the default gateway. */
+/** Waits for all connections to close. Once the route is removed, their last packets would go to the default gateway. */
 async function waitForClosedConnections(): Promise<void> {
   for (let tries = 0; tries < 150; tries++) {
     const { stdout } = await runProcess(['ss', '-Htn', 'exclude', 'time-wait', 'dst', range])
@@ -66,7 +66,7 @@ async function waitForClosedConnections(): Promise<void> {
   throw new Error(`connections to ${range} are still open, so its route stays until the lab is down`)
 }
 
-/** The first `count` of them. */
+/** Returns the first `count` simulated hosts. */
 export function manyHosts(count: number): BenchHost[] {
   return Array.from({ length: count }, (_, index) => ({
     name: `host-${index + 1}`,

@@ -13,27 +13,27 @@ import type { TestBed } from './test-bed.js'
 
 export interface Contender {
   readonly name: string
-  /** How many first and second runs are counted. */
+  /** The number of rounds, each with a first and a second run. */
   readonly rounds: number
-  /** What it does before its first run that is not measured. */
+  /** Unmeasured setup before each first run. */
   prepare?(): Promise<unknown>
   run(): Promise<Finished>
-  /** For a program that prints no recap. @throws Error if the run made another number of changes */
+  /** Replaces `checkRecap` for a program that prints no recap. @throws Error if the number of changes is wrong */
   check?(finished: Finished, changed: number): void
 }
 
-/** What each run took, in seconds. */
+/** The duration of each run, in seconds. */
 export interface Times {
   readonly first: number[]
   readonly second: number[]
 }
 
 const [withKeeper, defaultRun, bareLoop] = ['tsplay --keep-connections', 'tsplay', 'bare ssh2 loop']
-/** For tsplay and the bare loop: they differ by less than two runs of one of them do. */
+/** tsplay and the bare loop need more rounds, because they differ by less than the variation between runs. */
 const closeRounds = 11
 const ansible = peerTitle('ansible-core')
 
-/** The mix on ten hosts that have nothing of it yet, and again: tsplay, pyinfra, Ansible, Mitogen and a bare ssh2 loop. */
+/** Measures a first and second run of the task mix on ten hosts: tsplay, pyinfra, Ansible, Mitogen and a bare ssh2 loop. */
 export const mix: Bench = {
   name: 'mix',
   run: {
@@ -43,7 +43,7 @@ export const mix: Bench = {
       const contenders = await contendersOn(bed)
       const times = new Map(contenders.map(({ name }) => [name, { first: [], second: [] } as Times]))
       const rounds = Math.max(...contenders.map(({ rounds }) => rounds))
-      // In turns, so that a machine that is busy for a while is so for all of them.
+      // Alternate between the contenders, so that temporary load affects all equally.
       for (let round = 0; round < rounds; round++)
         for (const contender of contenders)
           if (round < contender.rounds) await compete(bed, contender, times.get(contender.name)!)
@@ -85,7 +85,7 @@ async function contendersOn(bed: TestBed): Promise<Contender[]> {
   ]
 }
 
-/** Both runs of one of them, on hosts that have nothing yet. */
+/** Cleans the hosts, then times the first and the second run of one contender. */
 export async function compete(bed: TestBed, contender: Contender, times: Times): Promise<void> {
   await Promise.all(bed.hosts.map(({ name }) => bed.onHost(name, `rm -rf ${mixFolder}`)))
   await contender.prepare?.()

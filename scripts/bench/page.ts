@@ -4,7 +4,7 @@ import { resolve } from 'node:path'
 
 const root = resolve(import.meta.dirname, '../..')
 
-/** The text with what stands between two markers replaced. @throws Error when the markers are not there */
+/** Replaces the text between two named markers. @throws Error if the markers are missing */
 export function replaceBetween(text: string, name: string, body: string): string {
   const [start, end] = [`<!-- ${name} -->`, `<!-- /${name} -->`]
   const [from, to] = [text.indexOf(start), text.indexOf(end)]
@@ -14,11 +14,11 @@ export function replaceBetween(text: string, name: string, body: string): string
 
 const mainSections = ['mix', 'second-run', 'true', 'scale', 'fleet']
 
-/** The page that has the section of a benchmark. */
+/** Returns the docs page that contains the section of a benchmark. */
 export const pageOf = (name: string): string =>
   mainSections.includes(name) ? 'docs/benchmarks.md' : 'docs/benchmark-details.md'
 
-/** Writes the section of a benchmark, with the machine that it was measured on. */
+/** Writes the section of a benchmark, with a description of the machine. */
 export function writeSection(name: string, body: string): void {
   write(pageOf(name), name, `\nMeasured on ${machine()}.\n\n${body.trim()}\n`)
 }
@@ -33,7 +33,7 @@ function write(page: string, name: string, body: string): void {
   writeFileSync(path, replaceBetween(readFileSync(path, 'utf8'), name, body))
 }
 
-/** A Markdown table. */
+/** Renders a Markdown table. */
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
   const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`
   return [line(head), line(head.map(() => '---')), ...rows.map(line)].join('\n')

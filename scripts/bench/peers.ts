@@ -2,18 +2,18 @@ import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { runAnyway, runProcess } from './process.js'
 
-/** The tools that tsplay is compared with, as PyPI names them. */
+/** The tools that tsplay is compared with, by PyPI package name. */
 const versions = { 'ansible-core': '2.19.11', mitogen: '0.3.54', pyinfra: '3.10.0' } as const
 
-/** A virtual environment of Python. It stays for the next benchmark. */
+/** A Python virtual environment, reused across benchmark runs. */
 const folder = resolve(import.meta.dirname, '../../node_modules/.cache/tsplay-peers')
 
 export const peerProgram = (name: string): string => join(folder, 'bin', name)
 
-/** The name and version for a row of a table. */
+/** Returns the name and version of a tool, for a table row. */
 export const peerTitle = (name: keyof typeof versions): string => `${name} ${versions[name]}`
 
-/** Installs what is missing. @throws Error without Python 3.11 and its module venv, or without PyPI */
+/** Installs the tools if needed. @throws Error if Python 3.11 with venv is missing, or PyPI is unreachable */
 export async function installPeers(): Promise<void> {
   if (!existsSync(peerProgram('pip'))) {
     const check = 'python3 -c "import ensurepip, sys; sys.exit(sys.version_info < (3, 11))"'

@@ -1,15 +1,15 @@
 import { spawn } from 'node:child_process'
 
-/** What a process of tsplay used, itself alone. */
+/** The resource usage of a tsplay process, excluding its children. */
 export interface Usage {
   readonly cpuSeconds: number
-  /** The most that it held at once. */
+  /** The peak resident memory. */
   readonly residentKiB: number
-  /** What it fetched from the disk; what was in memory already is not counted. */
+  /** The data read from disk, excluding page cache hits. */
   readonly diskKiB: number
 }
 
-/** A process that ended, from before it was started until its output was closed. */
+/** A finished process. `seconds` is measured from just before the spawn until its output is closed. */
 export interface Finished {
   readonly seconds: number
   readonly code: number | null
@@ -19,20 +19,20 @@ export interface Finished {
 
 export interface ProcessOptions {
   readonly env?: Readonly<Record<string, string>>
-  /** After this the process and all that it started are killed. Default ten minutes. */
+  /** The time after which the process and its children are killed. Defaults to ten minutes. */
   readonly timeoutMs?: number
   readonly cwd?: string
 }
 
-/** The built command as it is. */
+/** The command line that starts the built tsplay. */
 export const tsplay = ['node', 'dist/runner/cli.cjs'] as const
 
-/** For runs that reuse the connections of the last one. */
+/** Options for runs that reuse the connections of the previous run. */
 export const keepsConnections = { env: { TSPLAY_KEEP_CONNECTIONS: '60' } }
 
 const root = new URL('../../', import.meta.url).pathname
 
-/** Runs a whole process, in the checkout. @throws Error with its output when it fails or takes too long */
+/** Runs a process, by default in the repository root. @throws Error with its output if it fails or times out */
 export async function runProcess(
   command: readonly string[],
   options: ProcessOptions = {},
@@ -43,19 +43,19 @@ export async function runProcess(
   throw new Error(`${command.join(' ')} ended with ${finished.code}:\n${end}`)
 }
 
-/** The same, whatever its exit code. */
+/** Like `runProcess`, but accepts any exit code. */
 export function runAnyway(command: readonly string[], options: ProcessOptions = {}): Promise<Finished> {
   const { env = {}, timeoutMs = 600_000 } = options
   const [program = '', ...args] = command
-  // More authorities would double the start of every Node.js, that of the bare loop, too.
+  // Extra CA certificates would double the startup time of every Node.js process, including the bare loop.
   const { NODE_EXTRA_CA_CERTS: _, ...inherited } = process.env
   const started = performance.now()
   return new Promise((resolve, reject) => {
     const child = spawn(program, args, {
       cwd: options.cwd ?? root,
-      // Programs are compared with their logins; where they are not, the benchmark says so.
+      // Timings include the SSH login, unless a benchmark explicitly keeps connections.
       env: { ...inherited, TSPLAY_KEEP_CONNECTIONS: '', ...env },
-      // A group of its own, so that all of it can be ended.
+      // A separate process group, so that a timeout can kill the children too.
       detached: true,
       stdio: ['ignore', 'pipe', 'pipe'],
     })
@@ -80,7 +80,7 @@ export function runAnyway(command: readonly string[], options: ProcessOptions = 
 }
 
 const usageMark = 'tsplay-bench-usage '
-/** Tells on stderr, as the last thing, what the process used. */
+/** A preload script that prints the resource usage of the process to stderr on exit. */
 const usageHook = `import { readFileSync, writeSync } from 'node:fs'
 process.on('exit', () => {
   const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage()
@@ -88,17 +88,17 @@ process.on('exit', () => {
   writeSync(2, '\\n${usageMark}' + [(userCPUTime + systemCPUTime) / 1e6, maxRSS, disk].join(' ') + '\\n')
 })`
 
-/** Runs the built tsplay, and keeps its connections for the next run. */
+/** Runs the built tsplay, and keeps its connections open for the next run. */
 export async function runBefore(args: readonly string[]): Promise<void> {
   await runTsplay(args, keepsConnections)
 }
 
-/** Runs the built tsplay. @throws Error when it fails */
+/** Runs the built tsplay. @throws Error if it fails */
 export function runTsplay(args: readonly string[], options: ProcessOptions = {}): Promise<Finished> {
   return runProcess([...tsplay, ...args], options)
 }
 
-/** The same, and what it used, which adds some 20 ms to its start. */
+/** Like `runTsplay`, but also returns the resource usage. This adds about 20 ms to the startup time. */
 export async function measureTsplay(
   args: readonly string[],
   options: ProcessOptions = {},

@@ -3,10 +3,10 @@ import type { MixTask } from './lib/mix-tasks.js'
 import { peerProgram } from './peers.js'
 import { type Finished, runProcess } from './process.js'
 
-/** Python reads JSON's strings, numbers and objects. */
+/** Formats a value as a Python literal. JSON strings, numbers and objects are valid Python. */
 const literal = (value: unknown): string => JSON.stringify(value)
 
-/** paramiko reads no wildcards in known_hosts: this names each host in place of `*`. */
+/** Replaces `*` in known_hosts with the list of hosts, because paramiko does not support wildcards. */
 export function withoutWildcards(knownHosts: string, hosts: readonly BenchHost[]): string {
   return knownHosts.replace(/^\*/gm, hosts.map(({ address, port }) => `[${address}]:${port}`).join(','))
 }
@@ -27,7 +27,7 @@ export function renderPyinfraInventory(hosts: readonly BenchHost[], access: Acce
   return ['hosts = [', ...lines, ']', ''].join('\n')
 }
 
-/** The tasks as operations of pyinfra. */
+/** Renders the tasks as pyinfra operations. */
 export function renderDeploy(tasks: readonly MixTask[]): string {
   const imports = ['from io import StringIO', 'from pyinfra.operations import files, server, systemd']
   return [...imports, ...tasks.map(renderOperation), ''].join('\n')
@@ -53,7 +53,7 @@ export function runPyinfra(inventory: string, deploy: string, hosts: number): Pr
   return runProcess([peerProgram('pyinfra'), '--yes', '--parallel', `${hosts}`, inventory, deploy])
 }
 
-/** As `checkRecap`, for pyinfra, which counts every command as a change. @throws Error if the run did something else */
+/** Like `checkRecap`, for pyinfra, which counts every command as a change. @throws Error if the totals are wrong */
 export function checkResults(
   stderr: string,
   tasks: readonly MixTask[],
@@ -63,7 +63,7 @@ export function checkResults(
   const all = tasks.length * hosts
   const changes = changed + tasks.filter(({ kind }) => kind === 'command').length * hosts
   const expected = [all, changes, 0, all - changes].map((count) => count || '-').join(' ')
-  // The last row has the totals, or the only operation.
+  // The last row is the grand total, or the only operation if there is just one.
   const rows = stderr.match(/(?: +(?:\d+|-)){4} *$/gm)
   if (rows?.at(-1)?.trim().replace(/ +/g, ' ') !== expected)
     throw new Error(`expected the totals ${expected} from pyinfra:\n${stderr.slice(-3000)}`)

@@ -28,7 +28,7 @@ if (!values.k3s || checkouts.length === 0 || !(Number(values.rounds) >= 1)) {
 const dir = `${labDir()}-real`
 const isAnsible = (checkout: string): boolean => existsSync(join(checkout, 'playbooks/site.yml'))
 
-/** All checkouts get the same inventory. */
+/** Recreates the lab, with the same inventory for every checkout. */
 async function freshLab(): Promise<Lab> {
   await labDown(dir)
   const lab = await labUp({ nodes: 5, servers: 3, k3s: values.k3s }, console.error, dir)
@@ -58,13 +58,13 @@ function install(checkout: string, lab: Lab): Promise<unknown> {
       join(checkout, 'playbooks/cluster.yaml'),
     ]
     return runProcess(argv, {
-      // Roles in the current directory would replace those of the checkout.
+      // Roles in the current directory would override those of the checkout.
       cwd: checkout,
       env: { TSPLAY_JOURNAL: 'none', TSPLAY_KEEP_CONNECTIONS: '0' },
       timeoutMs: 900_000,
     })
   }
-  // k3s-ansible would download it.
+  // Without a local install script, k3s-ansible would try to download it.
   if (!existsSync(join(dir, 'k3s', lab.releases[0]!, 'k3s-install.sh'))) throw new Error(usage)
   const env = { ANSIBLE_ROLES_PATH: join(checkout, 'roles') }
   return runAnsible([...inventory, join(checkout, 'playbooks/site.yml')], {
@@ -75,7 +75,7 @@ function install(checkout: string, lab: Lab): Promise<unknown> {
   })
 }
 
-/** Seconds until the playbook has ended and all nodes are Ready. */
+/** Returns the seconds until the playbook has finished and all nodes are Ready. */
 async function measure(checkout: string): Promise<number> {
   const lab = await freshLab()
   const start = performance.now()

@@ -9,8 +9,8 @@ import { runTsplay } from './process.js'
 import type { TestBed } from './test-bed.js'
 
 /**
- * One way, in ms. A machine that has waited takes longer for its next step than a busy one, but it does so over both: what
- * differs between them is round trips alone.
+ * The one-way delays, in ms. A machine responds more slowly after being idle, so both networks have a delay: that overhead
+ * then cancels out, and the difference between them is due to round trips alone.
  */
 const delays = { far: Number(process.env.TSPLAY_BENCH_DELAY ?? 150), near: 50 }
 const folder = '/opt/tsplay-bench-trips'
@@ -19,10 +19,10 @@ const connects = 7
 
 type Place = 'far' | 'near'
 
-/** What something takes over the far network and over the near one, in ms, and how many round trips the far proxy counted. */
+/** A duration over the far and the near network in ms, and the number of round trips that the far proxy counted. */
 type Both = Readonly<Record<Place | 'counted', number>>
 
-/** What runs are measured over. */
+/** The two simulated networks. */
 interface Networks {
   readonly inventories: Readonly<Record<Place, string>>
   readonly far: DelayProxy
@@ -33,7 +33,7 @@ interface Playbook {
   readonly changed: number
 }
 
-/** How many round trips things take: proxies in front of a host's sshd make them long enough to be counted. */
+/** Measures round trips per operation. Proxies in front of a host's sshd add enough latency to derive them from timings. */
 export const roundTrips: Bench = {
   name: 'round-trips',
   run: {
@@ -114,7 +114,7 @@ async function slopes(counts: readonly number[], time: (count: number) => Promis
   return { far: slope(points.far), near: slope(points.near), counted: slope(points.counted) }
 }
 
-/** The fastest of a few runs, in ms: what else the machine does can only add. Far and near in turns. */
+/** Returns the fastest of a few runs in ms, since other load can only add time. Alternates between the two networks. */
 async function timeBoth(bed: TestBed, { inventories, far }: Networks, playbook: Playbook): Promise<Both> {
   const fastest = { far: Number.POSITIVE_INFINITY, near: Number.POSITIVE_INFINITY }
   const before = far.trips()
@@ -143,7 +143,7 @@ async function runOnce(
 
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, index) => index)
 
-/** One task more than `count`, so that zero tasks connect too. */
+/** Returns `count + 1` tasks that change nothing. The extra task makes the run connect even if `count` is 0. */
 function unchanged(count: number): Playbook {
   const kinds = [
     (n: number) => `copy: { dest: ${folder}/copy-${n}, content: "same", mode: "0644" }`,
@@ -155,7 +155,7 @@ function unchanged(count: number): Playbook {
   return { tasks: numbers(count + 1).map((n) => kinds[n % kinds.length]!(n)), changed: 0 }
 }
 
-/** Without `command`, which takes one round trip, and `systemd`, whose work takes as long as the unit likes. */
+/** Returns tasks that always change. Omits `command`, which needs one round trip, and `systemd`, whose time varies. */
 function changed(count: number): Playbook {
   const kinds = [
     (n: number) => `copy: { dest: ${folder}/changed-${n}, content: <%= stamp %>, mode: "0644" }`,
@@ -166,13 +166,13 @@ function changed(count: number): Playbook {
   return { tasks: numbers(count).map((n) => kinds[n % kinds.length]!(n)), changed: count }
 }
 
-/** After the one task that connects. */
+/** Returns one task that connects, followed by a loop over `count` items. */
 function loopOf(count: number): Playbook {
   const loop = `copy: { dest: ${folder}/copy-<%= item %>, content: "same", mode: "0644" }, loop: [${numbers(count).join(', ')}]`
   return { tasks: [...unchanged(0).tasks, loop], changed: 0 }
 }
 
-/** From before connecting until the first script has answered, in ms; the median of a few. */
+/** Returns the median time from the start of connecting until the first script has finished, in ms. */
 async function timeConnect(
   { name, address, port }: BenchHost,
   { user, key, knownHosts }: Access,

@@ -15,7 +15,7 @@ interface Measured {
   readonly residentKiB: number
 }
 
-/** 20 tasks on 100 to 5,000 hosts: what a host costs the controller, and whether it costs more among many. */
+/** Runs 20 tasks on 100 to 5,000 hosts. Measures the controller's cost per host, and whether it grows with the host count. */
 export const scale: Bench = {
   name: 'scale',
   run: {
@@ -23,7 +23,7 @@ export const scale: Bench = {
     measure: (bed) =>
       withManyHosts(bed, async (inventoryOf) => {
         const playbook = bed.write('scale.yaml', renderPlaybook(scaleTasks()))
-        // They are one host: what the first would change, the others would find changed.
+        // All addresses are one machine, so apply the changes first. The measured runs then all do the same work.
         await runTsplay(['-i', inventoryOf(1), playbook, '--output', 'plain'])
         const measured: Measured[] = []
         for (const hosts of counts) {

@@ -10,7 +10,7 @@ import { keepsConnections, type ProcessOptions, runBefore, runTsplay } from './p
 import type { TestBed } from './test-bed.js'
 
 const rounds = { near: 9, far: 3 }
-/** Round trips of two simulated networks, in ms. Work that overlaps with waiting does so in both. */
+/** The round-trip times of two simulated networks, in ms. Work that overlaps with waiting is hidden equally in both. */
 const [farMs, fartherMs] = [200, 400]
 
 const ways: readonly { readonly name: string; readonly options: ProcessOptions }[] = [
@@ -18,14 +18,14 @@ const ways: readonly { readonly name: string; readonly options: ProcessOptions }
   { name: 'tsplay --keep-connections', options: keepsConnections },
 ]
 
-/** How long a run of cluster.yaml takes that finds nothing to do, on three servers and two agents. */
+/** Measures a run of cluster.yaml that changes nothing, on three servers and two agents. */
 export const secondRun: Bench = {
   name: 'second-run',
   run: {
     on: 'lab',
     async measure(bed) {
       const args = ['cluster.yaml', '--output', 'plain', '-i', bed.write('cluster.yaml', fiveHosts())]
-      checkRecap((await runTsplay(args)).stdout, 5, 'any') // makes the cluster, if it is not there
+      checkRecap((await runTsplay(args)).stdout, 5, 'any') // Creates the cluster if it does not exist.
       const near = await medians(args, rounds.near)
       const far = await delayedMedians(bed, args, farMs)
       const farther = await delayedMedians(bed, args, fartherMs)
@@ -49,7 +49,7 @@ export const secondRun: Bench = {
   },
 }
 
-/** The seconds of each way, measured in turns. */
+/** Returns the median seconds for each entry of `ways`, measured in alternation. */
 async function medians(args: readonly string[], count: number): Promise<number[]> {
   await runBefore(args)
   const times = ways.map((): number[] => [])
@@ -63,7 +63,7 @@ async function medians(args: readonly string[], count: number): Promise<number[]
   return times.map(median)
 }
 
-/** The same through proxies. `ansible_host` stays, because the nodes reach each other by it. */
+/** Like `medians`, but through delay proxies. `ansible_host` is unchanged, because the nodes use it to reach each other. */
 async function delayedMedians(bed: TestBed, args: readonly string[], roundTripMs: number): Promise<number[]> {
   const hosts = bed.hosts.slice(0, 5)
   const proxies = await Promise.all(
@@ -84,7 +84,7 @@ async function delayedMedians(bed: TestBed, args: readonly string[], roundTripMs
   }
 }
 
-/** The lab's own inventory, of three servers and two agents. */
+/** Renders the lab inventory, limited to three servers and two agents. */
 export function fiveHosts(): string {
   const state = readState(labDir())!
   const some = (kind: string, count: number) =>

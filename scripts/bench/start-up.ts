@@ -7,10 +7,10 @@ import { runProcess, tsplay } from './process.js'
 const rounds = 5
 const manyTasks = 10_000
 const largeName = `\`tsplay --syntax-check\` of ${manyTasks.toLocaleString('en')} tasks`
-/** The largest playbook that ships, and a small one. */
+/** The largest shipped playbook, and a small one. */
 const playbooks = ['cluster.yaml', 'verify.yaml']
 
-/** What it costs to start at all, and to read and check a playbook, beyond starting Node.js. */
+/** Measures the time to start and to check a playbook, compared with starting bare Node.js. */
 export const startUp: Bench = {
   name: 'start-up',
   run: {
@@ -31,7 +31,7 @@ async function measure(large: string, largeInventory: string): Promise<string> {
     [largeName, [...tsplay, '-i', largeInventory, '--syntax-check', large]],
   ])
   const times = new Map([...commands.keys()].map((name) => [name, [] as number[]]))
-  // In turns, so that a machine that is busy for a while is so for all of them.
+  // Alternate between the commands, so that temporary load affects all equally.
   for (let round = 0; round < rounds; round++)
     for (const [name, command] of commands) times.get(name)!.push((await runProcess(command)).seconds * 1000)
   return describe(times)

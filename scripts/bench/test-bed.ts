@@ -4,33 +4,33 @@ import { join, resolve } from 'node:path'
 import type { Lab } from '../../test/lab/lab.js'
 import type { Access, BenchHost } from './lib/inventory.js'
 
-/** Ten hosts of a lab of their own, with Python for Ansible, and a folder for what a benchmark writes. */
+/** Ten hosts in a dedicated lab, with Python for Ansible, and a temporary directory for the files of a benchmark. */
 export interface TestBed {
   readonly hosts: readonly BenchHost[]
-  /** Root on every host. */
+  /** Root access to every host. */
   readonly access: Access
-  /** Deleted at the end. */
+  /** The temporary directory, which is deleted afterwards. */
   readonly folder: string
-  /** Writes a file into the folder and gives its path. */
+  /** Writes a file to the temporary directory and returns its path. */
   write(name: string, text: string): string
-  /** Runs a shell command as root on a host. @throws Error when it fails */
+  /** Runs a shell command as root on a host. @throws Error if it fails */
   onHost(name: string, command: string): Promise<string>
-  /** As new: what the host wrote is deleted. */
+  /** Resets a host to its initial state. */
   fresh(name: string): Promise<void>
-  /** Brings up more hosts beside these: three servers, and agents. They stay as long as the others. */
+  /** Grows the lab to this many hosts: three servers, and agents. The new hosts stay until the lab is taken down. */
   grow(nodes: number): Promise<void>
-  /** The access to ports and addresses that stand for one host: all have its host key. */
+  /** Returns credentials that accept the host key of this host at any address and port, for proxies and extra addresses. */
   accessAs(name: string): Access
 }
 
 /**
- * Brings up what is missing of the lab, gives it to `work`, and takes it down again unless it was up before.
- * TSPLAY_LAB_DIR names another folder for it than `.lab/bench`.
+ * Starts the lab if needed and calls `work`. Takes the lab down afterwards, unless it was already running.
+ * The lab directory is `.lab/bench`, unless TSPLAY_LAB_DIR is set.
  */
 export async function withTestBed<T>(work: (bed: TestBed) => Promise<T>): Promise<T> {
   process.env.TSPLAY_LAB_DIR ??= resolve(import.meta.dirname, '../../.lab/bench')
   process.env.TSPLAY_LAB_PACKAGES ??= 'python3'
-  // Loaded here: a benchmark without hosts does not need what the lab needs.
+  // Imported lazily, so that benchmarks without hosts do not need the lab's dependencies.
   const { labDown, labUp } = await import('../../test/lab/lab.js')
   const { labDir } = await import('../../test/lab/paths.js')
   const { readState } = await import('../../test/lab/state.js')

@@ -25,7 +25,7 @@ const rounds = { few: 9, many: 3 }
 const withKeeper = 'tsplay --keep-connections'
 const overSockets = 'ssh, over open control sockets'
 
-/** `true` on 10 and on 100 hosts, as whole processes. */
+/** Measures the total process time to run `true` on 10 and on 100 hosts. */
 export const trueCommand: Bench = {
   name: 'true',
   run: {
@@ -42,7 +42,7 @@ Medians of ${rounds.few} and ${rounds.many} runs; Ansible ran once.`
   },
 }
 
-/** The seconds of each program, measured in turns. */
+/** Returns the median seconds for each program, measured in alternation. */
 async function medians(
   bed: TestBed,
   hosts: readonly BenchHost[],
@@ -82,7 +82,7 @@ async function medians(
   return new Map([...times].map(([name, seconds]) => [name, median(seconds)]))
 }
 
-/** As many OpenSSH clients at once as there are hosts; then again, over the control sockets that the first left. */
+/** Runs one OpenSSH client per host concurrently, then again over the control sockets of the first run. */
 async function runClients(hosts: readonly BenchHost[], access: Access): Promise<[Finished, Finished]> {
   const folder = mkdtempSync(join(tmpdir(), 'tsb-'))
   const options = [

@@ -9,18 +9,18 @@ import { table } from './page.js'
 import { measureTsplay, runProcess } from './process.js'
 import type { TestBed } from './test-bed.js'
 
-/** As large as a k3s binary. */
+/** The size of a k3s binary. */
 const mebibytes = 70
 const rounds = 5
 const path = '/opt/tsplay-bench-upload'
 
 interface Sent {
   readonly seconds: number
-  /** What the process fetched from the disk, where it is known. */
+  /** The data that the process read from disk, if known. */
   readonly diskMiB?: number
 }
 
-/** A large file to ten hosts at once that do not have it: by `copy`, verified there, and by scp. */
+/** Uploads a large file to ten hosts concurrently, with `copy` (which verifies it on the host) and with scp. */
 export const upload: Bench = {
   name: 'upload',
   run: {
@@ -47,7 +47,7 @@ export const upload: Bench = {
 const onAll = (bed: TestBed, command: string): Promise<unknown> =>
   Promise.all(bed.hosts.map(({ name }) => bed.onHost(name, command)))
 
-/** Has the kernel forget what it holds of a file in memory, so that reading it is reading the disk. */
+/** Evicts a file from the page cache, so that the next read comes from disk. */
 const forget = (file: string): Promise<unknown> =>
   runProcess(['dd', `of=${file}`, 'oflag=nocache', 'conv=notrunc,fdatasync', 'count=0', 'status=none'])
 
@@ -78,7 +78,7 @@ function contendersOn({ hosts, access, write }: TestBed, file: string): Map<stri
   ])
 }
 
-/** Random, so that nothing on the way can make it smaller. */
+/** Writes random data, so that it cannot be compressed in transit. */
 function writeRandom(file: string): void {
   const descriptor = openSync(file, 'w', 0o600)
   for (let written = 0; written < mebibytes; written += 10) writeSync(descriptor, randomBytes(10 * 2 ** 20))

@@ -11,7 +11,7 @@ import { diskFiles } from '../../runner/syntax/files.js'
 import type { Layer } from '../../runner/vars/layers.js'
 import { shippedPlans } from './shipped-plans.js'
 
-/** What stands in the place of runner/plan/read/deferred/shipped-includes.ts in the bundle. */
+/** Generates the source that replaces runner/plan/read/deferred/shipped-includes.ts in the bundle. */
 export function builtIncludes(root: string): string {
   const { includes, roles, digest } = summarizeIncludes(root)
   return `export const shippedIncludes = new Map(${JSON.stringify([...includes])})
@@ -27,8 +27,8 @@ export interface Summaries {
 }
 
 /**
- * The includes of all playbooks that ship, but for those that must be read at once: their names are only known in the run, or they
- * bring in hosts, or variables for what comes after them.
+ * Summarizes the includes of all shipped playbooks, so that they can be loaded lazily. Skips includes whose name is computed at
+ * run time, and those that must be loaded eagerly because they change the inventory or expose variables to later tasks.
  */
 export function summarizeIncludes(root: string): Summaries {
   const includes = new Map<string, ShippedInclude>()
@@ -57,13 +57,13 @@ function includesOf(node: PlanNode): Include[] {
   return node.kind === 'block' ? [...node.block, ...node.rescue, ...node.always].flatMap(includesOf) : []
 }
 
-/** Whether the variables of a role in it hold for the rest of the play, as those of `import_role` do. */
+/** Whether the include exposes role variables to the rest of the play, as `import_role` does. */
 function brings({ task, children, exposes }: Include): boolean {
   const isRole = task.action.module.name === 'include_role'
   return exposes.length > 0 || children.some((node) => bringsAt(node, isRole))
 }
 
-/** The tasks of a role stand in a block of their own: that of an included role is right below the include. */
+/** Like `brings`, for any node. Every role is wrapped in a block; `isIncluded` marks the block directly below an include. */
 function bringsAt(node: PlanNode, isIncluded = false): boolean {
   if (node.kind === 'include') return brings(node)
   if (node.kind !== 'block') return false
@@ -78,7 +78,7 @@ function summarize(include: Include, play: Play, root: string): ShippedInclude {
   const own = inner.filter((layer) => roleOf(layer, root) === undefined)
   const used = (all: readonly Task[], layers: readonly Layer[]) =>
     namesUsedBy(all, layers, play.playbookDir, diskFiles())
-  // What is around the include, such as a condition, is handed down to its tasks, and differs from place to place.
+  // Tasks inherit keywords of the include, such as `when`. These differ between call sites, so exclude their variables.
   const ofInclude = used([include.task], [])
   return {
     sets: joinNames(namesSetBy(tasks)),
@@ -91,7 +91,7 @@ function summarize(include: Include, play: Play, root: string): ShippedInclude {
   }
 }
 
-/** The roles that tasks of the include stand in, without those around it. */
+/** Returns the roles that the included tasks belong to, except the roles that enclose the include. */
 function rolesAt(tasks: readonly Task[], { task: { role } }: Include, root: string): string[] {
   const around = new Set(role ? [role, ...role.parents].map(({ path }) => path) : [])
   const inside = new Set(tasks.flatMap((task) => task.role?.path ?? []).filter((path) => !around.has(path)))
@@ -100,7 +100,7 @@ function rolesAt(tasks: readonly Task[], { task: { role } }: Include, root: stri
 
 const namesIn = ({ vars }: Layer): string[] => [...vars.keys()]
 
-/** The role that always has these defaults or variables. Those of `vars_from` belong to the include. */
+/** Returns the role whose main defaults or vars this layer contains. A `vars_from` layer belongs to the include instead. */
 function roleOf({ name, vars }: Layer, root: string): string | undefined {
   if (name !== 'role-defaults' && name !== 'role-vars') return undefined
   const [variable] = vars.values()
@@ -112,7 +112,7 @@ function roleOf({ name, vars }: Layer, root: string): string | undefined {
 
 const joinNames = (names: Iterable<string>): string => [...new Set(names)].sort().join(' ')
 
-/** An include may stand in several roles and playbooks. */
+/** Merges two summaries of the same include, which may be reached from several roles and playbooks. */
 function joined(one: ShippedInclude, other = one): ShippedInclude {
   const both = (key: 'sets' | 'defines' | 'uses' | 'roles') =>
     joinNames([one[key], other[key]].flatMap(splitNames))
@@ -140,7 +140,7 @@ function summarizeRole(name: string, layers: ReadonlySet<Layer>, root: string): 
 
 type Options = Readonly<Record<string, { readonly no_log?: boolean }>>
 
-/** Those of all entry points. */
+/** Returns the options of all entry points in an argument spec file. */
 function optionsOf(path: string): [string, Options[string]][] {
   if (!existsSync(path)) return []
   const written = parse(readFileSync(path, 'utf8')) as {

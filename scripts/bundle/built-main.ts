@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url'
 import { type BuiltProgram, optimizeAsUsual, optimizeIfLong, readProgram } from './built-program.js'
 
-/** bundle.ts puts it here. */
+/** The hash of program.cjs, injected by bundle.ts. */
 declare const programDigest: string
 
 const path = fileURLToPath(new URL('./program.cjs', import.meta.url))
@@ -11,7 +11,7 @@ const built = (): BuiltProgram => {
   return read
 }
 
-/** Stands in for runner/cli/main.ts in what is built. */
+/** Replaces runner/cli/main.ts in the build. */
 export const main: BuiltProgram['program']['main'] = async (argv) => {
   const { program, keepCode } = built()
   optimizeIfLong()
@@ -20,7 +20,7 @@ export const main: BuiltProgram['program']['main'] = async (argv) => {
   return exitCode
 }
 
-/** A program that imports tsplay runs as it would without. */
+/** Loads the public API. Restores V8's default optimization settings, so that the importing program is not affected. */
 export const api: BuiltProgram['program']['api'] = () => {
   const { program } = built()
   optimizeAsUsual()

@@ -7,8 +7,8 @@ import { codeKeeper, codeName, ownCodePath } from './code-cache.js'
 import type * as entry from './entry.js'
 
 /**
- * The flag that sets how soon V8 optimizes a function, and its default, for each version of Node.js. V8 prints an error for an unknown
- * flag, so other versions keep their defaults.
+ * The V8 flag that controls how soon a function is optimized, and its default, by Node.js major version. V8 prints an error
+ * for an unknown flag, so other versions keep their defaults.
  */
 export const optimizingFlags: Readonly<Record<string, readonly [flag: string, usual: number]>> = {
   20: ['interrupt-budget', 67_584],
@@ -21,16 +21,16 @@ function setOptimizing(times: number): void {
   if (known) setFlagsFromString(`--${known[0]}=${times * known[1]}`)
 }
 
-/** In a run of a second or two optimizing takes a quarter of the processor's time, and gains nothing. */
+/** Delays optimization. In a run of a second or two, it uses a quarter of the CPU time and gains nothing. */
 const optimizeLate = (): void => setOptimizing(10)
 
-/** For everything that runs longer. */
+/** Restores V8's default, which suits longer runs. */
 export const optimizeAsUsual = (): void => setOptimizing(1)
 
-/** A run that takes longer than this has many hosts, or waits. */
+/** A run that takes longer than this either has many hosts or is waiting. */
 const shortRunMs = 2000
 
-/** A run begins: if it takes long, it is worth optimizing. */
+/** Schedules the return to normal optimization, in case the run turns out to be long. Call it at the start of a run. */
 export function optimizeIfLong(): void {
   setTimeout(optimizeAsUsual, shortRunMs).unref()
 }
@@ -40,16 +40,16 @@ const modulesOfEveryRun = ['node:crypto', 'node:fs/promises', 'node:timers/promi
 export interface BuiltProgram {
   readonly script: Script
   readonly program: typeof entry
-  /** Call it at the end of a run. If another Node.js built the program, the next run does not have to compile it again. */
+  /** Saves the code cache if the program was built with another Node.js version. Call it at the end of a run. */
   keepCode(): void
 }
 
 /**
- * Loads program.cjs with the code that V8 made of it at build time, kept beside it, or in earlier runs on this machine.
- * @param digest of the program's text; without it, no other code than the build's is used
+ * Loads program.cjs with V8's code cache, either from the build or from an earlier run on this machine.
+ * @param digest the hash of the program text; if omitted, only the cache from the build is used
  */
 export function readProgram(path: string, digest?: string): BuiltProgram {
-  // V8 takes code only if it was made under the same flags: that of Node's modules under the defaults, that of the program under ours.
+  // V8 accepts a cache only under the flags it was made with. Load Node's own modules before changing the flags.
   const load = createRequire(path)
   for (const name of modulesOfEveryRun) load(name)
   optimizeLate()
@@ -68,7 +68,7 @@ export function readProgram(path: string, digest?: string): BuiltProgram {
   return { script, program: module.exports, keepCode }
 }
 
-/** Reads the program, and V8's code if it exists, through one buffer: the first access to a page of memory is slow. */
+/** Reads the program and its code cache, if any, into one reused buffer, because touching new memory pages is slow. */
 function readBoth(
   path: string,
   codePath: string,
@@ -83,7 +83,7 @@ function readBoth(
       closeSync(file)
     }
   }
-  // All of it is ASCII (bundle.ts): as such it is read three times as fast.
+  // bundle.ts makes the program pure ASCII, and latin1 decodes three times as fast.
   const text = read(path, sizes[0]!).toString('latin1')
   return { text, cachedData: sizes[1] ? read(codePath, sizes[1]) : undefined }
 }

@@ -9,12 +9,12 @@ import { builtIncludes } from './built-includes.js'
 import { lazyRegistry } from './lazy-modules.js'
 
 /**
- * Bundles the program into one file, program.cjs, with the code that V8 makes of it beside it (see built-program.ts): reading
- * some hundred files and compiling them would be most of a start. What is native stays outside: esbuild, which is loaded only
- * where a module of one's own is read, and the parts of ssh2 that not every machine can build.
+ * Bundles the program into a single file, program.cjs, and generates its V8 code cache (see built-program.ts). Otherwise, reading
+ * and compiling hundreds of files would dominate the startup time. Native code stays external: esbuild, which is loaded only for
+ * custom modules, and the optional parts of ssh2 that not every machine can build.
  */
 
-/** zod brings its messages in every language, 360 KB that each start would parse: English is what is shown. */
+/** Drops all zod locales except English. They are 360 KB that every start would have to parse. */
 const englishOnly: Plugin = {
   name: 'english-only',
   setup({ onLoad }) {
@@ -24,7 +24,7 @@ const englishOnly: Plugin = {
   },
 }
 
-/** ssh2 asks for what it built of itself by a path beside its own file. */
+/** ssh2 requires its native addon by a relative path. Rewrites it to a package path that works from the bundle. */
 const builtBySsh2: Plugin = {
   name: 'built-by-ssh2',
   setup({ onResolve }) {
@@ -35,7 +35,7 @@ const builtBySsh2: Plugin = {
   },
 }
 
-/** ssh2 can send HTTP through a connection. Nothing here does: Node.js's own HTTP would be loaded for it at each start. */
+/** Drops ssh2's unused HTTP agents, which would load Node's HTTP modules on every start. */
 const withoutHttp: Plugin = {
   name: 'without-http',
   setup({ onLoad }) {
@@ -43,7 +43,7 @@ const withoutHttp: Plugin = {
   },
 }
 
-/** Includes of what ships are known before they are read. */
+/** Embeds summaries of the shipped includes, so that they can be loaded lazily. */
 const withIncludes: Plugin = {
   name: 'with-includes',
   setup({ onLoad }) {
@@ -53,7 +53,7 @@ const withIncludes: Plugin = {
   },
 }
 
-/** The code of the shipped roles. It is used while the hash of their source is unchanged. */
+/** Embeds the compiled code of the shipped roles. It is used as long as the hash of their source is unchanged. */
 const withRoleCode: Plugin = {
   name: 'with-role-code',
   setup({ onLoad }) {
@@ -66,7 +66,7 @@ const withRoleCode: Plugin = {
   },
 }
 
-/** Modules are built when they are first used. */
+/** Makes each module load on first use. */
 const withLazyModules: Plugin = {
   name: 'with-lazy-modules',
   setup({ onLoad }) {
@@ -78,7 +78,7 @@ const withLazyModules: Plugin = {
   },
 }
 
-/** The command takes the program as it was built. */
+/** Makes the CLI entry point load the bundled program instead of the source. */
 const builtProgram: Plugin = {
   name: 'built-program',
   setup({ onResolve }) {
@@ -96,7 +96,7 @@ const common = {
   logLevel: 'warning',
 } satisfies BuildOptions
 
-/** CommonJS has no import.meta.url, and `performance` would load Node's tools for profilers. */
+/** Shims `import.meta.url`, which CommonJS lacks, and `performance.now`, which would load Node's profiling modules. */
 const ownNames = {
   define: { 'import.meta.url': 'ownUrl', 'performance.now': 'ownTime' },
   banner: {
@@ -111,17 +111,17 @@ await build({
   entryPoints: ['scripts/bundle/entry.ts'],
   outfile: join(out, 'program.cjs'),
   format: 'cjs',
-  // A quarter less to read; lines are kept short, and names, so that an error still tells its place.
+  // Reduces the size by a quarter. Names are kept and lines are short, so that stack traces stay useful.
   minifyWhitespace: true,
   lineLimit: 160,
   external: ['esbuild', 'cpu-features'],
   plugins: [englishOnly, builtBySsh2, withoutHttp, withIncludes, withRoleCode, withLazyModules],
-  // A script with a code cache can require, but not import.
+  // A script with a code cache can use require, but not import().
   supported: { 'dynamic-import': false },
 })
 const digest = finish(join(out, 'program.cjs'))
 const withDigest = { programDigest: JSON.stringify(digest) }
-// The command is CommonJS, too: to start its loader of other modules takes Node.js longer than to read this one.
+// The entry point is CommonJS too, because starting Node's ES module loader takes longer than loading this file.
 await build({
   ...common,
   ...ownNames,
@@ -132,7 +132,7 @@ await build({
   supported: { 'dynamic-import': false },
   plugins: [builtProgram],
 })
-// Its former name, for those who start it by its path.
+// The former name of the entry point, for users who run it by path.
 writeFileSync(join(out, 'cli.js'), "#!/usr/bin/env node\nimport './cli.cjs'\n")
 await build({
   ...common,
@@ -159,8 +159,8 @@ const index = `import { api } from './main.js'\nexport const { ${keep.stdout} } 
 writeFileSync(join(out, 'index.js'), index)
 
 /**
- * Makes it the function that readProgram calls, in ASCII: esbuild writes texts so, and leaves regular expressions and comments
- * as they are. Gives its digest.
+ * Wraps the bundle in the function that readProgram calls, and returns its hash. Also escapes all non-ASCII characters, which
+ * esbuild does in strings but not in regular expressions and comments.
  */
 function finish(path: string): string {
   const escaped = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`

@@ -5,16 +5,16 @@ import { getHeapCodeStatistics } from 'node:v8'
 import type { Script } from 'node:vm'
 import { isOwnFolder } from '../../runner/transport/ssh/keeper/folder.js'
 
-/** V8 can use only code that the same version of it has made. */
+/** The file suffix of a code cache. It includes the V8 version, because V8 rejects the caches of other versions. */
 export const codeName = `${process.versions.v8}.code`
 
-/** How many files are kept, for users who switch between versions of tsplay or Node.js. */
+/** The number of cache files to keep, for users who switch between versions of tsplay or Node.js. */
 const mostFiles = 4
 
 /**
- * The file for V8's code of a program that was built with another Node.js: without it, each start would compile the program. V8 trusts
- * what it reads there, so the folder must be this user's alone; undefined where it is not.
- * @param digest of the program's text: V8 compares only its length
+ * Returns the path of the per-user code cache, which is needed if the program was built with another Node.js version. V8 trusts
+ * the content of a cache, so this returns undefined unless the directory is private to the user.
+ * @param digest the hash of the program text; V8 itself checks only the length
  */
 export function ownCodePath(digest: string, env: NodeJS.ProcessEnv = process.env): string | undefined {
   const user = process.getuid?.()
@@ -29,7 +29,7 @@ export function ownCodePath(digest: string, env: NodeJS.ProcessEnv = process.env
 
 const compiledBytes = (): number => getHeapCodeStatistics().bytecode_and_metadata_size
 
-/** Call it when the program is loaded. The function that it returns writes V8's code at the end of a run, if much more was compiled. */
+/** Call it once the program is loaded. Returns a function that saves the code cache if the run compiled much more code. */
 export function codeKeeper(script: Script, path: string, compiled: () => number = compiledBytes): () => void {
   const before = compiled()
   return () => {
@@ -40,12 +40,12 @@ export function codeKeeper(script: Script, path: string, compiled: () => number 
       renameSync(written, path)
       removeOldest(dirname(path))
     } catch {
-      // The next run compiles, too.
+      // The cache is optional: the next run compiles the code again.
     }
   }
 }
 
-/** Files of V8's code, also those that a killed run has not finished: whatever else is in the folder is the user's. */
+/** Matches cache files, including temporary ones left by a killed run. Other files in the directory are never deleted. */
 const codeFile = /-node\.\d+\.code(?:\.\d+)?$/
 
 function removeOldest(folder: string): void {

@@ -1,3 +1,3 @@
-/** What program.cjs gives: the command, and the public API for those who import the package. */
+/** The exports of program.cjs: the CLI, and the public API for programs that import the package. */
 export { main } from '../../runner/cli/main.js'
 export const api = () => import('../../runner/index.js')

@@ -6,11 +6,11 @@ import { codeName } from './code-cache.js'
 import { openWarmUpHost } from './warm-up-host.js'
 
 /**
- * Keeps the code that V8 makes of program.cjs, with that of the functions which usual runs call: they are run here, on
- * this machine, in a folder of their own. Prints the names that the public API has.
+ * Generates the V8 code cache for program.cjs. First runs typical commands against this machine, in a temporary directory, so
+ * that the cache includes the functions they call. Prints the export names of the public API.
  */
 const path = resolve(process.argv[2]!)
-// V8 would use the code of an earlier build if the program's length is the same.
+// Remove the cache of an earlier build, which V8 would accept if the program has the same length.
 rmSync(`${path}.${codeName}`, { force: true })
 delete process.env.TSPLAY_KEEP_CONNECTIONS
 const folder = mkdtempSync(join(tmpdir(), 'tsplay-warm-up-'))
@@ -33,7 +33,7 @@ try {
   }
   writeFileSync(inventory, JSON.stringify({ all: { hosts } }))
   const run = async (...args: string[]): Promise<void> => {
-    // On a busy machine the host may answer too late.
+    // Retry, because the host may time out on a busy machine.
     for (let tries = 1; ; tries++) {
       printed = ''
       const code = await program.main(args)

@@ -1,6 +1,6 @@
 /**
- * The registry of modules with a getter for each: a run builds the arguments' schemas of the modules that it uses, not of all.
- * @param source the text of runner/modules/registry.ts, or of control/index.ts beside it
+ * Rewrites the module registry to use a getter per module, so that a run builds only the argument schemas that it needs.
+ * @param source the text of runner/modules/registry.ts or runner/modules/control/index.ts
  */
 export function lazyRegistry(source: string): string {
   const places = new Map<string, string>()

@@ -6,7 +6,7 @@ import { diskFiles } from '../../runner/syntax/files.js'
 
 const plans = new Map<string, readonly Plan[]>()
 
-/** The plans of all playbooks that ship, read once for the whole build. */
+/** Returns the plans of all shipped playbooks, cached for the whole build. */
 export function shippedPlans(root: string): readonly Plan[] {
   const known = plans.get(root) ?? readPlans(root)
   plans.set(root, known)

@@ -1,6 +1,6 @@
 import ssh2, { type AuthContext } from 'ssh2'
 
-/** An Ed25519 key for SSH. One in 256 that ssh2 generates is shorter than it should be, and nothing can read it. */
+/** Generates an Ed25519 key pair. Retries as needed, because one in 256 keys from ssh2 is too short and cannot be parsed. */
 export function sshKeyPair(): ReturnType<typeof ssh2.utils.generateKeyPairSync> {
   for (;;) {
     const pair = ssh2.utils.generateKeyPairSync('ed25519')
@@ -8,11 +8,11 @@ export function sshKeyPair(): ReturnType<typeof ssh2.utils.generateKeyPairSync> 
   }
 }
 
-/** Whether a server may accept this request: it offers the authorized key, and its signature, once it has one, is valid. */
+/** Whether a server may accept this request: it offers the authorized key, and its signature, if present, is valid. */
 export function isAuthorized(context: AuthContext, authorizedKey: string): boolean {
   const key = ssh2.utils.parseKey(authorizedKey)
   if (key instanceof Error) throw key
   if (context.method !== 'publickey' || !context.key.data.equals(key.getPublicSSH())) return false
-  // Without a signature, the client only asks whether the key would do: ssh2 does not log it in.
+  // Without a signature, the client only asks whether the key is acceptable. ssh2 does not log it in.
   return !context.signature || key.verify(context.blob!, context.signature, context.hashAlgo) === true
 }

@@ -7,14 +7,14 @@ import { join } from 'node:path'
 import ssh2 from 'ssh2'
 import { isAuthorized, sshKeyPair } from './ssh-key-pair.js'
 
-/** A host for the time of the warm-up: an SSH server of this process, whose programs are this user's own. */
+/** A temporary host for the warm-up: an in-process SSH server that runs commands as the current user. */
 export interface WarmUpHost {
-  /** The inventory's variables by which it is reached. */
+  /** The inventory variables for connecting to the host. */
   readonly variables: Readonly<Record<string, unknown>>
   close(): void
 }
 
-/** @param folder where its keys are written */
+/** Starts the SSH server, and writes the client key and known_hosts to `folder`. */
 export async function openWarmUpHost(folder: string): Promise<WarmUpHost> {
   const own = sshKeyPair()
   const login = sshKeyPair()
@@ -25,7 +25,7 @@ export async function openWarmUpHost(folder: string): Promise<WarmUpHost> {
     client.on('session', (accept) => {
       accept().on('exec', (acceptExec, _, { command }) => {
         const channel = acceptExec()
-        // Its folder alone is changed: this machine's lock is for those who change the machine.
+        // The warm-up changes only its own directory, so it must not take the host lock of this machine.
         const env = { ...process.env, TSPLAY_LOCK_DIR: folder }
         const child = spawn('/bin/sh', ['-c', command], { stdio: 'pipe', env })
         child.stdin.on('error', () => {})

@@ -1,6 +1,6 @@
 import { type CodeDoc, diagnosticCodes } from '../../runner/diagnostic-codes.js'
 
-/** docs/errors.md */
+/** Renders docs/errors.md. */
 export function errorsPage(): string {
   const codes = Object.entries<CodeDoc>(diagnosticCodes).sort(([a], [b]) => a.localeCompare(b))
   return `# Errors and warnings in files

@@ -1,6 +1,6 @@
 import { exitMeanings, exitPrecedence } from '../../runner/exit-codes.js'
 
-/** docs/exit-codes.md */
+/** Renders docs/exit-codes.md. */
 export function exitCodesPage(): string {
   const rows = Object.entries(exitMeanings).map(([code, meaning]) => `| ${code} | ${meaning} |`)
   return `# Exit codes

@@ -1,6 +1,6 @@
 import { helpers } from '../../runner/expression/index.js'
 
-/** docs/expressions.md: how expressions and templates are written, and every helper. */
+/** Renders docs/expressions.md: the syntax of expressions and templates, and all helpers. */
 export function expressionsPage(): string {
   const rows = helpers.map(({ signature, doc }) => `| \`${signature}\` | ${doc.replaceAll('|', '\\|')} |`)
   return `# Expressions and templates

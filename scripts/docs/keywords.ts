@@ -13,7 +13,7 @@ const places: readonly Place[] = [
   'loop_control',
 ]
 
-/** docs/keywords.md: every keyword, its meaning and where it is allowed, and the keywords of Ansible that are errors. */
+/** Renders docs/keywords.md: the meaning and allowed places of each keyword, and the unsupported Ansible keywords. */
 export function keywordsPage(): string {
   const names = [...new Set(places.flatMap((place) => [...supported[place]]))].sort()
   const rows = names.map((name) => {

@@ -6,7 +6,7 @@ import { moduleAliases } from '../../runner/modules/registry.js'
 import { directiveDocs } from '../../runner/plan/read/directives.js'
 import { diskFiles } from '../../runner/syntax/files.js'
 
-/** docs/modules.md: every module, from its schema (`npm run docs`). */
+/** Renders docs/modules.md from the schemas of all modules. */
 export function modulesPage(): string {
   const library = loadLibrary({ cwd: import.meta.dirname, files: diskFiles() })
   const all = [...allModules(library), ...directiveDocs] as unknown[] as AnyModule[]

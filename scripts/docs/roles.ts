@@ -8,11 +8,11 @@ const end = '<!-- /variables -->'
 const here = new URL('../../', import.meta.url)
 const read = (path: string): string => readFileSync(new URL(path, here), 'utf8')
 
-/** The roles that playbooks use. */
+/** Returns the names of the shipped roles, except those that only provide modules and aliases. */
 export const shippedRoles = (): string[] =>
   readdirSync(new URL('roles/', here)).filter((role) => !['tsplay_aliases', 'kube_modules'].includes(role))
 
-/** READMEs of roles that have a place for the table of their variables, each with that table from its argument spec. */
+/** Maps each role README that has the variable markers to a function that renders it with the table from its argument spec. */
 export function rolePages(): Record<string, () => string> {
   const readmes = shippedRoles().map((role) => [role, `roles/${role}/README.md`] as const)
   const marked = readmes.filter(([, path]) => existsSync(new URL(path, here)) && read(path).includes(start))

@@ -2,11 +2,11 @@ import { layerDocs } from '../../runner/vars/layers.js'
 import { magicVariables } from '../../runner/vars/magic.js'
 import { optionsOf, shippedRoles } from './roles.js'
 
-/** docs/variables.md: precedence, the variables that tsplay sets, and an index of the variables of all roles. */
+/** Renders docs/variables.md: precedence, the variables that tsplay sets, and an index of all role variables. */
 export function variablesPage(): string {
   const layers = Object.entries(layerDocs).map(([, meaning], index) => `| ${index + 1} | ${meaning} |`)
   const magic = Object.entries(magicVariables).map(([name, meaning]) => `| \`${name}\` | ${meaning} |`)
-  // These roles have the variables that others share: their description is the one, whoever else lists them.
+  // These roles define the shared variables. Their descriptions take precedence over those in other roles.
   const shared = { ...optionsOf('kube_cluster'), ...optionsOf('k3s_cluster') }
   const rolesOf = new Map<string, string[]>()
   for (const role of shippedRoles())

@@ -5,7 +5,7 @@ import { table } from '../page.js'
 import { measureTsplay } from '../process.js'
 import { withLightCluster } from './light-cluster.js'
 
-/** The smallest cluster gives the cost that does not depend on the hosts. */
+/** Host counts. The smallest is used to estimate the fixed cost. */
 const sizes = [4, 50, 500] as const
 
 const extract = `- hosts: all
@@ -15,13 +15,13 @@ const extract = `- hosts: all
     - assert: { that: ansible_host in addresses, quiet: true }
 `
 
-/** Seconds and MiB. */
+/** CPU time in seconds, and peak memory in MiB. */
 interface Cost {
   readonly cpu: number
   readonly memory: number
 }
 
-/** The cost of the controller for the cluster playbooks, at 50 and 500 hosts. */
+/** Measures the controller's CPU time and memory for the cluster playbooks at 50 and 500 hosts. */
 export const fleet: Bench = {
   name: 'fleet',
   run: {
@@ -80,10 +80,10 @@ async function measure(
   return { cpu: median(costs.map(({ cpu }) => cpu)), memory: median(costs.map(({ memory }) => memory)) }
 }
 
-/** The measured values, and the cost of 500 hosts divided by that of 50, both without the start. */
+/** Returns two table cells: the measured values, and the growth from 50 to 500 hosts, excluding the fixed cost. */
 function cells(what: string, values: readonly number[], digits: number): string[] {
   const [least, few, many] = values as [number, number, number]
-  // The smallest cluster has hosts too.
+  // Extrapolate to zero hosts, because the smallest cluster also has a per-host cost.
   const start = least - ((few - least) * sizes[0]) / (sizes[1] - sizes[0])
   return [
     values.map((value) => value.toFixed(digits)).join(', '),

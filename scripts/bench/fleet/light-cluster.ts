@@ -6,18 +6,18 @@ import { manyHosts, withManyHosts } from '../many-hosts.js'
 import { runTsplay } from '../process.js'
 import type { TestBed } from '../test-bed.js'
 
-/** Three servers with the k3s stand-in, and many light agents: addresses of one real agent, whose files and service they share. */
+/** Three servers with the k3s stand-in, and many "light" agents: extra addresses of one real agent, sharing its files. */
 export interface LightCluster {
-  /** Registers the Nodes of a cluster of so many hosts, and returns the arguments for its inventory. */
+  /** Registers or deletes Nodes until the cluster has this many hosts. Returns the inventory arguments. */
   resize(hosts: number): Promise<string[]>
-  /** Makes a real host fresh, and returns the arguments that add it to the inventory. */
+  /** Resets a real host, and returns the arguments that add it to the inventory. */
   newAgent(): Promise<string[]>
 }
 
 const script = '/usr/local/sbin/tsplay-light-agent'
-/** Light agents send no heartbeats. */
+/** Light agents send no heartbeats, so the stand-in must not mark them NotReady. */
 const knobs = JSON.stringify({ knobs: { nodeGraceMs: 86_400_000, heartbeatMs: 86_400_000 } })
-/** Room for 1,024 nodes. */
+/** A pod network large enough for 1,024 nodes. */
 const podNetwork = { 'cluster-cidr': '10.44.0.0/14' }
 
 export async function withLightCluster<T>(

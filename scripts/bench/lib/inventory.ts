@@ -5,14 +5,14 @@ export interface BenchHost {
   readonly port: number
 }
 
-/** What opens all of them. */
+/** The SSH credentials shared by all hosts. */
 export interface Access {
   readonly user: string
   readonly key: string
   readonly knownHosts: string
 }
 
-/** An inventory that tsplay and Ansible both read: one group, `all`. */
+/** Renders an inventory with the single group `all`, valid for both tsplay and Ansible. */
 export function renderInventory(hosts: readonly BenchHost[], access: Access): string {
   const lines = hosts.map(
     ({ name, address, port }) => `    ${name}: { ansible_host: ${address}, ansible_port: ${port} }`,

@@ -1,4 +1,4 @@
-/** What a task of the mix wants; the playbook and the bare loop are both made from it. */
+/** A task in the benchmark mix. The playbook and the bare ssh2 loop are both generated from these. */
 export type MixTask =
   | { readonly kind: 'copy'; readonly path: string; readonly content: string }
   | { readonly kind: 'lineinfile'; readonly path: string; readonly line: string }
@@ -6,14 +6,14 @@ export type MixTask =
   | { readonly kind: 'file'; readonly path: string }
   | { readonly kind: 'systemd'; readonly unit: string }
 
-/** All that the mix writes on a host is below this folder. */
+/** The mix writes only below this directory on a host. */
 export const mixFolder = '/opt/tsplay-bench'
 
 const units = ['ssh', 'dbus', 'systemd-journald', 'systemd-networkd', 'systemd-logind']
 const numbers = (count: number): string[] =>
   Array.from({ length: count }, (_, index) => `${index + 1}`.padStart(2, '0'))
 
-/** 50 tasks: 5 file (first, since they make the folders), 20 copy, 10 lineinfile, 10 command, 5 systemd. */
+/** Returns 50 tasks: 5 file (first, because they create the directories), 20 copy, 10 lineinfile, 10 command, 5 systemd. */
 export function mixTasks(): readonly MixTask[] {
   const settings = Array.from({ length: 20 }, (_, index) => `setting_${index} = ${index * 7919}\n`).join('')
   return [
@@ -33,18 +33,18 @@ export function mixTasks(): readonly MixTask[] {
   ]
 }
 
-/** How many of the tasks change a host that has nothing of them yet: those that write. */
+/** Returns the number of tasks that report a change on a fresh host. */
 export function mixChanges(tasks: readonly MixTask[]): number {
   return tasks.filter(({ kind }) => kind === 'file' || kind === 'copy' || kind === 'lineinfile').length
 }
 
-/** A playbook that tsplay and Ansible both read. */
+/** Renders a playbook that is valid for both tsplay and Ansible. */
 export function renderPlaybook(tasks: readonly MixTask[], hosts = 'all'): string {
   const lines = tasks.map((task, index) => `    - { name: task ${index + 1}, ${renderTask(task)} }`)
   return [`- hosts: ${hosts}`, '  gather_facts: false', '  tasks:', ...lines, ''].join('\n')
 }
 
-/** The same with a template in each task that names the folder, and a condition on every one. */
+/** Like `renderPlaybook`, but with the directory as a template variable and a condition on every task. */
 export function renderTemplated(tasks: readonly MixTask[], language: 'jinja' | 'javascript'): string {
   const [folder, condition] =
     language === 'jinja'

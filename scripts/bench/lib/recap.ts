@@ -1,4 +1,4 @@
-/** The sums of a recap, tsplay's and Ansible's alike. */
+/** The totals of a recap from tsplay or Ansible. */
 export interface Recap {
   readonly hosts: number
   readonly ok: number
@@ -6,7 +6,7 @@ export interface Recap {
   readonly failed: number
 }
 
-/** Reads the lines `HOST : ok=1 changed=0 unreachable=0 failed=0` of what a run printed. */
+/** Sums the lines `HOST : ok=1 changed=0 unreachable=0 failed=0` in the output of a run. */
 export function readRecap(text: string): Recap {
   const lines = text.split('\n').filter((line) => /^\S+\s+: ok=\d+/.test(line))
   const sum = (name: string): number =>
@@ -19,7 +19,7 @@ export function readRecap(text: string): Recap {
   }
 }
 
-/** What must hold of a run, or what it took means nothing. @throws Error when it does not */
+/** Verifies that a run did the expected work, without which its timing is meaningless. @throws Error on a mismatch */
 export function checkRecap(text: string, hosts: number, changed: number | 'any'): void {
   const recap = readRecap(text)
   const wrong = recap.hosts !== hosts || recap.failed > 0 || (changed !== 'any' && recap.changed !== changed)

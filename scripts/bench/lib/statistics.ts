@@ -1,4 +1,4 @@
-/** The middle of the numbers; of an even count, the lower of the two. @throws Error when there is none */
+/** Returns the median, or the lower middle value for an even count. @throws Error if there are no values */
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b)
   const middle = sorted[Math.floor((sorted.length - 1) / 2)]
@@ -6,10 +6,10 @@ export function median(values: readonly number[]): number {
   return middle
 }
 
-/** A point of a line: what was counted, what was measured. */
+/** A data point: an input size and a measurement. */
 export type Point = readonly [x: number, y: number]
 
-/** The slope of the line that lies nearest to the points (least squares). @throws Error with fewer than two x */
+/** Returns the slope of the least-squares line. @throws Error with fewer than two distinct x values */
 export function slope(points: readonly Point[]): number {
   const mean = (index: 0 | 1): number => points.reduce((sum, point) => sum + point[index], 0) / points.length
   const [meanX, meanY] = [mean(0), mean(1)]
@@ -19,7 +19,7 @@ export function slope(points: readonly Point[]): number {
   return over / under
 }
 
-/** A measured value as the page shows it. If it misses its target, the terminal says so: the page has results only. */
+/** Formats a measured value for the docs. A missed target causes a warning on the terminal, and is not noted in the docs. */
 export function withTarget(
   what: string,
   value: number,

@@ -1,15 +1,15 @@
 import type { HostTaskResult, RunEvent, TaskInfo } from '../../../runner/events.js'
 
-/** A task as it ran once: in a batch, for all of its hosts. */
+/** One execution of a task, across all hosts of a batch. */
 export interface Ran {
   readonly task: TaskInfo
-  /** Of the hosts that did not skip it. */
+  /** The results of the hosts that did not skip the task. */
   readonly results: readonly HostTaskResult[]
-  /** As long as the slowest host took. */
+  /** The duration on the slowest host. */
   readonly seconds: number
 }
 
-/** The tasks of a run, in their order, from what `--output jsonl` printed. */
+/** Parses the output of `--output jsonl` into the task executions of the run, in order. */
 export function timeline(jsonl: string): Ran[] {
   const events = jsonl
     .split('\n')

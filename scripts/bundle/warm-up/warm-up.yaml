@@ -1,4 +1,4 @@
-# What the program does while V8's code of it is made (keep-code.ts): each way that a usual run takes, once.
+# Run by keep-code.ts to fill the V8 code cache. Exercises each code path of a typical run once.
 - hosts: here:there
   vars: { folder: "<%= playbook_dir %>/made-<%= inventory_hostname %>", words: [one, two] }
   tasks:
