@@ -1,88 +1,88 @@
 import type { Readable } from 'node:stream'
 import type { Secret } from '../secrets/secret.js'
 
-/** Programs that start a command as another user: session/become.ts has how each is called. */
+/** The supported privilege escalation programs. See session/become.ts for their command lines. */
 export const becomeMethods = ['sudo', 'su', 'doas'] as const
 export type BecomeMethod = (typeof becomeMethods)[number]
 
-/** Names of this machine: a host with one of them is entered without SSH unless it has an address. */
+/** Names of the local machine. A host with such a name uses a local connection unless it has an address. */
 export const localNames: ReadonlySet<string> = new Set(['localhost', '127.0.0.1', '::1'])
 
-/** Whom to become on a host, and by which program. */
+/** The user to become on a host, and the method to use. */
 export interface Become {
   readonly method: BecomeMethod
   readonly user: string
   readonly password?: Secret | undefined
 }
 
-/** How host keys are verified (docs/ssh.md): `strict` knows only what known_hosts holds. */
+/** How host keys are verified (docs/ssh.md). `strict` accepts only keys in known_hosts. */
 export type HostKeyPolicy = 'strict' | 'accept-new' | 'off'
 
 /**
- * Where and as whom to connect, as far as the inventory and the options say. The transport asks ~/.ssh/config for what
- * is left out, and for more (docs/ssh.md).
+ * The connection settings from the inventory and the command line. The transport reads missing and additional settings
+ * from ~/.ssh/config (docs/ssh.md).
  */
 export interface Target {
-  /** The inventory's name of the host: what messages use. */
+  /** The inventory name of the host, used in messages. */
   readonly name: string
   readonly connection: 'ssh' | 'local'
-  /** The host as one would name it to ssh: what `Host` lines see. */
+  /** The host name as it would be passed to ssh. It is matched against `Host` lines. */
   readonly address: string
   readonly port?: number | undefined
   readonly user?: string | undefined
-  /** Keys to log in with, before those of ~/.ssh/config. */
+  /** Private keys to try before those in ~/.ssh/config. */
   readonly identityFiles: readonly string[]
   readonly password?: Secret | undefined
   readonly knownHostsFiles?: readonly string[] | undefined
   readonly hostKeyPolicy?: HostKeyPolicy | undefined
-  /** What the run says for every jump host too; nothing else of a target is theirs. */
+  /** The host key policy for jump hosts. They do not inherit the target's other settings. */
   readonly hopHostKeyPolicy?: HostKeyPolicy | undefined
   readonly connectTimeoutMs?: number | undefined
-  /** More of what ssh takes with -o, in order; it wins over ~/.ssh/config. */
+  /** Additional `ssh -o` options, in order. They override ~/.ssh/config. */
   readonly sshArgs?: readonly ConfigLine[] | undefined
-  /** ssh -F: this file instead of the user's and the system's; `none` reads nothing. */
+  /** Like `ssh -F`: the file to read instead of the user and system config. `none` disables config files. */
   readonly configFile?: string | undefined
 }
 
-/** One line of an ssh_config file: `words` are what quotes leave; a command keeps its text as it stands. */
+/** One line of an ssh_config file. `words` are the unquoted arguments; a command is kept verbatim as one word. */
 export interface ConfigLine {
-  /** In lower case, with today's name. */
+  /** The keyword in lowercase, with deprecated aliases resolved. */
   readonly keyword: string
   readonly words: readonly string[]
-  /** `file:line`, or where else it was said. */
+  /** The origin of the line, usually `file:line`. */
   readonly place: string
 }
 
 /**
- * A POSIX sh program with its parameters. The body is a constant text: values reach it only as variables, quoted by
- * the one function, so that it can be linted as it stands and sent to a host once.
+ * A POSIX sh script with its parameters. The body must be a constant, so that it can be linted and is sent to a host only
+ * once. Values are passed only as variables, which are quoted automatically.
  */
 export interface Script {
   readonly body: string
-  /** Assigned before the body runs. Secrets are masked in whatever is shown. NUL is refused. */
+  /** Variables assigned before the body runs. Secrets are masked in all output. Values must not contain NUL. */
   readonly vars?: Readonly<Record<string, string | Buffer | Secret>>
   readonly environment?: Readonly<Record<string, string>>
-  /** Where the body starts, if the user may enter it; otherwise where the connection began. */
+  /** The working directory. If the user cannot enter it, the script runs in the connection's initial directory. */
   readonly directory?: string | undefined
-  /** What the body reads from its standard input; without it, /dev/null. */
+  /** The script's stdin. Defaults to /dev/null. */
   readonly stdin?: string | Buffer | undefined
   readonly timeoutMs?: number | undefined
-  /** It only reads: it may be sent again when the connection was lost. */
+  /** Whether the script is read-only, and so safe to resend after a lost connection. */
   readonly repeatable?: boolean
-  /** It may change something: it runs only where no other run does (the run's lock). */
+  /** Whether the script may change the host, and so requires the run's lock. */
   readonly exclusive?: boolean
 }
 
-/** What a script printed. Output over the limit is cut, and `truncated` says so. */
+/** The output of a script. `truncated` is set if it exceeded the size limit. */
 export interface Output {
   readonly stdout: Buffer
   readonly stderr: Buffer
   readonly truncated: boolean
 }
 
-/** How a script ended. `lost.sent` tells whether it may have run. */
+/** The result of a script. For `lost`, `sent` is true if the script may have run. */
 export type Outcome =
-  /** `ranMs`: from its begin, those before it on the same shell are not counted. */
+  /** `ranMs` is the run time, excluding time spent queued behind other scripts. */
   | ({ readonly kind: 'exited'; readonly code: number; readonly ranMs?: number } & Output)
   | ({ readonly kind: 'signalled'; readonly signal: string } & Output)
   | ({ readonly kind: 'timedOut'; readonly afterMs: number } & Output)
@@ -91,56 +91,56 @@ export type Outcome =
 
 export interface RunOptions {
   readonly become?: Become | undefined
-  /** The host whose task it is, if that was delegated to this one and may overlap with those of other hosts. */
+  /** The originating host of a delegated task. Tasks from different hosts may run concurrently. */
   readonly taskOf?: string | undefined
   readonly signal?: AbortSignal | undefined
-  /** Once it is aborted, the script no longer waits for a lock that another run holds. */
+  /** Aborting this signal cancels the script if it is waiting for another run's lock. */
   readonly stop?: AbortSignal | undefined
   readonly onOutput?: ((stream: 'stdout' | 'stderr', chunk: Buffer) => void) | undefined
 }
 
 /**
- * An open way to one host. Scripts of one become user run one after another, in the order they were given; those of tasks that other
- * hosts have delegated run beside them.
+ * An open connection to one host. The scripts of one become user run sequentially, in submission order. Scripts that other
+ * hosts have delegated run concurrently with them.
  */
 export interface Connection {
-  /** Who logged in. */
+  /** The login user. */
   readonly user: string
-  /** False once it is lost or closed. */
+  /** False once the connection is lost or closed. */
   readonly isOpen?: boolean
   /**
-   * A connection that is gone is an outcome; that no shell was given, or no right to become a user, is an error.
+   * Runs a script. A lost connection is returned as an outcome, but failing to get a shell or to become a user throws.
    * @throws ConnectError 'shell', 'become' or 'locked'; QuoteError on NUL
    */
   run(script: Script, options?: RunOptions): Promise<Outcome>
   /**
-   * Waits for the run's lock, as an exclusive script does, unless the user's shell holds it already.
-   * @returns how the wait ended, if there was one
-   * @throws what `run` throws
+   * Acquires the run's lock, as an exclusive script would, unless the user's shell already holds it.
+   * @returns the outcome of the attempt, or undefined if none was needed
+   * @throws the same errors as `run`
    */
   lock?(options?: RunOptions): Promise<Outcome | undefined>
   /**
-   * Stream bytes into a new file (created with mode 0600; an existing file is an error), on a channel of its own with
-   * bounded memory. After anything but `exited` with 0 nothing of it is left, as far as the host can be reached; a file that
-   * was uploaded and not moved away goes when the connection does.
-   * @throws what `run` throws, and what the content throws
+   * Streams content to a new file with mode 0600, on a dedicated channel and with bounded memory. Fails if the file exists.
+   * On failure, the partial file is removed if the host is reachable. An uploaded file that is not moved away is removed
+   * when the connection closes.
+   * @throws the same errors as `run`, or an error from the content stream
    */
   upload(content: Readable | Buffer, path: string, options?: RunOptions): Promise<Outcome>
   close(): Promise<void>
-  /** Ends its use; where possible it stays open for the next run. */
+  /** Releases the connection, keeping it open for the next run if possible. */
   leave?(): Promise<void>
 }
 
 export interface Transport {
   /** @throws ConnectError */
   connect(target: Target, signal?: AbortSignal): Promise<Connection>
-  /** Closes the connections that earlier runs have kept open: those to one host, or all. */
+  /** Closes the connections that earlier runs kept open, to one host or to all hosts. */
   closeKept?(host?: string): Promise<void>
-  /** Call it after the last connection was left or closed. */
+  /** Call it after all connections have been released or closed. */
   close?(): Promise<void>
 }
 
-/** Asks the user at the terminal, until the signal at most. @throws Error with the reason if there is no terminal */
+/** Prompts the user on the terminal until `until` aborts. @throws Error with the reason if there is no terminal */
 export type Ask = (text: string, options: { private: boolean; until?: AbortSignal }) => Promise<string>
 
 export type ConnectErrorCode =
@@ -160,7 +160,7 @@ export type ConnectErrorCode =
   | 'closed'
   | 'locked'
 
-/** The host could not be reached or entered. One line, with what to do as the hint. */
+/** Connecting or logging in to a host failed. The message is one line, and the hint suggests a fix. */
 export class ConnectError extends Error {
   constructor(
     readonly code: ConnectErrorCode,
@@ -172,6 +172,6 @@ export class ConnectError extends Error {
   }
 }
 
-/** `ansible.builtin.sudo` is `sudo`. */
+/** Strips the collection prefix: `ansible.builtin.sudo` becomes `sudo`. */
 export const shortPluginName = (name: string): string =>
   name.replace(/^(?:ansible\.\w+|community\.general)\./, '')

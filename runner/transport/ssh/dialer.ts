@@ -34,10 +34,10 @@ export interface Login {
 /** @throws ConnectError */
 export type Dialer = (route: Route, signal?: AbortSignal) => Promise<Login>
 
-/** MaxStartups hangs up on new connections by chance: there more tries are worth while. */
+/** sshd's MaxStartups drops new connections at random, so a closed connection gets more attempts. */
 const triesAfter = (error: ConnectError): number => (error.code === 'closed' ? 5 : 3)
 
-/** Logs in to hosts. The logins of one dialer share key files, passphrases, known_hosts files and jump hosts. */
+/** Creates a function that logs in to hosts. Its logins share key files, passphrases, known_hosts files and jump hosts. */
 export function createDialer(given: DialerOptions): Dialer {
   const options = { ...given, knownHosts: knownHostsCache() }
   const unlocked = passphrases(options.ask, parseKey)
@@ -58,7 +58,7 @@ export function createDialer(given: DialerOptions): Dialer {
     }
   }
 
-  /** A jump host is shared, so the interruption of one host must not abort its login. */
+  /** Connects to a jump host. It is shared, so this ignores the abort signal of any single host. */
   const through = (route: Route): Promise<Hop> =>
     shared.to(JSON.stringify(route), async () => {
       const { settings } = route
@@ -75,13 +75,13 @@ export function createDialer(given: DialerOptions): Dialer {
   return async (route, signal) => {
     const client = await enter(route, signal)
     const { intervalMs, count } = keepaliveOf(route.settings, options)
-    // With a margin, and time to connect again.
+    // Add a safety margin and time to reconnect.
     const deadAfter = Math.ceil((intervalMs * (count + 1)) / 1000) + 60
     return { client, remote: sshRemote(client, route.settings.forwardAgent !== undefined, deadAfter) }
   }
 }
 
-/** @throws ConnectError 'key-file' or 'auth' when there is nothing to log in with */
+/** @throws ConnectError 'key-file' or 'auth' if no credentials are available */
 async function loadCredentials(
   settings: Settings,
   unlocked: ReturnType<typeof passphrases>,
@@ -105,8 +105,8 @@ function keyHint(problems: readonly string[]): string {
 }
 
 /**
- * A host that refuses, resets or hangs up before authentication (MaxStartups, booting) is tried again, within the
- * connect timeout and as often as ConnectionAttempts says.
+ * Connects and logs in. Retries if the host refuses or drops the connection before authentication (MaxStartups, booting),
+ * limited by the connect timeout and ConnectionAttempts.
  */
 async function tryToEnter(
   settings: Settings,
@@ -120,11 +120,11 @@ async function tryToEnter(
     try {
       const left = (): number => deadline - Date.now()
       const check = await hostKeyCheck(settings, options.knownHosts)
-      // Nothing may be awaited between the two: a stream that closes meanwhile would not be noticed.
+      // Do not await anything between these two calls, or the stream could close unnoticed.
       const way = await openWay(settings, hop, left(), signal)
       return await handshake(settings, loaded, way, { ...options, check, timeoutMs: left(), signal })
     } catch (error) {
-      // The jitter keeps hosts behind one bastion from coming back all at once.
+      // Jitter prevents the hosts behind one bastion from all retrying at once.
       const pause = 200 * 2 ** Math.min(tried - 1, 4) * (0.5 + Math.random())
       const again = error instanceof ConnectError && mayRetry(error) && !signal?.aborted
       if (
@@ -139,7 +139,7 @@ async function tryToEnter(
   }
 }
 
-/** The underlying stream, and the error output of a ProxyCommand. */
+/** The underlying stream, and the stderr of a ProxyCommand. */
 export interface Way {
   readonly stream: Duplex
   readonly stderrText?: () => Promise<string>

@@ -1,7 +1,7 @@
 import { ConnectError, type ConnectErrorCode } from '../transport.js'
 import type { Settings } from './settings.js'
 
-/** An error of ssh2 or of the socket; `level` is ssh2's name for the phase. */
+/** An error from ssh2 or the socket. `level` is ssh2's name for the failed phase. */
 export interface RawError extends Error {
   readonly level?: string
   readonly code?: string
@@ -28,7 +28,7 @@ const hints: Partial<Record<ConnectErrorCode, string>> = {
   closed: 'sshd may limit new connections (MaxStartups) or reject this address: see its log on the host',
 }
 
-/** What went wrong on the way to a host, in one line. */
+/** Converts a connection failure to a `ConnectError` with a one-line message. */
 export function connectError(settings: Settings, error: RawError): ConnectError {
   if (error instanceof ConnectError) return error
   const where = `${settings.address} port ${settings.port}`
@@ -54,7 +54,7 @@ function codeOf(error: RawError): ConnectErrorCode {
   return socketCodes[error.code ?? ''] ?? 'closed'
 }
 
-/** The login was refused: what was offered, and what could not be. */
+/** Creates the error for a rejected login. It lists the credentials that were tried and those that were unusable. */
 export function authError(
   settings: Settings,
   tried: readonly string[],
@@ -73,7 +73,7 @@ export function authError(
   )
 }
 
-/** Worth another try: the host was busy or starting. Never once authentication began, never for a host key. */
+/** Whether the host may just be busy or booting. Authentication and host key failures are never retried. */
 export function mayRetry(error: ConnectError): boolean {
   return error.code === 'refused' || error.code === 'timeout' || error.code === 'closed'
 }

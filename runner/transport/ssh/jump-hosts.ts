@@ -4,16 +4,16 @@ import { ConnectError, type Target } from '../transport.js'
 import { connectError } from './errors.js'
 import type { Settings } from './settings.js'
 
-/** A jump host that is open, for as many hosts behind it as want it; each gives it back once. */
+/** A reference to an open, shared jump host connection. Each user must call `release` once. */
 export interface Hop {
   readonly client: Client
   readonly settings: Settings
   release(): void
 }
 
-/** Opens each jump host once for all the hosts behind it, and closes it after the last. */
+/** A reference-counted pool of jump host connections. A connection closes when its last user releases it. */
 export interface Hops {
-  /** @throws ConnectError of the jump host */
+  /** @throws ConnectError if connecting to the jump host fails */
   to(key: string, open: () => Promise<OpenHop>): Promise<Hop>
 }
 
@@ -58,8 +58,8 @@ export function hops(): Hops {
 }
 
 /**
- * The last hop of a target with jump hosts, as a target of its own: like ssh it gets none of the options of the host
- * behind it, but the file they come from, and the hops before it.
+ * Returns the last jump host of a target as a separate target. As in ssh, it does not inherit the destination's options,
+ * only the config file and the preceding hops.
  */
 export function hopTarget(target: Target, settings: Settings): Target {
   const before = settings.jumps.slice(0, -1)
@@ -79,7 +79,7 @@ export function hopTarget(target: Target, settings: Settings): Target {
   }
 }
 
-/** `[user@]host[:port]` or `ssh://…`, with an IPv6 address in brackets. */
+/** Parses `[user@]host[:port]` or `ssh://…`. An IPv6 address may be in brackets. */
 function parseHop(
   text: string,
   name: string,
@@ -92,7 +92,7 @@ function parseHop(
   return { host, port: match?.[4] === undefined ? undefined : Number(match[4]), user: match?.[1] }
 }
 
-/** A connection from the jump host on to the next one. @throws ConnectError */
+/** Opens a forwarded connection from the jump host to the next host. @throws ConnectError */
 export function forward(hop: Hop, settings: Settings, timeoutMs: number): Promise<Duplex> {
   return new Promise((resolve, reject) => {
     const timeout = Object.assign(new Error('timed out'), { code: 'ETIMEDOUT' })
@@ -111,7 +111,7 @@ export function forward(hop: Hop, settings: Settings, timeoutMs: number): Promis
   })
 }
 
-/** Reason 1 of RFC 4254 is that the jump host does not do it, any other that it got no connection. */
+/** In RFC 4254, reason 1 means that forwarding is prohibited. Any other reason is treated as a failure to connect. */
 function refused(error: Error & { reason?: unknown }, hop: Hop, settings: Settings): ConnectError {
   const where = `${settings.address} port ${settings.port}`
   if (error.reason === 1 || /prohibited/i.test(error.message))

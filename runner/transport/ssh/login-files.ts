@@ -10,11 +10,11 @@ import { passphrases } from './keys/passphrases.js'
 import { type Route, resolveRoute } from './route.js'
 import type { Settings } from './settings.js'
 
-/** Finds what another machine needs to log in as this one would. */
+/** Collects the settings and files that another machine needs to log in the same way as this one. */
 export interface LoginFiles {
-  /** The settings of a host, then those of its jump hosts. @throws ConnectError */
+  /** Returns the settings of a host, followed by those of its jump hosts. @throws ConnectError */
   settingsOf(target: Target): Settings[]
-  /** The files without secrets that these settings came from or name: ssh_config, known_hosts and certificates. */
+  /** Returns the non-secret files behind the settings resolved so far: ssh_config, known_hosts and certificates. */
   publicFiles(): string[]
 }
 
@@ -66,7 +66,7 @@ export function createLoginFiles(): LoginFiles {
   }
 }
 
-/** Asks for the passphrase of a key that has one. @throws Error if the file is no private key, or cannot be unlocked */
+/** Prompts for the passphrase of an encrypted key. @throws Error if the file is not a private key or cannot be unlocked */
 export async function unlockKey(file: string, ask: Ask): Promise<void> {
   const key = await keyFileReader(parseKey)(file)
   if (key.kind === 'bad') throw new Error(key.problem)

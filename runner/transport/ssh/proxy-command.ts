@@ -3,21 +3,21 @@ import { Duplex } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { lastLine } from '../session/signals.js'
 
-/** A local program as the way to a host (ProxyCommand): its standard input and output are the connection. */
+/** A running ProxyCommand. Its stdin and stdout carry the connection. */
 export interface ProxyProcess {
   readonly stream: Duplex
-  /** The last line that it printed on its standard error, once it has ended, or after a moment. */
+  /** Returns the last line of its stderr, after waiting briefly for it to exit. */
   stderrText(): Promise<string>
 }
 
 const stderrMs = 500
 
 /**
- * Started by the shell, as ssh does. The text comes from ssh_config or the inventory, files of the controller; what is
- * known of a host (name, port, user) reaches it only as the tokens that stand there.
+ * Starts a ProxyCommand through the shell, as ssh does. The command comes from ssh_config or the inventory, which are files
+ * on the controller. The host's name, port and user enter it only through %-tokens.
  */
 export function startProxyCommand(command: string): ProxyProcess {
-  // In a session of its own: a Ctrl-C at the terminal is for tsplay to handle.
+  // Use a new session, so that Ctrl-C in the terminal reaches only tsplay.
   const child = spawn('/bin/sh', ['-c', `exec ${command}`], {
     detached: true,
     stdio: ['pipe', 'pipe', 'pipe'],

@@ -13,7 +13,7 @@ const maxHops = 10
 
 /**
  * @param behind the hosts that use this target as a jump host
- * @throws ConnectError 'config', also for jump hosts that need each other
+ * @throws ConnectError 'config' for an invalid configuration, including circular jump hosts
  */
 export function resolveRoute(target: Target, context: ConfigContext, behind: readonly Target[] = []): Route {
   const chain = [...behind, target]

@@ -7,32 +7,32 @@ import { toFlag, toPolicy, toSeconds } from './config/keywords.js'
 import { type ConfigContext, hostNameOf, type Values } from './config/state.js'
 import { expandPath, expandTokens, expandVariables, type TokenSource } from './config/tokens.js'
 
-/** How to get to a host, resolved: what the target gives, then ssh_config, then defaults. */
+/** The resolved SSH settings of a host. The target's values override ssh_config, which overrides the defaults. */
 export interface Settings {
-  /** The inventory's name, or the jump host's as it was written: what messages use. */
+  /** The name used in messages: the inventory name, or a jump host's name as configured. */
   readonly name: string
   readonly alias: string
   readonly address: string
   readonly port: number
   readonly user: string
   readonly password: Target['password']
-  /** Files of private keys; `given` ones were named by somebody, the others are OpenSSH's defaults that exist. */
+  /** Private key files. `given` is true for configured keys and false for OpenSSH's default key files. */
   readonly identities: readonly { readonly file: string; readonly given: boolean }[]
   readonly certificates: readonly string[]
   readonly identitiesOnly: boolean
-  /** The socket of the agent to ask. */
+  /** The socket of the agent used for authentication. */
   readonly agent: string | undefined
-  /** The socket of the agent that programs on the host may use. */
+  /** The socket of the agent to forward to the host. */
   readonly forwardAgent: string | undefined
-  /** Ways to log in, in order. */
+  /** The authentication methods, in the order to try. */
   readonly methods: readonly LoginMethod[]
   readonly batchMode: boolean
   readonly hostKeyAlias: string | undefined
-  /** The user's, then the system's. New keys go into the first of the user's. */
+  /** The user's known_hosts files, checked before the global ones. New keys are added to the first. */
   readonly knownHostsFiles: readonly string[]
   readonly globalKnownHostsFiles: readonly string[]
   readonly hashKnownHosts: boolean
-  /** RevokedHostKeys: a file of public keys that no host may show. */
+  /** RevokedHostKeys: a file of public keys that are rejected as host keys. */
   readonly revokedHostKeys?: string | undefined
   readonly hostKeyPolicy: HostKeyPolicy
   readonly algorithms: Readonly<Record<AlgorithmKind, string | undefined>>
@@ -43,7 +43,7 @@ export interface Settings {
   readonly family: 0 | 4 | 6
   readonly bindAddress: string | undefined
   readonly proxyCommand: string | undefined
-  /** Hosts to go through, in order, as they were written. */
+  /** The jump hosts in order, as configured. */
   readonly jumps: readonly string[]
 }
 
@@ -51,10 +51,10 @@ export type LoginMethod = 'publickey' | 'password' | 'keyboard-interactive'
 
 const defaultTimeoutMs = 20_000
 const defaultKeys = ['id_rsa', 'id_ecdsa', 'id_ecdsa_sk', 'id_ed25519', 'id_ed25519_sk']
-/** A password goes to `password` first: keyboard-interactive may ask anything. */
+/** `password` comes before keyboard-interactive, whose prompts may ask for anything. */
 const defaultMethods: readonly LoginMethod[] = ['publickey', 'password', 'keyboard-interactive']
 
-/** @throws ConnectError 'config' for an ssh_config that cannot be followed */
+/** @throws ConnectError 'config' if ssh_config is invalid */
 export function resolveSettings(target: Target, context: ConfigContext): Settings {
   const given = [...givenLines(target), ...(target.sshArgs ?? [])]
   const values = evaluateConfig(target.address, given, target.configFile, context)
@@ -101,13 +101,13 @@ export function resolveSettings(target: Target, context: ConfigContext): Setting
   }
 }
 
-/** The one that the target names is taken as it is, like that of `ssh -l`. */
+/** Resolves the user name. A user set on the target is used literally, without token expansion, like `ssh -l`. */
 function userOf(user: string | undefined, target: Target, tokens: TokenSource): string {
   if (user === undefined) return tokens.login
   return target.user === undefined ? expandTokens(expandVariables(user), tokens) : user
 }
 
-/** What the target says itself, as if it stood first in the file. */
+/** Converts the target's settings to config lines, which take precedence over the files. */
 function givenLines(target: Target): ConfigLine[] {
   const place = target.name
   const line = (keyword: string, ...words: readonly (string | number | undefined)[]): ConfigLine[] =>
@@ -147,12 +147,12 @@ function identitiesOf(named: readonly string[] | undefined, tokens: TokenSource)
   return (
     defaultKeys
       .map((name) => ({ file: join(tokens.home, '.ssh', name), given: false }))
-      // The public half is enough if an agent holds the key.
+      // The public key file is enough if an agent has the private key.
       .filter(({ file }) => existsSync(file) || existsSync(`${file}.pub`))
   )
 }
 
-/** IdentityAgent: a socket, a variable that names one (`$NAME`, `SSH_AUTH_SOCK`), or `none`. */
+/** Resolves IdentityAgent: a socket path, a variable that contains one (`$NAME`, `SSH_AUTH_SOCK`), or `none`. */
 function agentOf(value: string, tokens: TokenSource): string | undefined {
   if (value.toLowerCase() === 'none') return undefined
   const variable = value === 'SSH_AUTH_SOCK' ? value : /^\$(\w+)$/.exec(value)?.[1]
@@ -198,7 +198,7 @@ function knownHostsOf(
   }
 }
 
-/** ServerAliveInterval 0 is OpenSSH's default: it does not switch the keepalive off, or a silent host would hang a run. */
+/** ServerAliveInterval 0, OpenSSH's default, does not disable keepalives here, because a silent host would hang the run. */
 function timing(
   one: (keyword: string) => string | undefined,
   givenTimeoutMs: number | undefined,

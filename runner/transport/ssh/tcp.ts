@@ -4,7 +4,7 @@ import { connectError, type RawError } from './errors.js'
 import type { Settings } from './settings.js'
 
 /**
- * ssh2 never sets TCP_NODELAY; without it a connection loses 40 ms to Nagle and delayed acknowledgements.
+ * Opens a socket with TCP_NODELAY, which ssh2 never sets. Without it, Nagle's algorithm and delayed ACKs add 40 ms.
  * @throws ConnectError
  */
 export function openTcp(settings: Settings, timeoutMs: number, signal?: AbortSignal): Promise<Socket> {

@@ -11,7 +11,7 @@ export interface SshOptions extends Omit<DialerOptions, 'warn'> {
   readonly keepMs: number | undefined
 }
 
-/** The SSH connections of a run: its own, or with `keepMs` those of the keeper. */
+/** Opens the SSH connections of a run: directly, or through the keeper process if `keepMs` is set. */
 export interface SshTransport {
   /** @throws ConnectError */
   connect(target: Target, signal?: AbortSignal): Promise<{ readonly remote: Remote; readonly user: string }>

@@ -1,4 +1,4 @@
-/** What a keyword of ssh_config(5) takes, as far as it is honoured here. */
+/** The value type of a supported ssh_config(5) keyword. */
 export type Kind =
   | 'text'
   | 'list'
@@ -13,7 +13,7 @@ export type Kind =
   | 'algorithms'
   | 'agent'
 
-/** The honoured keywords, in lower case. identityfile and certificatefile add up; of the others the first value wins. */
+/** The supported keywords, in lowercase. identityfile and certificatefile accumulate; for the others, the first value wins. */
 export const honoured: Readonly<Record<string, Kind>> = {
   addressfamily: 'family',
   batchmode: 'flag',
@@ -50,7 +50,7 @@ export const honoured: Readonly<Record<string, Kind>> = {
   userknownhostsfile: 'paths',
 }
 
-/** Older names of keywords. */
+/** Maps deprecated keywords to their current names. */
 const aliases: Readonly<Record<string, string>> = {
   challengeresponseauthentication: 'kbdinteractiveauthentication',
   dsaauthentication: 'pubkeyauthentication',
@@ -60,7 +60,7 @@ const aliases: Readonly<Record<string, string>> = {
   tisauthentication: 'kbdinteractiveauthentication',
 }
 
-/** Keywords that change nothing for scripts on a kept connection, or that tune OpenSSH's own processes. */
+/** Keywords that are ignored silently, because they do not affect running scripts or only tune OpenSSH itself. */
 const ignorable = new Set(
   `addkeystoagent casignaturealgorithms checkhostip clearallforwardings compression controlmaster
   controlpath controlpersist dynamicforward enableescapecommandline enablesshkeysign escapechar exitonforwardfailure
@@ -77,26 +77,26 @@ const ignorable = new Set(
   ),
 )
 
-/** Keywords that would change where the connection goes or whom it trusts: said when they are passed over. */
+/** Unsupported keywords that affect routing or trust. They are ignored with a warning. */
 const missed = new Set(
   `bindinterface canonicaldomains canonicalizefallbacklocal canonicalizehostname canonicalizemaxdots
   canonicalizepermittedcnames channeltimeout knownhostscommand proxyusefdpass refuseconnection`.split(/\s+/),
 )
 
-/** How a keyword stands: honoured, `ignorable` (nothing is lost), `missed` (known to ssh, not done here) or `unknown`. */
+/** Classifies a keyword as `honoured`, `ignorable` (safe to skip), `missed` (valid in ssh but unsupported) or `unknown`. */
 export function standing(keyword: string): 'honoured' | 'ignorable' | 'missed' | 'unknown' {
   if (Object.hasOwn(honoured, keyword)) return 'honoured'
   if (missed.has(keyword)) return 'missed'
   return ignorable.has(keyword) ? 'ignorable' : 'unknown'
 }
 
-/** The name under which a keyword is kept: lower case, and today's name for an old one. */
+/** Normalizes a keyword: lowercases it and resolves deprecated aliases. */
 export function canonical(keyword: string): string {
   const lower = keyword.toLowerCase()
   return aliases[lower] ?? lower
 }
 
-/** Values as OpenSSH means them. */
+/** Maps the values of StrictHostKeyChecking to host key policies. */
 const policies: Readonly<Record<string, 'strict' | 'accept-new' | 'off'>> = {
   yes: 'strict',
   true: 'strict',
@@ -112,7 +112,7 @@ export function toPolicy(value: string): 'strict' | 'accept-new' | 'off' | undef
   return Object.hasOwn(policies, word) ? policies[word] : undefined
 }
 
-/** `yes` and `no`, also spelled `true` and `false`; undefined for anything else. PubkeyAuthentication has two more for yes. */
+/** Parses a yes/no value, or returns undefined. `unbound` and `host-bound` mean yes for PubkeyAuthentication. */
 export function toFlag(value: string): boolean | undefined {
   const word = value.toLowerCase()
   if (['yes', 'true', 'unbound', 'host-bound'].includes(word)) return true
@@ -121,7 +121,7 @@ export function toFlag(value: string): boolean | undefined {
 
 const units: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3600, d: 86_400, w: 604_800 }
 
-/** A time of sshd_config(5), `90`, `1m30s`, as seconds; `none` is 0. undefined if invalid. */
+/** Parses an sshd_config(5) duration such as `90` or `1m30s` into seconds. Returns 0 for `none` and undefined if invalid. */
 export function toSeconds(value: string): number | undefined {
   if (value.toLowerCase() === 'none') return 0
   if (!/^(?:\d+[smhdw]?)+$/i.test(value)) return undefined
@@ -129,7 +129,7 @@ export function toSeconds(value: string): number | undefined {
   return [...parts].reduce((sum, [, number, unit]) => sum + Number(number) * (units[unit!] ?? 1), 0)
 }
 
-/** What is wrong with the words of a keyword, if anything. */
+/** Validates the arguments of a keyword, and returns an error message if they are invalid. */
 export function valueProblem(keyword: string, words: readonly string[]): string | undefined {
   const [value = ''] = words
   const kind = honoured[keyword]

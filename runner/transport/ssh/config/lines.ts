@@ -2,8 +2,8 @@ import { type ConfigLine, ConnectError } from '../../transport.js'
 import { canonical, honoured } from './keywords.js'
 
 /**
- * The lines of a file, cut as OpenSSH cuts them: a keyword, blanks or one `=`, then words with quotes and backslashes.
- * @throws ConnectError 'config' for a quote that is not closed
+ * Parses an ssh_config file as OpenSSH does. A line is a keyword, spaces or one `=`, then words with quotes and backslashes.
+ * @throws ConnectError 'config' for an unclosed quote
  */
 export function parseConfig(text: string, file: string): ConfigLine[] {
   return text.split(/\r?\n/).flatMap((raw, index) => {
@@ -12,7 +12,7 @@ export function parseConfig(text: string, file: string): ConfigLine[] {
   })
 }
 
-/** One line, also of `-o`; undefined for a blank one and a comment. @throws ConnectError 'config' */
+/** Parses a config line or an `-o` option. Returns undefined for blank lines and comments. @throws ConnectError 'config' */
 export function configLine(raw: string, place: string): ConfigLine | undefined {
   const text = raw.trim()
   const match = /^"?([^\s="#]+)"?(?:\s*=\s*|\s+|$)/.exec(text)
@@ -25,7 +25,7 @@ export function configLine(raw: string, place: string): ConfigLine | undefined {
   return { keyword, words, place }
 }
 
-/** undefined where a quote is not closed. `#` at the start of a word begins a comment. */
+/** Splits text into words, or returns undefined for an unclosed quote. `#` at the start of a word begins a comment. */
 function cutWords(text: string): string[] | undefined {
   const words: string[] = []
   const pattern = /\s*(#.*$|(?:"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|\\["'\\ ]|[^\s"'])+)/gsy

@@ -1,7 +1,7 @@
 import { BlockList, isIPv6 } from 'node:net'
 import { networkInterfaces } from 'node:os'
 
-/** Whether this machine has an address in one of the networks (`10.0.0.0/8`, `2001:db8::/32`); undefined for what is none. */
+/** Whether this machine has an address in any of the CIDR networks. Returns undefined if a network is invalid. */
 export function hasAddressIn(networks: readonly string[]): boolean | undefined {
   const list = new BlockList()
   try {

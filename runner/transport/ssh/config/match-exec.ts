@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process'
 
-/** A command that asks a network which is not there must not hold up a run. */
+/** Prevents a command that waits on an unreachable network from blocking the run. */
 const timeoutMs = 10_000
 
 /**
- * Runs commands of `Match exec` as ssh does: by the user's shell, without input or output. Each is run once, however many hosts
- * ask. undefined: it could not be run, or did not end in time.
+ * Returns a function that runs `Match exec` commands as ssh does: in the user's shell, without input or output. Results are
+ * cached per command. The function returns undefined if the command could not be started or timed out.
  */
 export function matchCommands(): (command: string) => boolean | undefined {
   const known = new Map<string, boolean | undefined>()

@@ -4,11 +4,11 @@ import { matchesList } from './pattern.js'
 import { type Evaluation, hostNameOf } from './state.js'
 import { expandTokens, type TokenSource } from './tokens.js'
 
-/** What `Match version` compares: all keywords of this release are known. */
+/** The version that `Match version` sees. tsplay recognizes all keywords of this OpenSSH release. */
 const version = 'OpenSSH_10.5'
 
 /**
- * Whether a `Match` line stands for this host. A criterion after one that failed is not looked at, so its command is not run.
+ * Whether a `Match` line applies to this host. Evaluation short-circuits, so an `exec` after a failed criterion does not run.
  * @throws ConnectError 'config'
  */
 export function matchesBlock(state: Evaluation, line: ConfigLine): boolean {
@@ -31,7 +31,7 @@ export function matchesBlock(state: Evaluation, line: ConfigLine): boolean {
   return matched
 }
 
-/** The criteria without a value. */
+/** Evaluates the criteria that have no argument. Returns undefined for all others. */
 function bareCriterion(state: Evaluation, criterion: string): boolean | undefined {
   if (criterion === 'all') return true
   if (criterion === 'final') state.wantsFinal = true
@@ -41,7 +41,7 @@ function bareCriterion(state: Evaluation, criterion: string): boolean | undefine
 function compared(state: Evaluation, criterion: string, value: string, place: string): boolean {
   const patterns = value.split(',')
   const { values, alias, context } = state
-  // Unlike those of `Host`, these ignore case.
+  // Unlike `Host` patterns, these are case-insensitive.
   const matchesName = (name: string): boolean =>
     matchesList(
       patterns.map((pattern) => pattern.toLowerCase()),
@@ -76,13 +76,13 @@ function compared(state: Evaluation, criterion: string, value: string, place: st
   }
 }
 
-/** @throws ConnectError 'config' for an answer that there is none of */
+/** @throws ConnectError 'config' if the criterion could not be evaluated */
 function known(answer: boolean | undefined, problem: string): boolean {
   if (answer === undefined) throw new ConnectError('config', problem)
   return answer
 }
 
-/** The %-tokens as far as the lines before this one tell. */
+/** Returns the values of the %-tokens, based on the lines read so far. */
 function tokensOf({ context, alias, values }: Evaluation): TokenSource {
   return {
     ...context,

@@ -1,4 +1,4 @@
-/** PATTERNS of ssh_config(5): `*` and `?` alone. Linear in time, whatever the pattern. */
+/** Matches an ssh_config(5) pattern, whose only wildcards are `*` and `?`. No pattern causes exponential backtracking. */
 export function matchesPattern(pattern: string, text: string): boolean {
   if (!pattern.includes('*') && !pattern.includes('?')) return pattern === text
   let [p, n, star, mark] = [0, 0, -1, 0]
@@ -12,7 +12,7 @@ export function matchesPattern(pattern: string, text: string): boolean {
   return p === pattern.length
 }
 
-/** Whether one of the patterns matches and none that is negated (`!`) does. */
+/** Whether at least one pattern matches and no negated (`!`) pattern does. */
 export function matchesList(patterns: readonly string[], text: string): boolean {
   let matched = false
   for (const pattern of patterns) {

@@ -1,31 +1,31 @@
 import type { ConfigFiles } from './files.js'
 
-/** What ssh_config says for one host: the words of each keyword; identityfile and certificatefile add up. */
+/** The resolved ssh_config of one host: the arguments of each keyword. identityfile and certificatefile accumulate. */
 export type Values = ReadonlyMap<string, readonly string[]>
 
-/** Whose files are read, and what is told on the way. */
+/** The inputs and callbacks for evaluating ssh_config. */
 export interface ConfigContext {
   readonly files: ConfigFiles
   readonly home: string
   readonly login: string
-  /** Whether a command of `Match exec` succeeds; undefined if it cannot be run. */
+  /** Runs a `Match exec` command and returns whether it succeeded, or undefined if it could not be run. */
   readonly matchExec: (command: string) => boolean | undefined
-  /** Each text is told once a run by whoever listens. */
+  /** Reports a warning. The callback is responsible for suppressing duplicates. */
   readonly warn: (text: string) => void
 }
 
-/** One host on its way through the files. */
+/** The state of evaluating ssh_config for one host. */
 export interface Evaluation {
   readonly context: ConfigContext
   readonly alias: string
   readonly values: Map<string, readonly string[]>
-  /** What `Host` patterns see: the alias, in the final pass the HostName. */
+  /** The name matched against `Host` patterns: the alias, or the HostName in the final pass. */
   host: string
   final: boolean
   wantsFinal: boolean
 }
 
-/** The HostName with its tokens (`%h`, `%%`), else the alias; in lower case, as ssh looks it up and knows it. */
+/** Returns the HostName with `%h` and `%%` expanded, or the alias if it is unset. The result is lowercased, as in ssh. */
 export function hostNameOf({ values, alias }: { readonly values: Values; readonly alias: string }): string {
   const name = values.get('hostname')?.[0] ?? '%h'
   return name.replace(/%([h%])/g, (_, token) => (token === 'h' ? alias : '%')).toLowerCase()

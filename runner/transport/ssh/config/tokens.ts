@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { hostname } from 'node:os'
 
-/** What the %-tokens of ssh_config(5) stand for. */
+/** The values for the %-tokens of ssh_config(5). */
 export interface TokenSource {
   readonly home: string
   readonly login: string
@@ -13,7 +13,7 @@ export interface TokenSource {
   readonly jump: string
 }
 
-/** Replaces %-tokens; one that ssh does not know stays as it is. */
+/** Expands %-tokens. Unknown tokens are left unchanged. */
 export function expandTokens(text: string, from: TokenSource): string {
   return text.replace(/%([%CdhijkLlnpru])/g, (_, token: string) => tokenValue(token, from))
 }
@@ -38,13 +38,13 @@ function tokenValue(token: string, from: TokenSource): string {
   return token === 'C' ? createHash('sha1').update(connection).digest('hex') : values[token]!
 }
 
-/** A path of ssh_config: `~/` is the home, `${NAME}` the environment, then %-tokens. */
+/** Expands `~/`, then `${NAME}` environment variables, then %-tokens in an ssh_config path. */
 export function expandPath(path: string, from: TokenSource): string {
   const tilde = path === '~' || path.startsWith('~/') ? from.home + path.slice(1) : path
   return expandTokens(expandVariables(tilde), from)
 }
 
-/** `${NAME}` is the environment's. */
+/** Expands `${NAME}` environment variables. */
 export function expandVariables(text: string): string {
   return text.replace(/\$\{(\w+)\}/g, (_, name: string) => process.env[name] ?? '')
 }

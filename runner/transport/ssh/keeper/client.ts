@@ -7,17 +7,17 @@ import { LeasedRemote } from './leased-remote.js'
 import { type Notice, toFailure } from './protocol.js'
 import { keeperSocket, startKeeper } from './start.js'
 
-/** A run's access to the keeper, the background process that owns connections between runs. */
+/** A run's client for the keeper, the background process that keeps connections open between runs. */
 export interface KeeperClient {
   /**
-   * A connection for this run alone. Undefined if it cannot be kept: then the run logs in itself.
-   * @throws ConnectError of the login
+   * Leases a connection for this run's exclusive use. Returns undefined if the run must connect directly instead.
+   * @throws ConnectError if the login fails
    */
   lease(route: Route): Promise<Remote | undefined>
   close(): Promise<void>
 }
 
-/** Each connection takes several descriptors in both processes. */
+/** Limited because each connection uses several file descriptors in both processes. */
 const maxConnections = 256
 
 export function keeperClient(idleMs: number, { ask, warn }: DialerOptions): KeeperClient {

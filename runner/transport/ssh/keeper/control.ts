@@ -18,11 +18,11 @@ export interface Control {
 export const keeperLost = 'the process that keeps connections has ended or does not answer'
 
 const pingMs = 5000
-/** Counts intervals, not time: this process may have been stopped or busy itself. */
+/** The timeout is counted in intervals, not elapsed time, because this process may itself have been suspended or busy. */
 const maxSilentIntervals = 3
 
 /**
- * @returns undefined if no keeper listens there
+ * @returns undefined if no keeper is listening on the socket
  * @throws ConnectError if the keeper does not answer
  */
 export async function openControl(
@@ -38,7 +38,7 @@ export async function openControl(
     else control.post({ type: 'ping' })
   }, pingMs)
   socket.on('error', ({ code }: NodeJS.ErrnoException) => {
-    // A killed keeper leaves its socket file.
+    // Remove the stale socket file of a killed keeper.
     if (code === 'ECONNREFUSED') rmSync(path, { force: true })
   })
   socket.once('close', () => {
@@ -73,7 +73,7 @@ export async function openControl(
   }
 }
 
-/** Closes the kept connections to one host, or all. Those in use close when their run ends. */
+/** Closes the keeper's connections to one host, or to all hosts. Connections in use close when their run ends. */
 export async function closeKeptConnections(
   host: string | undefined,
   warn: (text: string) => void,

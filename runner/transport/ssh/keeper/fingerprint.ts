@@ -2,12 +2,12 @@ import { statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { Route } from '../route.js'
 
-/** Passwords never leave the run, and a ProxyCommand needs its environment and terminal. */
+/** Whether the keeper can handle a route. Passwords never leave the run, and a ProxyCommand needs the run's environment and tty. */
 export function canKeep({ settings, via }: Route): boolean {
   return settings.password === undefined && settings.proxyCommand === undefined && (!via || canKeep(via))
 }
 
-/** The keeper has another working directory than the run. */
+/** Makes all paths absolute, because the keeper has a different working directory. */
 export function withAbsolutePaths({ settings, via }: Route): Route {
   const all = (paths: readonly string[]): string[] => paths.map((path) => resolve(path))
   return {
@@ -25,7 +25,7 @@ export function withAbsolutePaths({ settings, via }: Route): Route {
   }
 }
 
-/** Changes with every setting, key file and known_hosts file that a login uses. */
+/** Returns a string that changes whenever a setting, key file or known_hosts file of the login changes. */
 export function fingerprint({ settings, via }: Route): string {
   const files = [
     ...settings.identities.flatMap(({ file }) => [file, `${file}.pub`, `${file}-cert.pub`]),

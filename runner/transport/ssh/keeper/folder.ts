@@ -9,7 +9,7 @@ function candidateFolders(env: NodeJS.ProcessEnv, user: number): string[] {
   return env.XDG_RUNTIME_DIR ? [join(env.XDG_RUNTIME_DIR, 'tsplay'), fallback] : [fallback]
 }
 
-/** The sockets of this user's keepers: each build of tsplay has its own. Creates no folder. */
+/** Returns the sockets of this user's keepers, one per build of tsplay. Does not create the directory. */
 export function keeperSockets(): string[] {
   const user = process.getuid?.()
   if (user === undefined) return []
@@ -23,8 +23,8 @@ export function keeperSockets(): string[] {
 }
 
 /**
- * A folder for sockets that nobody but this user can enter, on this machine alone; undefined where there can be none. Who
- * may open a socket in it can log in to the host.
+ * Returns a local directory for sockets that only this user can access, or undefined if there is none. It must be private,
+ * because anyone who can open the socket can use the SSH connections.
  */
 export function socketFolder(env: NodeJS.ProcessEnv = process.env): string | undefined {
   const user = process.getuid?.()
@@ -32,14 +32,14 @@ export function socketFolder(env: NodeJS.ProcessEnv = process.env): string | und
   return candidateFolders(env, user).find((folder) => isOwnFolder(folder, user))
 }
 
-/** Creates the folder if it does not exist. False if it belongs to another user, or others can enter it. */
+/** Creates the directory if needed. Returns false if it belongs to another user or is accessible to others. */
 export function isOwnFolder(folder: string, user: number): boolean {
   try {
     mkdirSync(folder, { mode: 0o700 })
-    // The umask may have taken away more than others' rights.
+    // The umask may also have cleared some of the owner's permissions.
     chmodSync(folder, 0o700)
   } catch {
-    // It is there already, or cannot be.
+    // The directory already exists or cannot be created. The check below covers both cases.
   }
   try {
     const found = lstatSync(folder)

@@ -6,7 +6,7 @@ import { ConnectError } from '../../transport.js'
 import { type Control, keeperLost } from './control.js'
 import { type ChannelEvent, type Exec, type LeaseRequest, receive, send, toError } from './protocol.js'
 
-/** A connection of the keeper, as the run that leases it sees it. */
+/** The run's proxy for a connection that it leases from the keeper. */
 export class LeasedRemote implements Remote {
   readonly lease: string = randomUUID()
   deadAfterSeconds: number | undefined
@@ -19,7 +19,7 @@ export class LeasedRemote implements Remote {
     this.#control = control
   }
 
-  /** @throws ConnectError of the login */
+  /** @throws ConnectError if the login fails */
   async open(request: LeaseRequest): Promise<void> {
     this.deadAfterSeconds = (await this.#control.request({
       type: 'lease',
@@ -76,12 +76,12 @@ export class LeasedRemote implements Remote {
     return this.#lost
   }
 
-  /** No more channels can start. Open ones still deliver their output. */
+  /** Prevents new channels. Open channels still deliver their output. */
   markLost(reason: string): void {
     this.#lost ??= reason
   }
 
-  /** Ends all channels at once. */
+  /** Closes all channels immediately. */
   abandon(reason: string): void {
     this.markLost(reason)
     for (const socket of this.#sockets) socket.destroy()

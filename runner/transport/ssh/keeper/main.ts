@@ -5,9 +5,9 @@ import { type Exec, receive } from './protocol.js'
 import { type Lease, relayChannel } from './relay.js'
 import { type RequestHandler, serveRun } from './serve-run.js'
 
-// The keeper logs in to hosts, owns the connections and relays channels. It knows no playbook, and ends with its last connection.
+// The keeper process logs in to hosts, owns the connections and relays channels. It runs no playbook code, and exits when unused.
 
-/** How long it waits for the run that has started it. */
+/** How long to wait for the first run to connect. */
 const firstRunMs = 20_000
 
 const [path, ...inherited] = process.argv.slice(2)
@@ -31,7 +31,7 @@ const server = createServer({ allowHalfOpen: true }, (socket) => {
   let handle: RequestHandler | undefined
   const unsubscribe = receive<Exec | Parameters<RequestHandler>[0]>(socket, (message) => {
     if (message.type === 'exec') {
-      // From here on, the socket carries standard input, whose end does not end the channel.
+      // From here on, the socket carries raw stdin. EOF on stdin must not close the channel.
       unsubscribe()
       socket.removeListener('end', destroy).pause()
       void relayChannel(socket, message, leases.get(message.lease))
@@ -47,7 +47,7 @@ function exitIfUnused(): void {
 }
 
 function exit(): void {
-  // Removes the socket file.
+  // Closing the server removes the socket file.
   server.close()
   process.exit()
 }

@@ -5,11 +5,11 @@ interface Entry {
   readonly host: string
   readonly destination: string
   readonly fingerprint: string
-  /** Set while no run leases the connection. */
+  /** Set while the connection is idle. */
   idleTimer?: NodeJS.Timeout | undefined
 }
 
-/** How long the host of an idle connection may take to answer, before there is a new login. */
+/** How long to wait for an idle connection to respond before logging in again. */
 const answerMs = 2000
 
 /** The keeper's connections. Each is idle, or leased by one run. */
@@ -22,7 +22,7 @@ export class Pool {
     return this.#entries.size
   }
 
-  /** An idle connection with the same fingerprint that still answers, or a new login. @throws ConnectError */
+  /** Reuses a responsive idle connection with the same fingerprint, or logs in. @throws ConnectError */
   async acquire({ route, fingerprint }: LeaseRequest, logIn: () => Promise<Login>): Promise<Login> {
     const { name: host, user, address, port } = route.settings
     const destination = JSON.stringify([host, user, address, port])
@@ -42,14 +42,14 @@ export class Pool {
     return login
   }
 
-  /** Keeps a connection for the next run, unless it was evicted meanwhile. */
+  /** Keeps a connection for the next run, unless it has been evicted. */
   async release(login: Login, idleMs: number): Promise<void> {
     const entry = this.#entries.get(login)
     if (entry) entry.idleTimer = setTimeout(() => void this.#close(login), idleMs)
     else await this.#close(login)
   }
 
-  /** Closes a connection. Other logins to its host may be outdated for the same reason, such as new groups of the user. */
+  /** Closes a connection and evicts the others to its host, which may be stale too (for example, after a group change). */
   async discard(login: Login): Promise<void> {
     const host = this.#entries.get(login)?.host
     await Promise.all([this.#close(login), host !== undefined && this.evict(host)])
@@ -60,7 +60,7 @@ export class Pool {
     return login.remote.close()
   }
 
-  /** Closes the idle connections to one host, or all. Leased ones close when they are released. */
+  /** Closes the idle connections to one host, or to all hosts. Leased connections close when they are released. */
   async evict(host: string | undefined): Promise<void> {
     const matching = [...this.#entries].filter(([, entry]) => host === undefined || entry.host === host)
     await Promise.all(
@@ -74,7 +74,7 @@ export class Pool {
   }
 }
 
-/** ssh2 has no ping. A request to cancel a forwarding that does not exist has no effect, and every server replies to it. */
+/** Pings the server. ssh2 has no ping, so this cancels a nonexistent forwarding, a no-op that every server replies to. */
 function answers({ client, remote }: Login): Promise<boolean> {
   return new Promise<boolean>((resolve) => {
     setTimeout(resolve, answerMs, false).unref()

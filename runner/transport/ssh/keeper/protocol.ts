@@ -4,7 +4,7 @@ import type { ChannelEnd } from '../../session/channel.js'
 import { ConnectError } from '../../transport.js'
 import type { Route } from '../route.js'
 
-// A run has one control socket to the keeper, and one more socket for each SSH channel, so that a slow channel blocks no other.
+// A run has one control socket to the keeper, plus one socket per SSH channel, so that a slow channel does not block others.
 
 export interface LeaseRequest {
   readonly route: Route
@@ -22,14 +22,14 @@ export type Request =
   | { readonly type: 'close-kept'; readonly host: string | undefined }
   | { readonly type: 'answer'; readonly question: number; readonly text?: string; readonly error?: Failure }
 
-/** From the keeper, on the control socket. */
+/** Messages from the keeper on the control socket. */
 export type Notice =
   | { readonly type: 'reply'; readonly id: number; readonly value?: unknown; readonly error?: Failure }
   | { readonly type: 'lost'; readonly lease: string; readonly reason: string }
   | { readonly type: 'warning'; readonly text: string }
   | { readonly type: 'question'; readonly question: number; readonly text: string }
 
-/** The first message on a channel's socket. After `started`, the run sends the raw standard input. */
+/** The first message on a channel's socket. After `started`, the run sends raw stdin. */
 export interface Exec {
   readonly type: 'exec'
   readonly lease: string
@@ -37,7 +37,7 @@ export interface Exec {
   readonly command: string
 }
 
-/** From the keeper, on a channel's socket. */
+/** Messages from the keeper on a channel's socket. */
 export type ChannelEvent =
   | { readonly type: 'started' }
   | { readonly type: 'refused'; readonly error: Failure }
@@ -56,7 +56,7 @@ export const toError = ({ code, message, hint }: Failure): ConnectError =>
 
 const headerBytes = 4
 
-/** Writes a message after its length. @returns false if the sender should wait for `drain` */
+/** Writes a length-prefixed message. @returns false if the sender should wait for `drain` */
 export function send<T>(socket: Writable, message: T): boolean {
   if (!socket.writable) return true
   const body = serialize(message)

@@ -4,7 +4,7 @@ import { ConnectError } from '../../transport.js'
 import type { Login } from '../dialer.js'
 import { type ChannelEvent, type Exec, send, toFailure } from './protocol.js'
 
-/** A connection while one run uses it. */
+/** A connection that is leased to a run. */
 export interface Lease {
   readonly login: Login
   readonly idleMs: number
@@ -29,7 +29,7 @@ export async function relayChannel(socket: Socket, exec: Exec, lease: Lease | un
       socket.on('drain', () => stream.resume()).on('close', () => stream.resume())
     }
     const end = await channel.ended
-    // ssh2 closes a channel after its stdout was read; a paused stderr may still hold data.
+    // ssh2 closes a channel once stdout has been read, so a paused stderr may still have buffered data.
     while (channel.stderr.read() !== null);
     emit({ type: 'ended', end, lost: remote.lostReason() })
   } catch (error) {

@@ -6,14 +6,14 @@ import type { Pool } from './pool.js'
 import { type LeaseRequest, type Notice, type Request, send, toError, toFailure } from './protocol.js'
 import type { Lease } from './relay.js'
 
-/** How long the programs of a finished run may take to end. After that, their connection is closed. */
+/** How long to wait for the programs of a finished run to exit before closing their connection. */
 const drainMs = 2000
 
 export type RequestHandler = (request: Request & { readonly id: number }) => void
 
 /**
- * Serves the control socket of one run. The run has its own dialer, so keys and known_hosts files are read again.
- * @param leases those of all runs, by id
+ * Serves the control socket of one run. Each run gets a new dialer, so keys and known_hosts files are reread.
+ * @param leases the leases of all runs, by ID
  */
 export function serveRun(socket: Socket, pool: Pool, leases: Map<string, Lease>): RequestHandler {
   const notify = (notice: Notice): void => void send(socket, notice)
@@ -72,7 +72,7 @@ export function serveRun(socket: Socket, pool: Pool, leases: Map<string, Lease>)
     }
   }
 
-  // A killed run loses its connections, and with them its locks, as if it had owned them.
+  // Close the connections of a killed run, which also releases its locks, just as without a keeper.
   socket.once('close', () => {
     ended.abort()
     for (const question of questions) question?.reject(new Error('the run has ended'))

@@ -4,16 +4,16 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { socketFolder, socketPrefix } from './folder.js'
 
-/** The build makes it from main.ts. */
+/** The keeper's bundle, built from main.ts. */
 const program = fileURLToPath(new URL('./keeper.cjs', import.meta.url))
 
 const startMs = 20_000
-/** The limit of macOS; longer paths are silently truncated. */
+/** The socket path limit on macOS, where longer paths are silently truncated. */
 const maxPathBytes = 103
-/** The keeper gets only the variables that Node.js needs: others may hold secrets. */
+/** The keeper inherits only the variables that Node.js needs, because others may contain secrets. */
 const neededVariables = /^(?:(?:DY)?LD_LIBRARY_PATH|OPENSSL_\w+)$/
 
-/** The socket of this build's keeper. @throws Error with the reason why there can be none */
+/** Returns the socket path for this build's keeper. @throws Error with the reason if a keeper cannot be used */
 export function keeperSocket(): string {
   const file = statSync(program, { throwIfNoEntry: false })
   if (!file) throw new Error('tsplay runs from source; build it with npm run build')
@@ -28,9 +28,9 @@ export function keeperSocket(): string {
   return path
 }
 
-/** Starts a keeper, and waits until it listens or has ended. */
+/** Starts a keeper and waits until it is listening or has exited. */
 export async function startKeeper(path: string): Promise<void> {
-  // Node.js passes on inherited descriptors, such as the caller's locks and pipes. /dev/null replaces them, and the keeper closes it.
+  // Node.js leaks inherited descriptors, such as the caller's locks and pipes. Replace them with /dev/null; the keeper closes those.
   const open = readdirSync('/dev/fd')
     .map(Number)
     .filter((fd) => fd > 2)

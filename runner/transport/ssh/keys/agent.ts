@@ -8,14 +8,14 @@ export interface AgentKey {
 }
 
 const [identitiesRequest, identitiesAnswer, signRequest, signAnswer] = [11, 12, 13, 14]
-/** A person may have to confirm, or to touch a device. */
+/** Long enough for the user to confirm or to touch a security key. */
 const signTimeoutMs = 60_000
 const listTimeoutMs = 5000
 const flags: Readonly<Record<string, number>> = { 'rsa-sha2-256': 2, 'rsa-sha2-512': 4 }
 
 /**
- * What an agent holds (draft-miller-ssh-agent). ssh2's own client passes over certificates and security keys.
- * @throws Error when no agent answers
+ * Lists an agent's keys (draft-miller-ssh-agent). ssh2's agent client is not used: it skips certificates and security keys.
+ * @throws Error if the agent does not respond
  */
 export async function agentKeys(socket: string): Promise<AgentKey[]> {
   const answer = await request(socket, Buffer.from([identitiesRequest]), listTimeoutMs)
@@ -27,7 +27,7 @@ export async function agentKeys(socket: string): Promise<AgentKey[]> {
   })
 }
 
-/** A signature as SSH sends it (algorithm and value). @throws Error when the agent does not give one */
+/** Asks the agent to sign, and returns the signature in SSH wire format. @throws Error if the agent refuses or fails */
 export async function agentSign(
   socket: string,
   blob: Buffer,

@@ -2,17 +2,17 @@ import { createPublicKey, type KeyObject, verify } from 'node:crypto'
 import { matchesPattern } from '../config/pattern.js'
 import { sshString, typeOfKey, type WireReader, wireReader } from './wire.js'
 
-/** A certificate of OpenSSH (its PROTOCOL.certkeys): a key, whom it stands for, and the authority that says so. */
+/** An OpenSSH certificate (PROTOCOL.certkeys): a key, its principals and the signing authority. */
 export interface Certificate {
-  /** The key without the certificate, as known_hosts has it. */
+  /** The plain public key, in the form used in known_hosts. */
   readonly key: Buffer
   readonly ofHost: boolean
-  /** Names or patterns; none stands for every host. */
+  /** Names or patterns. An empty list matches every host. */
   readonly principals: readonly string[]
-  /** Seconds since 1970. */
+  /** In seconds since the Unix epoch. */
   readonly validAfter: number
   readonly validBefore: number
-  /** Options that change what it means: of a host there are none that are known. */
+  /** The encoded critical options. None are defined for host certificates. */
   readonly criticalOptions: Buffer
   readonly authority: Buffer
   readonly signed: Buffer
@@ -21,24 +21,24 @@ export interface Certificate {
 
 const suffix = '-cert-v01@openssh.com'
 
-/** Whether a type, or the type of a blob, is that of a certificate. */
+/** Whether a key type or a key blob denotes a certificate. */
 export function isCertificate(blob: Buffer | string): boolean {
   return (typeof blob === 'string' ? blob : typeOfKey(blob)).endsWith(suffix)
 }
 
-/** The type of the key that a certificate type is for; other types as they are. */
+/** Returns the plain key type of a certificate type. Other types are returned unchanged. */
 export function keyTypeOf(type: string): string {
   if (!isCertificate(type)) return type
   const base = type.slice(0, -suffix.length)
   return base.startsWith('sk-') ? `${base}@openssh.com` : base
 }
 
-/** The certificate's form of the algorithm of a plain key. */
+/** Returns the certificate variant of a plain key algorithm. */
 export function certificateAlgorithm(algorithm: string): string {
   return `${algorithm}${suffix}`
 }
 
-/** How many fields a key of a type has. */
+/** The number of wire fields of each key type. */
 const fieldsOfKey: Readonly<Record<string, number>> = {
   'ssh-rsa': 2,
   'ssh-ed25519': 1,
@@ -49,24 +49,24 @@ const fieldsOfKey: Readonly<Record<string, number>> = {
   'sk-ecdsa-sha2-nistp256@openssh.com': 3,
 }
 
-/** The key of a certificate's blob; any other blob, and one that cannot be read, as it is. */
+/** Extracts the plain key from a certificate. Any other or malformed blob is returned unchanged. */
 export function plainKey(blob: Buffer): Buffer {
   return parseCertificate(blob)?.key ?? blob
 }
 
-/** @returns undefined for what is no certificate, or a broken one */
+/** @returns undefined if the blob is not a well-formed certificate */
 export function parseCertificate(blob: Buffer): Certificate | undefined {
   if (!isCertificate(blob)) return undefined
   try {
     const reader = wireReader(blob)
     const type = keyTypeOf(reader.string().toString('latin1'))
-    reader.string() // a nonce
+    reader.string() // nonce
     const count = fieldsOfKey[type]
     if (count === undefined) return undefined
     const fields = Array.from({ length: count }, () => sshString(reader.string()))
-    time(reader) // a serial number
+    time(reader) // serial number
     const kind = reader.number()
-    reader.string() // an identity, for logs
+    reader.string() // key ID
     const names = wireReader(reader.string())
     const principals: string[] = []
     while (names.more()) principals.push(names.string().toString('utf8'))
@@ -93,12 +93,12 @@ export function parseCertificate(blob: Buffer): Certificate | undefined {
   }
 }
 
-/** 64 bits; what is beyond 53 is for ever anyway. */
+/** Reads a uint64. Precision above 2^53 is lost, but such timestamps mean "forever" anyway. */
 function time(reader: WireReader): number {
   return reader.number() * 2 ** 32 + reader.number()
 }
 
-/** Why a certificate does not prove that its key is this host's; undefined when it does. `now` in ms. */
+/** Returns the reason why a certificate is not valid for this host, or undefined if it is valid. `now` is in ms. */
 export function certificateProblem(certificate: Certificate, host: string, now: number): string | undefined {
   const { principals, validAfter, validBefore, criticalOptions } = certificate
   const seconds = Math.floor(now / 1000)
@@ -112,7 +112,7 @@ export function certificateProblem(certificate: Certificate, host: string, now: 
   return undefined
 }
 
-/** By which algorithms an authority may sign (CASignatureAlgorithms): SHA-1 is none of them. */
+/** The signature algorithms accepted from an authority (CASignatureAlgorithms). SHA-1 is excluded. */
 const signatures: Readonly<Record<string, { readonly key: string; readonly hash: string | null }>> = {
   'ssh-ed25519': { key: 'ssh-ed25519', hash: null },
   'ecdsa-sha2-nistp256': { key: 'ecdsa-sha2-nistp256', hash: 'sha256' },
@@ -145,14 +145,14 @@ const curves: Readonly<Record<string, readonly [width: number, name: string]>> =
   'ecdsa-sha2-nistp521': [66, 'P-521'],
 }
 
-/** RFC 4253 section 6.6, RFC 5656 section 3.1, RFC 8709. @throws Error for what is no such key */
+/** Decodes a public key blob (RFC 4253 section 6.6, RFC 5656 section 3.1, RFC 8709). @throws Error if it is invalid */
 function publicKeyOf(blob: Buffer): KeyObject {
   const reader = wireReader(blob)
   const type = reader.string().toString('latin1')
   const word = (bytes: Buffer): string => bytes.toString('base64url')
   const curve = curves[type]
   if (curve) {
-    reader.string() // the curve's name again
+    reader.string() // curve name, already implied by the type
     const [width, crv] = curve
     const point = reader.string()
     if (point[0] !== 4 || point.length !== 1 + 2 * width) throw new RangeError('not a plain point')
@@ -165,7 +165,7 @@ function publicKeyOf(blob: Buffer): KeyObject {
   return createPublicKey({ format: 'jwk', key: { kty: 'RSA', e: word(unsigned(e)), n: word(unsigned(n)) } })
 }
 
-/** A positive number without the zero that its first bit wanted. */
+/** Strips the leading zero byte that keeps an mpint positive. */
 function unsigned(number: Buffer): Buffer {
   return number[0] === 0 ? number.subarray(1) : number
 }

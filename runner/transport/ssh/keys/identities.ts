@@ -6,17 +6,17 @@ import { type KeyFile, type ReadKeyFile, readPublicBlob, signWith } from './key-
 import type { Passphrases } from './passphrases.js'
 import { typeOfKey } from './wire.js'
 
-/** One public key or certificate that can be offered, and who signs for it. */
+/** A public key or certificate to offer, with its signing function. */
 export interface Identity {
   readonly label: string
   readonly blob: Buffer
-  /** Signing asks nobody and nothing: the host need not be asked first whether it would take the key. */
+  /** Whether signing needs no prompt or agent. If so, the key is offered signed, without first asking if the host accepts it. */
   readonly free: boolean
-  /** @throws Error when it cannot be signed after all */
+  /** @throws Error if signing fails */
   sign(data: Buffer, algorithm: string): Promise<Buffer>
 }
 
-/** What can be offered, in order, and notes on what cannot, for the message when nothing else helps. */
+/** The identities to offer, in order, and the reasons why others are unusable, for the error message if the login fails. */
 export interface Identities {
   readonly identities: readonly Identity[]
   readonly problems: string[]
@@ -31,14 +31,14 @@ interface Signer {
 }
 
 /**
- * In this order: keys that are named, OpenSSH's default keys that the agent holds, its other keys, other default keys, keys that
- * need a passphrase. A server takes few attempts.
+ * The order in which keys are offered: configured keys, default keys loaded in the agent, other agent keys, other default
+ * keys, then keys that need a passphrase. The order matters because servers allow few attempts.
  */
 const ranks = { named: 0, defaultInAgent: 1, agent: 2, default: 3, encrypted: 4 }
 
 /**
- * The keys and certificates for a host. A certificate goes before every key, as with OpenSSH; a key that is in a file
- * and in the agent is offered once, and the agent signs where the file is encrypted or holds the public half.
+ * Loads the keys and certificates for a host. Certificates come first, as in OpenSSH. A key that is both in a file and in
+ * the agent is offered once, and the agent signs if the file is encrypted or contains only the public key.
  */
 export async function loadIdentities(
   settings: Settings,
@@ -128,7 +128,7 @@ function signerOf(key: KeyObject): Identity['sign'] {
   return async (data, algorithm) => signWith(key, data, algorithm)
 }
 
-/** CertificateFile, and what lies beside a key as `KEY-cert.pub`, where the key of the certificate can sign. */
+/** Loads the certificates from CertificateFile and `KEY-cert.pub` files whose private key is available. */
 async function certificateIdentities(settings: Settings, signers: readonly Signer[]): Promise<Identity[]> {
   const beside = settings.identities.map(({ file }) => `${file.replace(/\.pub$/, '')}-cert.pub`)
   const files = [...new Set([...settings.certificates, ...beside])]
@@ -143,7 +143,7 @@ async function certificateIdentities(settings: Settings, signers: readonly Signe
   return [...found.flat(), ...inAgent]
 }
 
-/** Whether two blobs hold one key, also where one of them is a certificate (PROTOCOL.certkeys). */
+/** Whether two blobs contain the same key. Either may be a certificate. */
 function sameKey(one: Buffer, other: Buffer): boolean {
   return plainKey(one).equals(plainKey(other))
 }

@@ -4,27 +4,27 @@ import { sharedCalls } from '../../shared-calls.js'
 import { isPkcs8, openPkcs8, publicBlobOf } from './pkcs8.js'
 import { mpint, sshString, wireReader } from './wire.js'
 
-/** A key as ssh2 parses it. */
+/** A key parsed by ssh2. */
 export interface ParsedKey {
   isPrivateKey(): boolean
   getPublicSSH(): Buffer
   getPrivatePEM(): string
 }
 
-/** ssh2's parser; only ssh*.ts imports that module. */
+/** ssh2's key parser. It is injected so that this module does not import ssh2. */
 export type ParseKey = (data: Buffer, passphrase?: string) => ParsedKey | ParsedKey[] | Error
 
-/** What a key file is: a private key, an encrypted one (its public half where it can be known), or a public key. */
+/** The parsed content of a key file. For an encrypted key, `blob` is the public key if it is available. */
 export type KeyFile =
   | { readonly kind: 'private'; readonly blob: Buffer; readonly key: KeyObject }
   | { readonly kind: 'encrypted'; readonly blob: Buffer | undefined; readonly data: Buffer }
   | { readonly kind: 'public'; readonly blob: Buffer }
   | { readonly kind: 'bad'; readonly problem: string }
 
-/** Reads a key file. Never throws: what is wrong is a problem to name when nothing else helps. */
+/** Reads a key file. Never throws: errors are returned as `bad`, and reported only if the login fails. */
 export type ReadKeyFile = (file: string) => Promise<KeyFile>
 
-/** All hosts of a run tend to use the same few keys: a file with the same content is parsed once. */
+/** Creates a caching key reader. Most hosts use the same few keys, so a file is parsed again only if its content changes. */
 export function keyFileReader(parseKey: ParseKey): ReadKeyFile {
   const parsed = new Map<string, { readonly data: Buffer; readonly key: Promise<KeyFile> }>()
   return (file) =>
@@ -39,7 +39,7 @@ export function keyFileReader(parseKey: ParseKey): ReadKeyFile {
 
 const shareRead = sharedCalls<Buffer>()
 
-/** Hosts that are connected to at the same time mostly need the same files: each is read once for all of them. */
+/** Reads a file once for all concurrent connections, which usually need the same files. */
 const readShared = (file: string): Promise<Buffer> => shareRead(file, () => readFile(file))
 
 async function readKeyFile(file: string, parse: (data: Buffer) => Promise<KeyFile>): Promise<KeyFile> {
@@ -49,7 +49,7 @@ async function readKeyFile(file: string, parse: (data: Buffer) => Promise<KeyFil
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
     const missing = code === 'ENOENT' || code === 'ENOTDIR'
-    // Like ssh: the private half may be in an agent alone.
+    // As in ssh, fall back to the .pub file, because the private key may exist only in an agent.
     const blob = missing ? await readPublicBlob(`${file}.pub`) : undefined
     if (blob) return { kind: 'public', blob }
     return {
@@ -71,7 +71,7 @@ async function parseKeyFile(file: string, data: Buffer, parseKey: ParseKey): Pro
   return { kind: 'private', blob: parsed.getPublicSSH(), key: createPrivateKey(parsed.getPrivatePEM()) }
 }
 
-/** @returns undefined when the passphrase is wrong */
+/** @returns undefined if the passphrase is wrong */
 export function decryptKey(data: Buffer, passphrase: string, parseKey: ParseKey): KeyObject | undefined {
   if (isPkcs8(data)) return openPkcs8(data, passphrase)
   const parsed = first(parseKey(data, passphrase))
@@ -90,7 +90,7 @@ function noKey(file: string): KeyFile {
   return { kind: 'bad', problem: `the key file ${file} is not a private key, or has an unsupported format` }
 }
 
-/** The blob of a `.pub` file, a certificate's too; undefined where there is none. */
+/** Reads the key or certificate blob from a `.pub` file. Returns undefined if the file is missing or invalid. */
 export async function readPublicBlob(file: string): Promise<Buffer | undefined> {
   const data = await readShared(file).catch(() => undefined)
   return data && publicBlob(data)
@@ -100,7 +100,7 @@ function first(parsed: ReturnType<ParseKey>): ParsedKey | Error | undefined {
   return Array.isArray(parsed) ? parsed[0] : parsed
 }
 
-/** The key of a line `type base64 comment`; undefined for anything else. */
+/** Parses a `type base64 comment` line into a key blob. Returns undefined for any other input. */
 export function publicBlob(data: Buffer): Buffer | undefined {
   const [type = '', base64 = ''] = data
     .subarray(0, 64 * 1024)
@@ -114,7 +114,7 @@ export function publicBlob(data: Buffer): Buffer | undefined {
     : undefined
 }
 
-/** OpenSSH's format keeps the public half in the clear (PROTOCOL.key). */
+/** Extracts the public key from an OpenSSH private key file, which stores it unencrypted (PROTOCOL.key). */
 function openSshBlob(data: Buffer): Buffer | undefined {
   const [, base64] =
     /-----BEGIN OPENSSH PRIVATE KEY-----([\sA-Za-z0-9+/=]+)-----END/.exec(data.toString('latin1')) ?? []
@@ -132,7 +132,7 @@ function openSshBlob(data: Buffer): Buffer | undefined {
   }
 }
 
-/** A signature as SSH sends it: the algorithm, then the value in the form of RFC 4253, 5656, 8332 or 8709. */
+/** Signs data and returns the signature in SSH wire format (RFC 4253, 5656, 8332 or 8709). */
 export function signWith(key: KeyObject, data: Buffer, algorithm: string): Buffer {
   const { hash, curve } = hashes[algorithm] ?? {}
   if (!curve) return Buffer.concat([sshString(algorithm), sshString(sign(hash ?? null, data, key))])

@@ -2,11 +2,11 @@ import type { KeyObject } from 'node:crypto'
 import type { Ask } from '../../transport.js'
 import { decryptKey, type ParseKey } from './key-files.js'
 
-/** The keys that a person has unlocked in this run: each is asked for once, whatever comes of it. */
+/** Unlocks encrypted keys. The user is prompted at most once per key and run, even if the passphrase is wrong. */
 export interface Passphrases {
-  /** Why a key cannot be unlocked at all. */
+  /** Returns an error message if prompting is not possible. */
   refusal(file: string): string | undefined
-  /** @throws Error, the same again for a key that could not be unlocked */
+  /** @throws Error if the key cannot be unlocked; later calls throw the same error */
   unlock(file: string, data: Buffer): Promise<KeyObject>
 }
 
@@ -26,7 +26,7 @@ export function passphrases(ask: Ask | undefined, parseKey: ParseKey): Passphras
     unlock(file, data) {
       const known = unlocked.get(file)
       if (known) return known
-      // One question after the other: two prompts on one terminal could not be told apart.
+      // Prompt sequentially, because concurrent prompts on one terminal would be ambiguous.
       const key = turn.then(() => unlock(file, data))
       turn = key.catch(() => undefined)
       unlocked.set(file, key)

@@ -1,12 +1,12 @@
 import { createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto'
 import { mpint, sshString } from './wire.js'
 
-/** PKCS#8, which `openssl genpkey` and `ssh-keygen -m PKCS8` write and ssh2 does not read. */
+/** Detects PKCS#8, which `openssl genpkey` and `ssh-keygen -m PKCS8` write but ssh2 cannot parse. */
 export function isPkcs8(data: Buffer): boolean {
   return /^-----BEGIN (?:ENCRYPTED )?PRIVATE KEY-----/m.test(data.subarray(0, 4096).toString('latin1'))
 }
 
-/** @returns undefined when it is no such key or the passphrase is wrong */
+/** @returns undefined if the key is invalid or the passphrase is wrong */
 export function openPkcs8(data: Buffer, passphrase?: string): KeyObject | undefined {
   try {
     return createPrivateKey({ key: data, ...(passphrase === undefined ? {} : { passphrase }) })
@@ -22,8 +22,8 @@ const curves: Readonly<Record<string, string>> = {
 }
 
 /**
- * The public half as SSH sends it (RFC 4253 6.6, RFC 5656 3.1, RFC 8709 4).
- * @returns undefined for a type of key that SSH does not have
+ * Encodes the public key in SSH wire format (RFC 4253 6.6, RFC 5656 3.1, RFC 8709 4).
+ * @returns undefined for a key type that SSH does not support
  */
 export function publicBlobOf(key: KeyObject): Buffer | undefined {
   const { kty, crv = '', n = '', e = '', x = '', y = '' } = createPublicKey(key).export({ format: 'jwk' })

@@ -1,4 +1,4 @@
-/** `string` of RFC 4251: its length, then the bytes. */
+/** Encodes an RFC 4251 `string`: the length followed by the bytes. */
 export function sshString(value: Buffer | string): Buffer {
   const bytes = Buffer.from(value as string, 'utf8')
   const length = Buffer.alloc(4)
@@ -6,7 +6,7 @@ export function sshString(value: Buffer | string): Buffer {
   return Buffer.concat([length, bytes])
 }
 
-/** `mpint` of RFC 4251: a positive number, with a leading zero where the first bit would make it negative. */
+/** Encodes a positive RFC 4251 `mpint`, adding a leading zero byte if the high bit is set. */
 export function mpint(bytes: Buffer): Buffer {
   let start = 0
   while (start < bytes.length - 1 && bytes[start] === 0) start++
@@ -14,12 +14,12 @@ export function mpint(bytes: Buffer): Buffer {
   return sshString(digits[0]! >= 128 ? Buffer.concat([Buffer.alloc(1), digits]) : digits)
 }
 
-/** Reads the strings and numbers of an SSH message one after the other. */
+/** Reads the strings and numbers of an SSH message sequentially. */
 export interface WireReader {
-  /** @throws RangeError past the end */
+  /** @throws RangeError when reading past the end */
   string(): Buffer
   number(): number
-  /** Whether anything is left. */
+  /** Whether any bytes remain. */
   more(): boolean
 }
 
@@ -41,7 +41,7 @@ export function wireReader(bytes: Buffer, start = 0): WireReader {
   }
 }
 
-/** The algorithm that a public key blob names, `''` when it is not one. */
+/** Returns the key type of a public key blob, or `''` if the blob is malformed. */
 export function typeOfKey(blob: Buffer): string {
   if (blob.length < 4) return ''
   const length = blob.readUInt32BE(0)

@@ -10,7 +10,7 @@ export interface KnownHost {
   readonly file: string
   readonly line: number
   readonly revoked: boolean
-  /** The key signs host certificates: it says nothing of a host's plain key. */
+  /** Whether this is a `@cert-authority` line. Its key verifies host certificates, not plain host keys. */
   readonly authority: boolean
   /** Patterns, or one hashed name `|1|salt|hash`. */
   readonly names: readonly string[]
@@ -18,7 +18,7 @@ export interface KnownHost {
   readonly key: Buffer
 }
 
-/** The entries of a file. Comments, blank and broken lines match nothing, as with OpenSSH. */
+/** Parses a known_hosts file. Comments, blank lines and malformed lines are skipped, as in OpenSSH. */
 export function parseKnownHosts(text: string, file: string): KnownHost[] {
   return text.split('\n').flatMap((raw, index) => {
     const fields = raw.trim().split(/[ \t]+/)
@@ -40,13 +40,13 @@ export function parseKnownHosts(text: string, file: string): KnownHost[] {
   })
 }
 
-/** The name that known_hosts has for a host: OpenSSH writes the port only where it is not 22. */
+/** Returns a host's name in known_hosts format. OpenSSH includes the port only if it is not 22. */
 export function knownHostName(address: string, port: number): string {
   const host = address.toLowerCase()
   return port === 22 ? host : `[${host}]:${port}`
 }
 
-/** Whether a line stands for this name: one of its patterns matches and none that is negated does. */
+/** Whether an entry applies to a name: at least one pattern matches and no negated pattern does. */
 export function standsFor(entry: KnownHost, name: string): boolean {
   const [first] = entry.names
   if (first?.startsWith('|1|')) return hashedMatch(first, name)
@@ -66,14 +66,14 @@ function hashedMatch(hashed: string, name: string): boolean {
   return createHmac('sha1', Buffer.from(salt, 'base64')).update(name).digest('base64') === hash
 }
 
-/** Reads each known_hosts file once a run. */
+/** Reads known_hosts files and caches them for the run. */
 export interface KnownHostsCache {
   /**
-   * The lines that stand for a name, in the order of the files.
-   * @throws ConnectError 'host-key-unknown' when a file is there and cannot be read: nothing is trusted then
+   * Returns the entries that match a name, in file order.
+   * @throws ConnectError 'host-key-unknown' if a file exists but cannot be read; no key is trusted in that case
    */
   linesFor(files: readonly string[], name: string): Promise<readonly KnownHost[]>
-  /** Tell it of a line that was appended. */
+  /** Adds an entry that was appended to its file. */
   add(entry: KnownHost): Promise<void>
 }
 
@@ -90,7 +90,7 @@ export function knownHostsCache(): KnownHostsCache {
   }
 }
 
-/** The lines of one file. Of thousands, few are looked at for a host: those that name it, patterns, and hashed names. */
+/** The entries of one file, indexed by name. A lookup scans only the wildcard and hashed entries. */
 interface IndexedLines {
   for(name: string): KnownHost[]
   add(entry: KnownHost): void
@@ -120,7 +120,7 @@ function indexed(entries: readonly KnownHost[]): IndexedLines {
   }
 }
 
-/** The largest known_hosts that is read: 50 MB, half a million hosts. */
+/** The size limit of a known_hosts file, enough for about half a million hosts. */
 const maxBytes = 50 * 1024 * 1024
 
 async function readKnownHosts(file: string): Promise<KnownHost[]> {
@@ -144,9 +144,9 @@ async function readKnownHosts(file: string): Promise<KnownHost[]> {
 }
 
 /**
- * The public keys of RevokedHostKeys, one a line.
- * @throws ConnectError 'host-key-revoked' for a file that cannot be read, and for a binary revocation list: as with
- * OpenSSH no key is trusted then
+ * Reads the public keys of a RevokedHostKeys file, one per line.
+ * @throws ConnectError 'host-key-revoked' if the file is unreadable or a binary revocation list. As in OpenSSH, no key is
+ * trusted if the list cannot be read.
  */
 export async function revokedKeys(file: string): Promise<Buffer[]> {
   const data = await readFile(file).catch((error: NodeJS.ErrnoException) => {

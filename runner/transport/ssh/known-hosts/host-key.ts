@@ -14,17 +14,17 @@ import {
   verifyHostKey,
 } from './verify.js'
 
-/** What known_hosts holds for one host, and the judgement of the key it presents. */
+/** Verifies one host's key against known_hosts. */
 export interface HostKeyCheck {
-  /** Key types that known_hosts holds for this host: to be asked for first, else a good host looks like a false one. */
+  /** The host's key types in known_hosts. Negotiate these first, or the host may present a key that looks changed. */
   readonly knownTypes: readonly string[]
-  /** An authority is trusted for this host: it is to be asked for a certificate. */
+  /** Whether a certificate authority is trusted for this host. If so, request a host certificate. */
   readonly hasAuthority: boolean
-  /** @returns undefined when the key may be trusted; under accept-new a new one was recorded then */
+  /** Verifies the key, and records a new one under accept-new. @returns undefined if the key is trusted */
   verify(key: Buffer): ConnectError | undefined
 }
 
-/** @throws ConnectError when known_hosts cannot be read */
+/** @throws ConnectError if known_hosts cannot be read */
 export async function hostKeyCheck(settings: HostKeySettings, cache: KnownHostsCache): Promise<HostKeyCheck> {
   if (settings.hostKeyPolicy === 'off')
     return { knownTypes: [], hasAuthority: false, verify: () => undefined }
@@ -45,7 +45,7 @@ export async function hostKeyCheck(settings: HostKeySettings, cache: KnownHostsC
   }
 }
 
-/** `ssh-ed25519 SHA256:…`, as ssh and ssh-keygen print it. */
+/** Formats a fingerprint as ssh and ssh-keygen do: `ssh-ed25519 SHA256:…`. */
 export function fingerprint(key: Buffer): string {
   return `${typeOfKey(key)} SHA256:${createHash('sha256').update(key).digest('base64').replace(/=+$/, '')}`
 }
@@ -64,7 +64,7 @@ function because(note: string | undefined): string {
   return note === undefined ? '' : `; ${note}`
 }
 
-/** Known types are asked for first: so a host that shows another one does not have the key that is known. */
+/** Also used for a key of a different type: known types are negotiated first, so the host no longer has the known key. */
 function changed(
   settings: HostKeySettings,
   key: Buffer,
@@ -91,7 +91,7 @@ function described({ name, address, port }: HostKeySettings): string {
   return name === address && port === 22 ? name : `${name} (${at})`
 }
 
-/** accept-new: one write at the end of the first file. A key that cannot be recorded is not trusted. */
+/** Appends a new key to the first known_hosts file in a single write. If that fails, the key is not trusted. */
 function record(settings: HostKeySettings, key: Buffer, cache: KnownHostsCache): ConnectError | undefined {
   const name = lookedFor(settings)
   const [file] = settings.knownHostsFiles
@@ -120,13 +120,13 @@ function record(settings: HostKeySettings, key: Buffer, cache: KnownHostsCache):
   }
 }
 
-/** HashKnownHosts: the name as `|1|salt|hash`. */
+/** Hashes a name as `|1|salt|hash`, for HashKnownHosts. */
 function hashedName(name: string): string {
   const salt = randomBytes(20)
   return `|1|${salt.toString('base64')}|${createHmac('sha1', salt).update(name).digest('base64')}`
 }
 
-/** Whether what is appended starts a line of its own. */
+/** Whether the file is empty or ends with a newline. */
 function endsInLine(file: string): boolean {
   const descriptor = openSync(file, 'a+', 0o600)
   try {

@@ -3,7 +3,7 @@ import { typeOfKey } from '../keys/wire.js'
 import type { Settings } from '../settings.js'
 import { type KnownHost, type KnownHostsCache, knownHostName, revokedKeys } from './file.js'
 
-/** What is looked at of a host. */
+/** The settings that host key verification needs. */
 export type HostKeySettings = Pick<
   Settings,
   | 'name'
@@ -17,16 +17,16 @@ export type HostKeySettings = Pick<
   | 'revokedHostKeys'
 >
 
-/** What known_hosts and RevokedHostKeys say of one host. */
+/** The known_hosts entries and the revoked keys that apply to one host. */
 export interface KnownKeys {
-  /** Under its name; a port other than 22 is part of it. */
+  /** The entries for the host's name, which includes the port if it is not 22. */
   readonly named: readonly KnownHost[]
-  /** Under its name without the port: accepted for any port, as OpenSSH does. */
+  /** The entries for the name without the port. As in OpenSSH, they are accepted for any port. */
   readonly portless: readonly KnownHost[]
   readonly banned: { readonly file: string; readonly keys: readonly Buffer[] } | undefined
 }
 
-/** @throws ConnectError for a file that cannot be read */
+/** @throws ConnectError if a file cannot be read */
 export async function knownKeys(settings: HostKeySettings, cache: KnownHostsCache): Promise<KnownKeys> {
   const files = [...settings.knownHostsFiles, ...settings.globalKnownHostsFiles]
   const { revokedHostKeys: file } = settings
@@ -39,20 +39,20 @@ export async function knownKeys(settings: HostKeySettings, cache: KnownHostsCach
   }
 }
 
-/** The name to look for: HostKeyAlias as it stands, else the address with its port. */
+/** Returns the name to look up in known_hosts: HostKeyAlias if set, otherwise the address and port. */
 export function lookedFor({ hostKeyAlias, address, port }: HostKeySettings): string {
   return hostKeyAlias ?? knownHostName(address, port)
 }
 
 const trusts = (entry: KnownHost): boolean => !entry.revoked && !entry.authority
 
-/** The types of the keys that are trusted. */
+/** Returns the types of the trusted keys. */
 export function knownTypes({ named, portless }: KnownKeys): string[] {
   const own = named.filter(trusts)
   return [...new Set((own.length > 0 ? own : portless.filter(trusts)).map(({ keyType }) => keyType))]
 }
 
-/** Whose certificates are trusted. */
+/** Returns the trusted certificate authorities. */
 export function authorities({ named, portless }: KnownKeys): KnownHost[] {
   return [...named, ...portless].filter((entry) => entry.authority)
 }
@@ -62,12 +62,12 @@ export type HostKeyVerdict =
   | { readonly kind: 'revoked'; readonly where: string }
   | { readonly kind: 'changed'; readonly entry: KnownHost }
 
-/** A verdict on a key; `note` tells why a certificate did not help. */
+/** The result of verifying a key. `note` explains why no certificate was accepted. */
 export type VerifiedKey = HostKeyVerdict & { readonly key: Buffer; readonly note?: string }
 
 /**
- * Judges what a host shows, a key or a certificate. As with OpenSSH, a certificate that proves nothing leaves the key
- * in it, which may be known by itself. `now` in ms.
+ * Verifies the key or certificate that a host presents. As in OpenSSH, if a certificate is not valid, its plain key is
+ * checked against known_hosts instead. `now` is in ms.
  */
 export function verifyHostKey(shown: Buffer, known: KnownKeys, host: string, now: number): VerifiedKey {
   const trusted = authorities(known)
@@ -91,8 +91,8 @@ export function verifyHostKey(shown: Buffer, known: KnownKeys, host: string, now
 }
 
 /**
- * A host of which only keys of other types are known counts as changed, also under accept-new: since known types are
- * asked for first, a host that still had such a key would have shown it.
+ * Verifies a plain key. If known_hosts has only other key types for the host, the result is `changed`, even under accept-new:
+ * known types are negotiated first, so a host that still had such a key would have presented it.
  */
 function verifyKey(key: Buffer, known: KnownKeys): HostKeyVerdict {
   const where = revokedBy(key, known)
@@ -105,7 +105,7 @@ function verifyKey(key: Buffer, known: KnownKeys): HostKeyVerdict {
   return { kind: known.portless.filter(trusts).some(same) ? 'known' : 'new' }
 }
 
-/** Which file and line revokes a key. */
+/** Returns the file, and the line if known, that revokes a key. */
 function revokedBy(key: Buffer, { named, portless, banned }: KnownKeys): string | undefined {
   if (banned?.keys.some((one) => one.equals(key))) return banned.file
   const entry = [...named, ...portless].find((one) => one.revoked && one.key.equals(key))

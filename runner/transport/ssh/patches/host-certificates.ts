@@ -2,14 +2,14 @@ import type { Client } from 'ssh2'
 import { certificateAlgorithm, isCertificate, keyTypeOf, plainKey } from '../keys/certificate.js'
 
 /**
- * Host certificates, which ssh2 cannot negotiate: like login.ts, this uses its private members. ssh2
- * hands the certificate to the host verifier, which judges it, and then has to verify the exchange with the key within.
+ * The private members of ssh2 that this patch uses to add host certificates, which ssh2 cannot negotiate. ssh2 passes the
+ * certificate to the host verifier, and must then verify the key exchange with the plain key inside it.
  */
 interface Inside {
   readonly _protocol: { _offer: Offer; _kex: Exchange | undefined }
 }
 
-/** What is offered in KEXINIT, in the shape in which its own constructor takes it. */
+/** The KEXINIT algorithm lists, in the shape that ssh2's constructor accepts. */
 interface Offer {
   readonly lists: { readonly kex: List; readonly serverHostKey: List; readonly cs: Side; readonly sc: Side }
 }
@@ -24,7 +24,7 @@ interface Exchange {
   _sig: Buffer | undefined
 }
 
-/** Asks for certificates first, of the algorithms of plain keys. To be called right after `client.connect`. */
+/** Offers the certificate variants of `algorithms` before plain keys. Call it immediately after `client.connect`. */
 export function takeHostCertificates(client: Client, algorithms: readonly string[]): void {
   const protocol = (client as unknown as Inside)._protocol
   protocol._offer = offerFirst(protocol._offer, algorithms.map(certificateAlgorithm))
@@ -52,9 +52,9 @@ function offerFirst(offer: Offer, certificates: readonly string[]): Offer {
 }
 
 /**
- * Three things are compared with the algorithm that was agreed on: at first the type of the blob (RSA has one for
- * several algorithms), once that is there the algorithm of the signature. The hash of the exchange is over the whole
- * certificate; the signature is read after that, and verified by the plain key.
+ * Patches a key exchange to accept a certificate. ssh2 compares the negotiated algorithm first with the blob's type (one type
+ * covers all RSA algorithms) and then with the signature's algorithm, so the name is switched once the blob arrives. The
+ * exchange hash covers the whole certificate. The signature is read after hashing and is verified with the plain key.
  */
 function verifyWithin(exchange: Exchange): void {
   const { negotiated } = exchange

@@ -1,14 +1,14 @@
 import type { Client } from 'ssh2'
 
-/** What of ssh2's inside is reached into (see login.ts). */
+/** The private members of ssh2 that this patch uses (see login.ts). */
 interface Inside {
   readonly _protocol: { readonly _handlers: Record<string, (...args: unknown[]) => void> }
 }
 
 /**
- * After the login, OpenSSH tells all its host keys. ssh2 then has the host sign with each of them, which costs both sides
- * more than the login; nobody here wants to know (UpdateHostKeys is ignored).
- * To be called right after `client.connect`.
+ * Ignores the host keys that OpenSSH announces after login. ssh2 would make the host sign with each of them, which costs
+ * more than the login itself, and tsplay does not support UpdateHostKeys.
+ * Call it immediately after `client.connect`.
  */
 export function skipHostKeyProofs(client: Client): void {
   const { _handlers: handlers } = (client as unknown as Inside)._protocol

@@ -4,9 +4,9 @@ import type { Identity } from '../keys/identities.js'
 import { sshString, typeOfKey } from '../keys/wire.js'
 
 /**
- * Uses private members of ssh2 (see docs/dependencies.md) for features that its API lacks: certificates and
- * security keys, a key that is offered with its signature at once (a round trip less), and the methods that are left
- * after a key was not taken.
+ * The private members of ssh2 (see docs/dependencies.md) used for features that its API lacks: certificates and security
+ * keys, offering a key together with its signature to save a round trip, and reading the remaining methods after a key
+ * is rejected.
  */
 interface Inside {
   readonly _protocol: Protocol
@@ -27,18 +27,18 @@ interface PacketWriter {
 
 type SignRequest = (data: Buffer, done: (signature: Buffer) => void) => void
 
-/** What the host said about the login so far. */
+/** The server's authentication state, and an adapter for offering identities. */
 export interface LoginHooks {
-  /** An identity as an agent of ssh2 that holds nothing else. */
+  /** Wraps an identity in an ssh2 agent that has only this key. */
   agentOf(identity: Identity): object
-  /** Methods the host still takes; null before it said so. Partial: the last one was taken, and another is wanted. */
+  /** The methods that the server still accepts, or null before its first reply. `partial` means that it needs another factor. */
   readonly left: readonly string[] | null
   readonly partial: boolean
 }
 
 let parsed: ssh2.ParsedKey | undefined
 
-/** Any key: ssh2 demands a parsed one to carry each of ours. */
+/** Returns a dummy key. ssh2 requires a parsed key object, so one stands in for each real identity. */
 function carrier(): ssh2.ParsedKey {
   const blob = Buffer.concat([sshString('ssh-ed25519'), sshString(Buffer.alloc(32, 1))])
   parsed ??= ssh2.utils.parseKey(`ssh-ed25519 ${blob.toString('base64')}`) as ssh2.ParsedKey
@@ -47,7 +47,7 @@ function carrier(): ssh2.ParsedKey {
 
 const userauthRequest = 50
 
-/** To be called right after `client.connect`. `waiting` brackets what a person or a device may take long for. */
+/** Call it immediately after `client.connect`. `waiting` is called before and after signing, which may wait for the user. */
 export function hookLogin(client: Client, waiting: (begins: boolean) => void): LoginHooks {
   const protocol = (client as unknown as Inside)._protocol
   const identities = new WeakMap<object, Identity>()
@@ -96,7 +96,7 @@ export function hookLogin(client: Client, waiting: (begins: boolean) => void): L
   }
 }
 
-/** An agent with one key; ssh2 hands it the data to sign with the algorithm in front, put there above. */
+/** An agent with one key. The data to sign is prefixed with the algorithm name by `hookLogin`. */
 class OneKeyAgent extends ssh2.BaseAgent {
   readonly #identity: Identity
   readonly #known: WeakMap<object, Identity>
@@ -139,20 +139,20 @@ function observe(protocol: Protocol, name: string, see: (...args: unknown[]) => 
   }
 }
 
-/** RSA keys sign with SHA-2 where the host says it takes that (RFC 8332), everything else in the one way it can. */
+/** Picks the signature algorithm. RSA uses SHA-2 if the server supports it (RFC 8332); other key types have only one. */
 function signatureAlgorithm(type: string, taken: readonly string[] | undefined): string {
   const key = keyTypeOf(type)
   if (key !== 'ssh-rsa') return key
   return ['rsa-sha2-512', 'rsa-sha2-256'].find((name) => taken?.includes(name)) ?? 'ssh-rsa'
 }
 
-/** The algorithm that is named for the key: a certificate has its own. */
+/** Returns the public key algorithm name for the request. RSA certificates have separate names. */
 function publicAlgorithm(type: string, signature: string): string {
   if (keyTypeOf(type) !== 'ssh-rsa') return type
   return type === 'ssh-rsa' ? signature : `${signature}-cert-v01@openssh.com`
 }
 
-/** RFC 4252 section 7: without a signature the question whether the key would do; `signed` is what is signed. */
+/** Encodes an RFC 4252 section 7 request. Without a signature it is a key query. With `signed`, returns the data to sign. */
 function renderRequest(
   { user, blob, algorithm }: { user: string; blob: Buffer; algorithm: string },
   signature?: Buffer,
@@ -170,7 +170,7 @@ function renderRequest(
   ])
 }
 
-/** Sends a payload in place of the one that `send` makes. */
+/** Calls `send`, but replaces the packet that it builds with `payload`. */
 function sendAs(protocol: Protocol, payload: Buffer, send: () => void): void {
   const { write } = protocol._packetRW
   const original = write.finalize
