@@ -6,26 +6,26 @@ import { canonicalName, findModule, modules } from './registry.js'
 
 /** The code that playbooks and roles add to a run. */
 export interface Library {
-  /** Each is loaded when it is first used. `setup` is among them, with the fact groups of the roles. */
+  /** Lazy loaders for the modules. Includes `setup`, extended with the roles' fact groups. */
   readonly modules: ReadonlyMap<string, () => AnyModule | ControlModule>
   readonly functions: RoleFunctions
   readonly factGroups: readonly string[]
-  /** While one task is read: the module that its name means; undefined if that one cannot run. */
+  /** Overrides the module that a name resolves to while a task is parsed. Undefined marks a module that cannot run. */
   readonly replaced?: ReadonlyMap<string, AnyModule | undefined>
 }
 
 export const isControl = (module: AnyModule | ControlModule): module is ControlModule => !('probe' in module)
 
-/** A module of the library, or a built-in one that works on hosts, also by its other names. */
+/** Finds a module by name or alias, first in the library and then among the built-in host modules. */
 export function findInLibrary(name: string, library: Library): AnyModule | ControlModule | undefined {
   return library.modules.get(canonicalName(name))?.() ?? findModule(name)
 }
 
-/** The names of the built-in modules and those of the library. */
+/** Returns the names of all built-in and library modules. */
 export const moduleNames = (library: Library): readonly string[] => [
   ...new Set([...Object.keys(controlModules), ...Object.keys(modules), ...library.modules.keys()]),
 ]
 
-/** The built-in modules and those of the library. */
+/** Returns all built-in and library modules. */
 export const allModules = (library: Library): readonly (AnyModule | ControlModule)[] =>
   moduleNames(library).map((name) => findInLibrary(name, library) ?? controlModules[name]!)

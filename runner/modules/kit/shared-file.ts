@@ -1,16 +1,16 @@
 import type { ApplyHost, Change, Module, ResultFields } from './module.js'
 import { FileChanged } from './outcome.js'
 
-/** A file that is always another than the one before is written by somebody who does not stop. */
+/** The retry limit, in case another process keeps modifying the file. */
 const mostAttempts = 100
 
-/** The last edit that is under way, by host and file. */
+/** The most recently queued edit for each host and file. */
 type Edits = Map<string, Promise<unknown>>
 const createEdits = (): Edits => new Map()
 
 /**
- * For modules that change a part of a file. Several hosts may do so on one host, by `delegate_to`, and all of them look at it
- * before the first one writes. So they take turns, and who had to wait, or finds another file than it has read, looks again.
+ * Wraps a module that edits part of a file. With `delegate_to`, several hosts can edit the same file, and all of them probe it
+ * before the first one writes. The edits are therefore serialized, and one that had to wait or finds the file changed probes again.
  */
 export function editsSharedFile<A, S, C>(module: Module<A, S, C>): Module<A, S, C> {
   const applyAgain = async (host: ApplyHost, args: A, attempt: number): Promise<ResultFields> => {

@@ -3,7 +3,7 @@ import { splitShellWords, WordsError } from '../../transport/shell-words.js'
 
 export { splitShellWords, WordsError }
 
-/** Text that has a word, and no quote that is not closed. */
+/** Returns whether the text has at least one word and no unclosed quote. */
 export function isCommand(text: string): boolean {
   try {
     return splitShellWords(text).length > 0
@@ -13,7 +13,7 @@ export function isCommand(text: string): boolean {
   }
 }
 
-/** Words as one line of sh that `eval` turns into the same words again. */
+/** Quotes and joins words into a shell line that `eval` splits back into the same words. */
 export function joinWords(words: readonly string[]): string {
   return words.map((word) => quote(word).toString('utf8')).join(' ')
 }
@@ -22,14 +22,14 @@ const variable = /\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\})/
 const home = /^~[\w.-]*(?:\/|$)/
 
 /**
- * Words as `joinWords` has them, but for what Ansible's `command` replaces in each: `$NAME` and `${NAME}` where the environment has
- * NAME, and `~` or `~user` at the beginning. What is put in is not divided into words.
+ * Like `joinWords`, but lets the shell expand what Ansible's `command` expands: `$NAME` and `${NAME}` if NAME is set, and a
+ * leading `~` or `~user`. Expanded values are not split into words.
  */
 export function joinExpandedWords(words: readonly string[]): string {
   return words
     .map((word) => {
       const [tilde = ''] = home.exec(word) ?? []
-      // At the odd places stand a name without braces, and one with them.
+      // `split` yields repeating triples: literal text, an unbraced name and a braced name.
       const parts = word.slice(tilde.length).split(variable)
       const text = parts.map((part, at) => {
         if (at % 3 === 0) return part && joinWords([part])

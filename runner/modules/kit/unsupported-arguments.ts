@@ -1,4 +1,4 @@
-/** Arguments of a module that are refused by name: why, and what to do instead. */
+/** Maps each unsupported argument of a module to the reason or an alternative. */
 type Unsupported = Readonly<Record<string, string>>
 
 const chattr = 'use `command: chattr`'
@@ -28,8 +28,8 @@ const cluster: Unsupported = {
 }
 
 /**
- * What modules of ansible-core take and ours do not, by module. Without an entry here an argument is unknown: a typing
- * mistake. test/lab/modules/ansible.test.ts compares with ansible-core itself.
+ * The arguments that Ansible supports and tsplay does not, by module. Any other unknown argument is reported as a typo.
+ * test/lab/modules/ansible.test.ts checks this table against ansible-core.
  */
 export const unsupportedArguments: Readonly<Record<string, Unsupported>> = {
   apt_repository: { codename: 'for PPAs only; write the whole line' },
@@ -145,7 +145,7 @@ export const unsupportedArguments: Readonly<Record<string, Unsupported>> = {
   yum_repository: { ...writes, async: 'removed from dnf', countme: 'use `ini_file` for this option' },
 }
 
-/** Why a module does not take an argument that Ansible's has, and what to do instead; undefined for any other word. */
+/** Returns the reason or alternative for an unsupported Ansible argument, or undefined for any other name. */
 export function unsupportedReason(module: string, argument: string): string | undefined {
   const own = Object.hasOwn(unsupportedArguments, module) ? unsupportedArguments[module]! : {}
   return Object.hasOwn(own, argument) ? own[argument] : undefined

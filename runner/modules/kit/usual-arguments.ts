@@ -1,6 +1,6 @@
 /**
- * Descriptions of arguments whose schemas have none: those that mean the same in all modules, then by module. Options of
- * repositories are described as their own manuals do.
+ * Fallback descriptions for arguments whose schema has none. `usual` applies to all modules, and `byModule` overrides it.
+ * Repository options are described as in the package managers' manuals.
  */
 const usual: Readonly<Record<string, string>> = {
   allow_downgrade: 'Allow installing an older version than the installed one.',

@@ -4,8 +4,8 @@ import { withoutNul } from './nul.js'
 const ignored = withoutNul(z.unknown()).optional().describe('Accepted without effect.')
 
 /**
- * Arguments that say how Ansible's module works, where this one works in another way with the same result: they are taken, so
- * that tasks written for Ansible run as they are.
+ * Declares arguments that are accepted and ignored, so that Ansible tasks run unmodified. They configure details of Ansible's
+ * implementation that do not apply here and do not affect the result.
  */
 export function withoutEffect<const N extends string>(...names: readonly N[]): Record<N, typeof ignored> {
   return Object.fromEntries(names.map((name) => [name, ignored])) as Record<N, typeof ignored>
@@ -13,12 +13,12 @@ export function withoutEffect<const N extends string>(...names: readonly N[]): R
 
 const words = { true: /^(true|yes|on|y|t|1)$/i, false: /^(false|no|off|n|f|0)$/i } as const
 
-/** A switch that is always on, or always off: the other value is refused, with the reason. */
+/** Declares a boolean argument that supports only one value. The other value is rejected with `reason`. */
 export const always = (value: boolean, reason: string) =>
   withoutNul(z.unknown())
     .refine((v) => v === undefined || words[`${value}`].test(`${v as string}`), reason)
     .optional()
     .describe(ignored.description!)
 
-/** Whether a description is that of an argument without effect. */
+/** Returns whether a description marks an ignored argument. */
 export const isWithoutEffect = (description: string): boolean => description === ignored.description

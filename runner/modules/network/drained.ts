@@ -3,7 +3,7 @@ import { hexOf } from '../firewall/ufw/address.js'
 import { ModuleFailure, type ProbeHost } from '../kit/module.js'
 import { shellScript } from '../kit/script.js'
 
-/** The states of a TCP connection by their number in /proc/net/tcp (include/net/tcp_states.h). */
+/** The TCP states and their codes in /proc/net/tcp (see include/net/tcp_states.h). */
 const states = {
   ESTABLISHED: '01',
   SYN_SENT: '02',
@@ -13,14 +13,14 @@ const states = {
   TIME_WAIT: '06',
 } as const
 
-/** As Ansible names them. */
+/** The state names, which are the same as in Ansible. */
 export const connectionStates = Object.keys(states) as (keyof typeof states)[]
 
 const mapped = '00000000000000000000FFFF'
 
 /**
- * How an address stands in /proc/net/tcp and tcp6: as words of 32 bits in the byte order of the host. An IPv4 address may
- * also stand in tcp6, mapped. `0.0.0.0` and `::` are every address of their family, as globs.
+ * Returns globs that match an address in /proc/net/tcp and tcp6, which print it as 32-bit words in host byte order. An IPv4
+ * address may also appear in tcp6 as a mapped address. `0.0.0.0` and `::` match every address of their family.
  */
 export function addressesInProc(address: string, littleEndian: boolean): string[] {
   const every = /^[0.:]+$/.test(address)
@@ -37,20 +37,20 @@ export function addressesInProc(address: string, littleEndian: boolean): string[
   return [every ? '?'.repeat(32) : words(hexOf(address).toUpperCase())]
 }
 
-/** What `drained` asks for, as the variables of a script. */
+/** The script variables of `drained`. */
 export interface Drain {
-  /** Globs, a line each; for hosts of either byte order. */
+  /** Newline-separated address globs, for little-endian and big-endian hosts. */
   readonly localLittle: string
   readonly localBig: string
   readonly remoteLittle: string
   readonly remoteBig: string
-  /** Numbers, parted by spaces. */
+  /** Space-separated state codes. */
   readonly states: string
 }
 
 /**
- * `drained`: 0 when no connection to `$port` counts. The list is read at once: bash reads a file bit by bit and goes back in
- * it, and misses connections where others come and go meanwhile. A kernel without the list is a failure, never "drained".
+ * `drained` returns 0 if `$port` has no matching connections, and fails if the kernel has no connection table. It reads the table
+ * in one go, because bash reads files piecemeal and seeks back, which misses entries while connections come and go.
  */
 export const drainedFunction = `drained() {
   case $(printf '\\001\\000' | od -An -tu2) in
@@ -97,7 +97,7 @@ done`,
 const isAddress = (name: string) => isIPv4(name) || isIPv6(name)
 const known: Readonly<Record<string, readonly string[]>> = { localhost: ['127.0.0.1', '::1'] }
 
-/** Names are looked up on the host, in a round trip of their own; addresses cost none. */
+/** Resolves names on the host, in a separate round trip. Literal addresses need no lookup. */
 async function addressesOf(host: ProbeHost, names: readonly string[]): Promise<string[]> {
   const given = names.flatMap((name) => known[name] ?? (isAddress(name) ? [name] : []))
   const asked = names.filter((name) => !isAddress(name) && !known[name])
@@ -110,7 +110,7 @@ async function addressesOf(host: ProbeHost, names: readonly string[]): Promise<s
   return [...new Set([...given, ...found.filter(isAddress)])]
 }
 
-/** @throws ModuleFailure for a name that the host cannot look up */
+/** @throws ModuleFailure if the host cannot resolve a name */
 export async function drainOf(
   host: ProbeHost,
   args: {

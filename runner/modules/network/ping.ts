@@ -9,7 +9,7 @@ type Args = z.output<typeof args>
 
 const script = shellScript('ping', 'probe', ['data'], `printf '%s' "$data"`)
 
-/** Says whether a host can be entered and runs scripts. */
+/** Checks that the host is reachable and can run scripts. */
 export const ping = defineModule({
   name: 'ping',
   doc: {

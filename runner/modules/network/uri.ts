@@ -16,7 +16,7 @@ import { type Answer, answerOf } from './uri/answer.js'
 import { type Args, args, reads } from './uri/args.js'
 import { configOf } from './uri/request.js'
 
-// What is secret stands in curl's configuration, on its standard input: no list of processes shows it.
+// curl reads its configuration from stdin, so that secrets do not appear in the process list.
 const body = `${webProxy}command -v curl >/dev/null 2>&1 || { echo 'curl is not installed on this host' >&2; exit 1; }
 web_proxy
 send() {
@@ -35,7 +35,7 @@ esac`
 const readScript = shellScript('uri-read', 'probe', ['config', 'use_proxy', 'src'], body)
 const sendScript = shellScript('uri-send', 'apply', ['config', 'use_proxy', 'src'], body)
 
-/** Asks a web server. */
+/** Sends an HTTP request from the host. */
 export const uri = defineModule({
   name: 'uri',
   probeHasEffects: true,
@@ -82,9 +82,9 @@ export const uri = defineModule({
 })
 
 interface State extends GuardState {
-  /** Of what reads. */
+  /** The response, if the request is read-only and the probe has sent it. */
   readonly answer?: Answer
-  /** What writing its body to `dest` would change. */
+  /** The planned write of the response body to `dest`. */
   readonly work?: Change<FileChanges> | undefined
 }
 

@@ -18,7 +18,7 @@ const script = shellScript('answer', 'probe', [], ':')
 
 const secondsSince = (since: number): number => Math.round((Date.now() - since) / 1000)
 
-/** Waits for a host, whether it was reached before or not. */
+/** Waits until the host accepts a connection, even if it was never reachable before. */
 export const waitForConnection = defineModule({
   name: 'wait_for_connection',
   doc: {
@@ -55,6 +55,6 @@ export const waitForConnection = defineModule({
     await pollHost(host, script({}), ({ code }) => code === 0, patience)
     return { elapsed: secondsSince(since) }
   },
-  // A first attempt may have waited long before it came through.
+  // Report the elapsed time even if the first attempt succeeded, because it may have been slow.
   result: (_args, { elapsed }) => ({ elapsed }),
 })

@@ -57,7 +57,7 @@ const args = z
 
 type Args = z.output<typeof args>
 
-// bash's /dev/tcp needs no program; busybox's nc ends at once with -e, every other nc with -z.
+// bash's /dev/tcp needs no extra program. To exit right after connecting, busybox nc needs -e and other versions need -z.
 const script = shellScript(
   'wait-for',
   'probe',
@@ -138,12 +138,12 @@ function scriptFor(args: Args, limit: number, delay: number, drain: Drain | unde
 
 interface State {
   readonly met: boolean
-  /** The line that `search_regex` has found. */
+  /** The line that matched `search_regex`. */
   readonly line?: string
   readonly drain: Drain | undefined
 }
 
-/** Waits for a port, its connections, or a path. */
+/** Waits for a port, a path, or the draining of a port's connections. */
 export const waitFor = defineModule({
   name: 'wait_for',
   doc: {
@@ -185,13 +185,13 @@ export const waitFor = defineModule({
   result: (args, { line = '' }) => ({ elapsed: 0, ...resultOf(args), ...matchOf(args, line) }),
 })
 
-/** The first line says whether it is as wanted; then comes the line that `search_regex` has found. */
+/** Parses the script's output: `met` or `unmet`, followed by the line that matched `search_regex`. */
 function readAnswer(stdout: Buffer): { met: boolean; line: string } {
   const [word, line = ''] = stdout.toString().split('\n')
   return { met: word === 'met', line }
 }
 
-/** The groups of `search_regex` in the line that it has found, as Ansible returns them. */
+/** Returns the capture groups of `search_regex` in Ansible's result format. */
 function matchOf({ search_regex = '' }: Args, line: string) {
   const match = search_regex === '' ? null : expressionOf(search_regex).exec(line)
   return { match_groups: match?.slice(1) ?? [], match_groupdict: { ...match?.groups } }

@@ -28,7 +28,7 @@ const args = z
       context.addIssue({ code: 'custom', message: 'cannot be used together with name', path: ['upgrade'] })
   })
 
-/** Packages of Alpine. */
+/** Manages Alpine packages. */
 export const apk = packageModuleOf({
   name: 'apk',
   doc: {

@@ -76,14 +76,14 @@ fi`,
 )
 
 interface State {
-  /** What each file holds, by its path. */
+  /** The keys in each keyring file, by path. */
   readonly rings: ReadonlyMap<string, readonly KeyringPart[]>
-  /** Of the source; undefined where it was not asked. */
+  /** The keys in the source, or undefined if it was not read. */
   readonly wanted: readonly KeyringPart[] | undefined
   readonly missing: boolean
 }
 
-/** Keys that apt trusts. */
+/** Manages the keys that apt trusts. */
 export const aptKey = defineModule({
   name: 'apt_key',
   doc: {
@@ -97,7 +97,7 @@ export const aptKey = defineModule({
   },
   args,
   async probe(host, args: Args) {
-    // Where the id tells all, no server is asked.
+    // Skip the download if a key with this ID is already installed.
     const known = args.id === undefined ? undefined : await ask(host, args, false)
     const state = known && holders(args, known).length > 0 ? known : await ask(host, args, true)
     const answers = await Promise.all(
@@ -152,11 +152,11 @@ async function ask(host: ProbeHost, args: Args, fetches: boolean): Promise<State
   return { rings, wanted, missing: printed.includes('=== missing\n') }
 }
 
-/** The newer format of gpg's own keyrings is none that apt reads. */
+/** Parses a keyring. A GnuPG keybox is treated as empty, because apt cannot read that format. */
 const readRing = (body: Buffer, where: string) =>
   isKeybox(body) ? [] : splitKeyring(keyringBytes(body), where)
 
-/** Key servers speak HTTP, on a port of their own unless told otherwise. */
+/** Returns the key server's HTTP lookup URL. `hkp://` defaults to port 11371. */
 function serverUrl({ keyserver, id }: Args): string {
   if (keyserver === undefined) return ''
   const [, scheme = 'hkps://', server = ''] = /^(\w+:\/\/)?(.*?)\/?$/.exec(keyserver) ?? []
@@ -171,7 +171,7 @@ const hasId = ({ fingerprint, subkeys }: KeyringPart, id: string) =>
 const isMeant = ({ id }: Args, { wanted }: Pick<State, 'wanted'>, key: KeyringPart) =>
   id === undefined ? wanted!.some((one) => one.fingerprint === key.fingerprint) : hasId(key, id)
 
-/** The files that hold the key; for several keys, all of them. */
+/** Returns the keyring files that contain any of the requested keys. */
 function holders(args: Args, state: State): string[] {
   if (args.id === undefined && state.wanted === undefined) return []
   return [...state.rings]
@@ -179,7 +179,7 @@ function holders(args: Args, state: State): string[] {
     .map(([where]) => where)
 }
 
-/** The file to change. */
+/** Returns the keyring files to change. */
 function placesOf(args: Args, state: State): string[] {
   if (args.state === 'absent') return holders(args, state)
   const [key] = state.wanted ?? []
@@ -187,7 +187,7 @@ function placesOf(args: Args, state: State): string[] {
   return place === undefined ? [] : [place]
 }
 
-/** The keys to add to a keyring or remove from it, and the change of its file. */
+/** Returns the keys to add to or remove from a keyring, and the resulting file change. */
 function editRing(args: Args, state: State, answer: FileAnswer) {
   const { path, content } = answer
   const now = state.rings.get(path) ?? []
@@ -207,7 +207,7 @@ function editRing(args: Args, state: State, answer: FileAnswer) {
   return { subject: path, ids: keys.map((key) => key.fingerprint), change }
 }
 
-/** apt goes by the name: `.asc` is armored text. */
+/** Serializes a keyring. apt determines the format from the extension, so `.asc` files are ASCII-armored. */
 function ringOf(place: string, keys: readonly KeyringPart[]): string | Buffer {
   const bytes = Buffer.concat(keys.map((key) => key.bytes))
   if (!place.endsWith('.asc')) return bytes

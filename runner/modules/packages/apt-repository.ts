@@ -52,7 +52,7 @@ done`,
 
 const root = '/etc/apt'
 
-/** A repository of apt, as a line. */
+/** Manages an apt repository in the one-line format. */
 export const aptRepository = editsSharedFile({
   name: 'apt_repository',
   doc: {
@@ -67,7 +67,7 @@ export const aptRepository = editsSharedFile({
   },
   args,
   aliases: { 'update-cache': 'update_cache' },
-  // Where the line is, one round trip; else another, for the file that is to be changed.
+  // Needs one round trip if nothing changes, and a second one to fetch the files to edit.
   async probe(host, args: Args): Promise<FileAnswer[]> {
     const { stdout } = await host.query(probeScript({ root }))
     const files = stdout.toString('utf8').split(/^=== /m).slice(1)
@@ -121,7 +121,7 @@ export const aptRepository = editsSharedFile({
   result: (args) => ({ repo: args.repo, state: args.state }),
 })
 
-/** Whole or not at all, as it was written. */
+/** Atomically restores a file to its probed state. */
 async function putBack(host: ApplyHost, { path, file, content }: FileAnswer): Promise<void> {
   if (file.kind === 'absent') return applyTextFile(host, { remove: path })
   await writeFile(host, {

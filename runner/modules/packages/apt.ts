@@ -120,7 +120,7 @@ function specOf(args: Args): PackageSpec {
   }
 }
 
-/** Packages of Debian and its kin. */
+/** Manages packages on Debian and its derivatives. */
 export const apt = packageModuleOf({
   name: 'apt',
   doc: {

@@ -88,7 +88,7 @@ function sourcesOf(args: Args): string {
   return renderDeb822({ name: args.name, fields })
 }
 
-// apt reads a keyring by its suffix: an armored key is brought into the binary form first.
+// apt determines a keyring's format from its extension, so an armored key is converted to binary.
 const keyScript = shellScript(
   'fetch-apt-key',
   'apply',
@@ -123,7 +123,7 @@ interface State {
   readonly keyring: FileAnswer
 }
 
-/** A repository of apt, with its key. */
+/** Manages an apt repository and its signing key. */
 export const deb822Repository = defineModule({
   name: 'deb822_repository',
   doc: {

@@ -44,7 +44,7 @@ PATH=$PATH:/usr/sbin:/sbin
 export LC_ALL PATH
 `
 
-// Passwords are not shown: debconf is asked for their value itself.
+// debconf-show hides passwords, so the script queries them with debconf-communicate and prints their hash.
 const probeScript = shellScript(
   'probe-debconf',
   'probe',
@@ -71,7 +71,7 @@ interface State {
   readonly password: string | undefined
 }
 
-/** Answers for the questions of Debian's packages. */
+/** Preseeds the debconf answers of Debian packages. */
 export const debconf = defineModule({
   name: 'debconf',
   doc: {
@@ -121,7 +121,7 @@ const joined = (value: NonNullable<Args['value']>) => (Array.isArray(value) ? va
 
 const sha256 = (value: string) => createHash('sha256').update(value).digest('hex')
 
-/** debconf knows two booleans. */
+/** Normalizes a boolean answer, because debconf accepts only `true` and `false`. */
 function normal(vtype: string | undefined, value: string): string {
   if (vtype !== 'boolean') return value
   return /^(true|yes|on|1)$/i.test(value) ? 'true' : /^(false|no|off|0)$/i.test(value) ? 'false' : value

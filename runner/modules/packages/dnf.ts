@@ -91,7 +91,7 @@ function specOf(args: Args): PackageSpec {
   }
 }
 
-/** Packages of Fedora, RHEL and their kin. */
+/** Manages packages on Fedora, RHEL and their derivatives. */
 export const dnf = packageModuleOf({
   name: 'dnf',
   doc: {

@@ -32,7 +32,7 @@ const applyScript = shellScript(
   `printf '%s %s\\n' "$name" "$selection" | dpkg --set-selections`,
 )
 
-/** What dpkg shall do with packages. */
+/** Manages dpkg package selections, such as holds. */
 export const dpkgSelections = defineModule({
   name: 'dpkg_selections',
   doc: {

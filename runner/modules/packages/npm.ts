@@ -48,7 +48,7 @@ eval "set -- $npm"
 command -v "$1" >/dev/null 2>&1 || { echo 'no npm'; exit "$without"; }
 `
 
-// npm ends with 1 where packages are missing or outdated: what it prints tells that.
+// Ignore npm's exit code, which is 1 if packages are missing or outdated. Its output has that information.
 const probeScript = shellScript(
   'probe-npm',
   'probe',
@@ -72,7 +72,7 @@ ${useNpm}eval "set -- \\"\\$@\\" $words"
 "$@" >&2`,
 )
 
-// What the registry has, without installing it. A path or URL is no name of the registry's.
+// Checks that the registry has the package, without installing it. Paths and URLs are not checked.
 const missingScript = shellScript(
   'missing-npm',
   'probe',
@@ -101,7 +101,7 @@ interface State {
   readonly outdated: readonly string[]
 }
 
-/** Packages of Node.js. */
+/** Manages Node.js packages. */
 export const npm = defineModule({
   name: 'npm',
   doc: {
@@ -155,7 +155,7 @@ export const npm = defineModule({
   result: ({ name = null, path = null, state }) => ({ name, path, state }),
 })
 
-/** npm prints nothing where there is nothing to list. */
+/** Parses npm's JSON output, which is empty if there is nothing to list. */
 const objectOf = (text: string) => (text.trim() === '' ? {} : (readJson('npm', text) as object))
 
 const npmOf = ({ executable = 'npm' }: Args) => joinWords(splitShellWords(executable))
@@ -174,7 +174,7 @@ const optionsOf = (args: Args): string[] => [
   ...registryOf(args),
 ]
 
-/** The command that is due, with its package; none where all is as asked. `npm ci` always installs anew. */
+/** Returns the npm command to run and its package, or nothing if no change is needed. `npm ci` always reinstalls. */
 function stepsFor(args: Args, { installed, outdated }: State): string[][] {
   const { name, version, state, ci } = args
   if (ci) return [['ci']]

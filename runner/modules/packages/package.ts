@@ -34,7 +34,7 @@ const args = z
       context.addIssue({ code: 'custom', message: 'name is required' })
   })
 
-/** Packages, whatever tool the host has for them. */
+/** Manages packages with the host's package manager. */
 export const packageModule = packageModuleOf({
   name: 'package',
   doc: {

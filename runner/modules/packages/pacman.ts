@@ -29,7 +29,7 @@ const args = z
       context.addIssue({ code: 'custom', message: 'must begin with a dash', path: ['extra_args'] })
   })
 
-/** Packages of Arch and its kin. */
+/** Manages packages on Arch Linux and its derivatives. */
 export const pacman = packageModuleOf({
   name: 'pacman',
   doc: {

@@ -8,7 +8,7 @@ export interface Answer {
   readonly body: Buffer
 }
 
-/** @throws ModuleFailure where no answer came, or another than wanted */
+/** Parses curl's output. @throws ModuleFailure if the request failed or returned an unexpected status */
 export function answerOf(args: Args, completed: Completed): Answer {
   const { url } = args
   if (completed.code !== 0) {
@@ -52,14 +52,14 @@ export function answerOf(args: Args, completed: Completed): Answer {
   throw new ModuleFailure(msg, { ...fields, msg, content })
 }
 
-/** Ansible's `msg`. */
+/** Returns the same `msg` as Ansible. */
 function messageOf(status: number, headers: string, body: Buffer): string {
   if (status < 400) return `OK (${/^content-length:/im.test(headers) ? body.length : 'unknown'} bytes)`
   const reason = /^HTTP\/\S+ \d+ ?(.*)$/m.exec(headers.trimEnd().split('\r\n\r\n').at(-1) ?? '')?.[1]
   return `HTTP Error ${status}: ${reason?.trim() ?? ''}`
 }
 
-/** The cookies that the server has set, on the way too: by their names, and as the header of a next request. */
+/** Returns the cookies set by all responses, including redirects, as a mapping and as a Cookie header value. */
 function cookiesOf(headers: string): { cookies: Record<string, string>; cookies_string: string } {
   const set = [...headers.matchAll(/^set-cookie:[ \t]*([^=;\r\n]+)=([^;\r\n]*)/gim)]
   const cookies = Object.fromEntries(set.map(([, name = '', value = '']) => [name.trim(), value.trim()]))
@@ -67,7 +67,7 @@ function cookiesOf(headers: string): { cookies: Record<string, string>; cookies_
   return { cookies, cookies_string: pairs.join('; ') }
 }
 
-/** The headers of the last answer, by Ansible's names: `ETag` is `etag`, `X-Total` is `x_total`. */
+/** Returns the headers of the final response under Ansible's names: `ETag` becomes `etag`, and `X-Total` becomes `x_total`. */
 function headerFields(text: string): Record<string, string> {
   const last = text.trimEnd().split('\r\n\r\n').at(-1) ?? ''
   const fields: Record<string, string> = {}

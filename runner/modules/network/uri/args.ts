@@ -97,5 +97,5 @@ export type Args = z.output<typeof args> & {
   readonly sent?: Buffer
 }
 
-/** Methods that change nothing on a server. */
+/** Returns whether the request method is read-only. */
 export const reads = ({ method }: Args) => method === 'GET' || method === 'HEAD' || method === 'OPTIONS'

@@ -2,10 +2,10 @@ import { Secret } from '../../../secrets/secret.js'
 import { reveal } from '../../kit/schema.js'
 import { type Args, reads } from './args.js'
 
-/** A body is fetched up to this many bytes. */
+/** The maximum size of a response body in bytes. */
 const limit = 2 * 1024 * 1024
 
-/** A configuration of curl: a line for each option, its value in quotes. */
+/** Builds the curl configuration, with one option per line and quoted values. */
 export function configOf(args: Args): string | Secret {
   const { headers, url_username: user = args.user, url_password: password = args.password } = args
   const sent = bodyOf(args)
@@ -16,7 +16,7 @@ export function configOf(args: Args): string | Secret {
   const hasType = Object.keys(headers).some((key) => key.toLowerCase() === 'content-type')
   const options: [string, string | Secret][] = [
     ['url', args.url],
-    // curl makes POST and GET of what it sends by itself, and then follows a redirect as browsers do.
+    // Let curl infer GET and POST from the presence of a body, so that it follows redirects as browsers do.
     ...(args.method === (hasBody ? 'POST' : 'GET') || args.method === 'HEAD'
       ? []
       : ([['request', args.method]] as [string, string][])),
@@ -62,7 +62,7 @@ function bodyOf({ body, body_format }: Args): string | Secret | undefined {
   if (body === undefined || typeof body === 'string' || body instanceof Secret) return body
   if (body_format !== 'form-urlencoded') return JSON.stringify(body)
   const pairs = Array.isArray(body) ? (body as [unknown, unknown][]) : Object.entries(body)
-  // A list is a field that comes more than once.
+  // A list value becomes a repeated field.
   const flat = pairs.flatMap(([key, value]) =>
     (Array.isArray(value) ? value : [value]).map((one): [string, string] => [String(key), String(one)]),
   )

@@ -83,7 +83,7 @@ exit 0`,
 
 const installMs = 30 * 60_000
 
-/** @throws ModuleFailure with what the tool said */
+/** @throws ModuleFailure with the package manager's error output */
 export async function applyPackages(
   host: ApplyHost,
   spec: PackageSpec,
@@ -103,7 +103,7 @@ export async function applyPackages(
   const unknown = /Unable to locate package|no installation candidate|No match for argument|not found/i
   const reason = printed.join('\n') || fields.stderr || `exit code ${fields.rc}`
   const message = `could not ${doing} (${work.manager}): ${reason}`
-  // Playbooks look in `msg` for how Ansible says that.
+  // Append Ansible's wording, because playbooks search `msg` for it.
   const missing = /Unable to locate package (\S+)/.exec(fields.stdout)?.[1]
   throw new ModuleFailure(
     message,
@@ -116,13 +116,13 @@ export async function applyPackages(
   )
 }
 
-/** How a tool says that a command had nothing to do. */
+/** Matches the messages with which package managers report that there was nothing to do. */
 const idle =
   /^(?:0 upgraded, 0 newly installed, (?:0 downgraded, )?0 to remove and \d+ not upgraded\.|Nothing to do\.?| *there is nothing to do)\s*$/gm
 
 /**
- * The newest version was there already, which only the lists that were fetched could tell: that they were is no change where packages
- * are named (Ansible's rule).
+ * Returns whether every command had nothing to do, which may become clear only after the lists are updated. As in Ansible, the
+ * update itself is not a change if the task names packages.
  */
 function isIdle(printed: string, { main }: Commands): boolean {
   const said = printed.match(idle) ?? []

@@ -1,4 +1,4 @@
-/** A line of sources.list(5), in parts. */
+/** A parsed line of sources.list(5). */
 interface SourceLine {
   readonly type: string
   readonly options: string
@@ -7,7 +7,7 @@ interface SourceLine {
 
 const pattern = /^(deb|deb-src)\s+(?:\[([^\]]*)\]\s*)?(\S+\s+\S.*|\S+\s+\S+)$/
 
-/** Reads a line; undefined for any other. What follows a # is a comment. */
+/** Parses a source line, ignoring a trailing comment. Returns undefined for any other line. */
 export function readSource(line: string): SourceLine | undefined {
   const [, type, options = '', rest] = pattern.exec(line.replace(/#.*$/, '').trim()) ?? []
   if (type === undefined) return undefined
@@ -18,7 +18,7 @@ export function readSource(line: string): SourceLine | undefined {
   }
 }
 
-/** Whether two lines mean the same repository with the same options. */
+/** Returns whether two lines define the same repository with the same options. */
 export function sameSource(left: string, right: string): boolean {
   const [a, b] = [readSource(left), readSource(right)]
   return (
@@ -28,21 +28,21 @@ export function sameSource(left: string, right: string): boolean {
 
 const switchedOff = (line: string) => /^\s*#+\s*(deb(-src)?\s.*)$/.exec(line)?.[1]
 
-/** Lines with a repository in them, on; the same array where it is. One that was switched off is switched on in its place. */
+/** Adds a repository line, or uncomments an existing one in place. Returns the same array if it is already enabled. */
 export function withSource(lines: readonly string[], repo: string): readonly string[] {
   if (lines.some((line) => sameSource(line, repo))) return lines
   const at = lines.findIndex((line) => sameSource(switchedOff(line) ?? '', repo))
   return at < 0 ? [...lines, repo] : lines.with(at, repo)
 }
 
-/** Lines without it; the same array where it is not. */
+/** Removes a repository line. Returns the same array if it is not present. */
 export function withoutSource(lines: readonly string[], repo: string): readonly string[] {
   return lines.some((line) => sameSource(line, repo))
     ? lines.filter((line) => !sameSource(line, repo))
     : lines
 }
 
-/** The name that Ansible gives the file of a repository: made of its address, without what logs in there. */
+/** Derives a repository's file name as Ansible does: from its URL, without credentials. */
 export function sourceFileName(repo: string): string {
   const address = repo
     .replace(/\[[^\]]+\]/, '')

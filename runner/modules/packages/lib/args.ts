@@ -10,28 +10,28 @@ import type { PackageSpec } from './wanted.js'
 const packageName = /^[A-Za-z0-9][A-Za-z0-9+._-]*(:[a-z0-9-]+)?(=[A-Za-z0-9.+:~*_^-]+)?$/
 const rpmName = /^(https?:\/\/\S+\.rpm|\/[^\n%\\ ]+\.rpm|\/[A-Za-z0-9+._/-]+)$/
 
-/** `*`, which with `latest` stands for everything that is installed. */
+/** Returns whether the list is just `*`, which with `latest` selects all installed packages. */
 const isEverything = (names: readonly string[]) => names.length === 1 && names[0] === '*'
 
-/** Names of packages. One that begins with a dash, or holds what a shell or a tool would read otherwise, is refused. */
+/** A list of package names. Rejects a leading dash and characters that are special to a shell or a package manager. */
 export const packageList = nameList.refine(
   (names) => isEverything(names) || names.every((one) => packageName.test(one)),
   'is not the name of a package',
 )
 
-/** Names as dnf, yum and zypper take them: also a file that a package brings, the path or the URL of a package. */
+/** A package list for dnf, yum and zypper. Also accepts a file that a package provides, and the path or URL of an RPM. */
 export const rpmList = nameList.refine(
   (names) => isEverything(names) || names.every((one) => packageName.test(one) || rpmName.test(one)),
   'is not the name of a package (groups such as @name are not supported: list their packages)',
 )
 
-/** Names of repositories or packages, for the options of dnf and yum. */
+/** A list of repository or package names for dnf and yum options. */
 export const rpmIds = nameList.refine(
   (list) => list.every((one) => /^[A-Za-z0-9_*?.:/[\]-]+$/.test(one) && !one.startsWith('-')),
   'must be names of repositories or packages; * matches anything',
 )
 
-/** What every module of packages has. */
+/** The arguments shared by all package modules. */
 export const commonArgs = {
   state: z.enum(['present', 'installed', 'latest', 'absent', 'removed']).default('present'),
   update_cache: bool
@@ -51,7 +51,7 @@ const plainStates = {
 
 export const plainState = (state: keyof typeof plainStates) => plainStates[state]
 
-/** A module of packages: its own arguments become an order; the rest is the same for all. */
+/** Defines a package module. It only converts its arguments to a `PackageSpec`; all other steps are shared. */
 export function packageModuleOf<A>(module: {
   readonly name: string
   readonly doc: ModuleDoc

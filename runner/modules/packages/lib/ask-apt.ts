@@ -1,6 +1,6 @@
 /**
- * What dpkg and apt say of packages. dpkg-query exits 1 for a name that it does not know, and 2 when it fails. `simulate` is
- * the apt-get operation to simulate (`dist-upgrade`); that takes no lock.
+ * Shell functions that query dpkg and apt. dpkg-query exits with 1 for an unknown package and with 2 on an error. `$simulate` is
+ * the apt-get operation to simulate, such as `dist-upgrade`. A simulation needs no lock.
  */
 export const askApt = `ask_deb() {
   fs_find "$deb" || { printf 'missing %s\\n' "$deb"; return 0; }

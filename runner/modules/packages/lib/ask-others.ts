@@ -1,4 +1,4 @@
-/** What pacman says, from its own database and the lists that were fetched last. */
+/** A shell function that queries pacman's local database and its cached package lists. */
 export const askPacman = `ask_pacman() {
   newest=0
   for stamp in /var/lib/pacman/sync/*.db; do
@@ -23,7 +23,7 @@ export const askPacman = `ask_pacman() {
 }
 `
 
-/** What apk has written down of the packages that are installed, and what it says is newer. */
+/** A shell function that reads apk's database of installed packages and lists the available upgrades. */
 export const askApk = `ask_apk() {
   newest=0
   for stamp in /var/cache/apk/APKINDEX.*.tar.gz /etc/apk/cache/APKINDEX.*.tar.gz; do

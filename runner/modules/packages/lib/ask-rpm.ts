@@ -1,6 +1,6 @@
 /**
- * What rpm says is installed, and what dnf, yum and zypper say is newer: from the metadata that the host has, so that nothing
- * is fetched. A name that rpm does not know may be one that another package stands for.
+ * A shell function that queries rpm for installed packages, and dnf, yum or zypper for upgrades. It uses only cached metadata and
+ * downloads nothing. A name that rpm does not find may still be provided by another package.
  */
 export const askRpm = `ask_rpm() {
   newest=0

@@ -1,7 +1,7 @@
 import { ModuleFailure } from '../../kit/module.js'
 import { askedVersion, bareName, type Commands, type PackageChanges, type PackageSpec } from './wanted.js'
 
-/** The words that do the work, for the tool that the host has. */
+/** Returns the command lines for the host's package manager. */
 export function commandsOf(spec: PackageSpec, work: PackageChanges): Commands {
   switch (work.manager) {
     case 'apt':
@@ -20,12 +20,12 @@ export function commandsOf(spec: PackageSpec, work: PackageChanges): Commands {
 
 const when = (condition: boolean | undefined, ...words: readonly string[]) => (condition ? words : [])
 
-/** An upgrade that removes nothing brings what the new versions need besides, as Ansible's does. */
+/** As in Ansible, a plain upgrade also installs the new dependencies of upgraded packages. */
 export const aptUpgrade = (verb: string): string[] =>
   verb === 'upgrade' ? ['--with-new-pkgs', verb] : [verb]
 
 function apt(spec: PackageSpec, { names, pending }: PackageChanges): Commands {
-  // The lock is waited for by us: apt waits for one of its locks only, and each command would wait anew.
+  // The apply script waits for the lock itself, because apt waits for only one of its locks and restarts the wait per command.
   const tool = ['apt-get', '-y', '-q', '-o', 'DPkg::Lock::Timeout=0']
   const dpkg = spec.dpkg_options.split(',').map((option) => `--${option}`)
   const kept = dpkg.flatMap((option) => ['-o', `Dpkg::Options::=${option}`])
@@ -59,19 +59,19 @@ function apt(spec: PackageSpec, { names, pending }: PackageChanges): Commands {
   }
 }
 
-/** `name=version` is `name-version` to dnf, which compares it with the parts of a version that are given. */
+/** Converts `name=version` to dnf's `name-version`, which also matches a partial version. */
 const rpmName = (name: string) => {
   const version = askedVersion(name)
   return version === undefined ? name : `${bareName(name)}-${version}`
 }
 
-/** Options that choose among what is installed: dnf5 knows them with those commands alone, and after their name. */
+/** The options that dnf5 accepts only for install and upgrade commands, and only after the command name. */
 const onlyInstalls = /^--(?:allowerasing|skip-broken|nobest|security|bugfix)$/
 
 function dnf(spec: PackageSpec, { manager, names, pending }: PackageChanges): Commands {
-  // yum of old knows no setting of that kind; its lock is waited for all the same, by its message.
+  // Old yum lacks exit_on_lock. Its lock message is still detected through `locked`.
   const tool = [manager, '-y', ...when(manager === 'dnf', '--setopt=exit_on_lock=True')]
-  // Its name for both commands in dnf 4 and dnf5.
+  // `--skip-broken` is translated to `strict=0`, which works for install and upgrade in both dnf 4 and dnf5.
   const { repositories = [] } = spec
   const ownOptions = [...spec.options, ...repositories].map((one) =>
     one === '--skip-broken' && manager === 'dnf' ? '--setopt=strict=0' : one,
@@ -124,7 +124,7 @@ function zypper(spec: PackageSpec, { names, pending }: PackageChanges): Commands
       ...(pending ? [[...tool, upgraded, ...own]] : []),
     ],
     locked: 'System management is locked',
-    // Done, but: a reboot is due, zypper itself was upgraded, a repository was passed over.
+    // These codes mean success with a notice: a reboot is needed, zypper itself was upgraded, or a repository was skipped.
     fine: [102, 103, 106],
     environment: { ZYPP_LOCK_TIMEOUT: '0' },
   }

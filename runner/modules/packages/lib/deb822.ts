@@ -1,19 +1,19 @@
 type Field = string | string[] | boolean | undefined
 
-/** What is asked of a repository in the form of deb822; lists are words. */
+/** The desired state of a deb822 repository. List values are written as space-separated words. */
 export interface Deb822Order {
   readonly name: string
   readonly fields: Readonly<Record<string, Field>>
 }
 
-/** The folder-safe name of a repository, as Ansible makes it. */
+/** Converts a repository name to a safe file name, as Ansible does. */
 export const slugOf = (name: string) =>
   name
     .toLowerCase()
     .replace(/[_\s]+/g, '-')
     .replace(/[^a-z0-9-]+/g, '')
 
-/** The text of a .sources file: one stanza. A value of several lines is indented, and its empty lines are dots. */
+/** Renders a .sources file with one stanza. Multi-line values are indented, with a dot for each empty line. */
 export function renderDeb822({ name, fields }: Deb822Order): string {
   const lines = Object.entries<Field>({ 'X-Repolib-Name': name, ...fields }).flatMap(([field, value]) => {
     if (value === undefined || (Array.isArray(value) && value.length === 0)) return []

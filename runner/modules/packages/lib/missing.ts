@@ -16,8 +16,8 @@ exit 0`,
 )
 
 /**
- * Packages that the tool would not find, as it says itself when it is only to simulate.
- * @throws ModuleFailure for any other reason that apt gives; Unpredictable where the lists are fetched first and may have them
+ * Simulates the installation and returns the packages that the package manager cannot find.
+ * @throws ModuleFailure for any other apt error, or Unpredictable if the package lists are missing or will be updated first
  */
 export async function missingPackages(
   host: ProbeHost,
@@ -28,7 +28,7 @@ export async function missingPackages(
   if (!words) return []
   const text = (await host.query(script({ words: joinWords(words) }))).stdout.toString('utf8')
   const { missing, isBlind } = readSimulation(work.manager, text)
-  // Only apt's other errors are certain to come again without the simulation.
+  // Report other errors only for apt, because only there are they certain to recur in a real run.
   const errors = work.manager === 'apt' ? text.split('\n').filter((line) => line.startsWith('E: ')) : []
   if (work.update && (missing.length > 0 || errors.length > 0))
     throw new Unpredictable(

@@ -1,19 +1,19 @@
 import { createHash } from 'node:crypto'
 import { ModuleFailure } from '../../kit/module.js'
 
-/** A public key, as OpenPGP names it (RFC 4880, RFC 9580). */
+/** The fingerprints of an OpenPGP public key (RFC 4880, RFC 9580). */
 export interface OpenPgpKey {
-  /** Upper-case hex: 40 digits, or 64 of a newer kind of key. */
+  /** The fingerprint in uppercase hex: 40 digits for version 4 keys, and 64 for newer ones. */
   readonly fingerprint: string
-  /** Those of its subkeys. */
+  /** The fingerprints of the subkeys. */
   readonly subkeys: readonly string[]
 }
 
 const block = /-----BEGIN PGP PUBLIC KEY BLOCK-----(.*?)-----END PGP PUBLIC KEY BLOCK-----/gs
 
 /**
- * The keys in armored text, which may hold more than one block.
- * @throws ModuleFailure for text without a whole key
+ * Parses the keys in armored text, which may contain several blocks.
+ * @throws ModuleFailure if the text contains no complete key
  */
 export function readKeys(text: string, where: string): OpenPgpKey[] {
   const keys = [...text.matchAll(block)].flatMap(([, armored = '']) => keysOf(dearmor(armored), where))
@@ -22,7 +22,7 @@ export function readKeys(text: string, where: string): OpenPgpKey[] {
   return keys
 }
 
-/** Without the headers before the empty line and the checksum at the end. */
+/** Decodes an armored block, skipping its headers and its trailing checksum. */
 function dearmor(armored: string): Buffer {
   const lines = armored.split(/\r?\n/).map((line) => line.trim())
   const start = lines.indexOf('', 1)
@@ -36,12 +36,12 @@ const publicSubkey = 14
 const keysOf = (bytes: Buffer, where: string): OpenPgpKey[] =>
   splitKeyring(bytes, where).map(({ fingerprint, subkeys }) => ({ fingerprint, subkeys }))
 
-/** A key with all that belongs to it. */
+/** A key together with the bytes of all its packets. */
 export interface KeyringPart extends OpenPgpKey {
   readonly bytes: Buffer
 }
 
-/** The keys in the bytes of a keyring. @throws ModuleFailure for a keyring that is cut short */
+/** Splits a binary keyring into keys. @throws ModuleFailure if the keyring is truncated */
 export function splitKeyring(bytes: Buffer, where: string): KeyringPart[] {
   const keys: { fingerprint: string; subkeys: string[]; from: number }[] = []
   for (const { tag, body, from } of packets(bytes, where)) {
@@ -51,14 +51,14 @@ export function splitKeyring(bytes: Buffer, where: string): KeyringPart[] {
   return keys.map(({ from, ...key }, at) => ({ ...key, bytes: bytes.subarray(from, keys[at + 1]?.from) }))
 }
 
-/** The bytes of a keyring, or of the blocks in armored text. */
+/** Returns a keyring in binary form, decoding it if it is armored. */
 export function keyringBytes(content: Buffer): Buffer {
   if ((content[0] ?? 0) >= 0x80) return content
   const blocks = [...content.toString('utf8').matchAll(block)]
   return Buffer.concat(blocks.map(([, armored = '']) => dearmor(armored)))
 }
 
-/** Version 4: SHA-1 over a length in two bytes; 6: SHA-256 over one in four; each behind a byte of its own. */
+/** Hashes a prefix byte, the length and the key. Version 4 uses SHA-1 and a 2-byte length; newer ones SHA-256 and 4 bytes. */
 function fingerprintOf(body: Buffer): string {
   if (body[0] === 4) {
     const head = Buffer.from([0x99, body.length >> 8, body.length & 0xff])
@@ -84,7 +84,7 @@ function* packets(bytes: Buffer, where: string): Generator<{ tag: number; body: 
   }
 }
 
-/** NaN where the bytes end before the length does. */
+/** Reads a big-endian integer, or returns NaN if the input is truncated. */
 const number = (bytes: Buffer, at: number, size: number) =>
   at + size <= bytes.length ? bytes.readUIntBE(at, size) : Number.NaN
 

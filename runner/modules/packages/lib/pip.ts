@@ -1,14 +1,14 @@
 import { meetsAll } from '../../../expression/pep440.js'
 
-/** A requirement as pip takes it: a name with rules for its version, or a path or URL. */
+/** A pip requirement: a name with version specifiers, a path or a URL. */
 interface Requirement {
   readonly text: string
-  /** undefined for what is no name. */
+  /** The normalized name, or undefined for a path or URL. */
   readonly name: string | undefined
   readonly rules: string
 }
 
-/** As PEP 503 compares names. */
+/** Normalizes a package name according to PEP 503. */
 const plainName = (name: string) => name.replaceAll(/[-_.]+/g, '-').toLowerCase()
 
 function readRequirement(text: string): Requirement {
@@ -17,7 +17,7 @@ function readRequirement(text: string): Requirement {
   return { text, name: name === undefined ? undefined : plainName(name), rules }
 }
 
-/** The requirements in a list that was split at every comma: `a>1,<2` came as two. */
+/** Parses requirements from a list that was split at every comma, rejoining pieces such as `a>1` and `<2`. */
 export function requirementsOf(names: readonly string[]): Requirement[] {
   const whole: string[] = []
   for (const part of names) {
@@ -35,11 +35,11 @@ interface PipArgs {
   readonly requirements?: string | undefined
   readonly editable: boolean
   readonly extra_args: string
-  /** What pip is given. */
+  /** The requirement arguments to pass to pip. */
   readonly names: readonly string[]
 }
 
-/** Whether the list of what is installed tells all, or pip must be asked what it would do. */
+/** Returns `list` if the list of installed packages is enough to plan the change, or `ask` if pip must do a dry run. */
 export function needOf({ state, requirements, editable, names, extra_args }: PipArgs): 'list' | 'ask' {
   if (state === 'absent' || state === 'forcereinstall') return 'list'
   const isPlain =
@@ -49,13 +49,13 @@ export function needOf({ state, requirements, editable, names, extra_args }: Pip
 }
 
 export interface PipState {
-  /** Whether there is a pip. */
+  /** Whether pip is installed. */
   readonly pip: boolean
-  /** What has to be installed or removed, by the names that people gave. */
+  /** Returns the packages to install or remove, named as in the task. */
   lacking(args: PipArgs): readonly string[]
 }
 
-/** Reads `name==version`, a line for each package, and what pip would install if it was asked. */
+/** Parses the probe's output: a `name==version` line per package, and the result of pip's dry run if there was one. */
 export function readPip(printed: string): PipState {
   const lines = printed.split('\n')
   const installed = new Map(
@@ -72,7 +72,7 @@ export function readPip(printed: string): PipState {
       const subjects = args.names.filter((one) => one !== '-r' && one !== '-e')
       if (args.state === 'absent')
         return subjects.filter((one) => {
-          // Only pip can tell which packages a file or URL names.
+          // Only pip can determine which packages a file or URL refers to.
           const name =
             args.requirements === undefined
               ? readRequirement(/#egg=([^&]+)/.exec(one)?.[1] ?? one).name

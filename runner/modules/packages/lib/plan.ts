@@ -11,7 +11,7 @@ import {
   type PlannedPackages,
 } from './wanted.js'
 
-/** @throws ModuleFailure on a host without the tool */
+/** @throws ModuleFailure if the host lacks the package manager */
 export function planPackages(spec: PackageSpec, state: PackageState): PlannedPackages | undefined {
   const { manager } = state
   if (manager === 'none') throw new ModuleFailure(missingManager(spec.use))
@@ -33,7 +33,7 @@ export function planPackages(spec: PackageSpec, state: PackageState): PlannedPac
     ],
     differences: differences(spec, state, names, pending),
     ...(missing.length > 0 ? { requires: missing.map((path) => `file:${path}`) } : {}),
-    // A package brings users, units and commands that only its manager knows.
+    // A package may also provide users, units and commands that cannot be predicted.
     provides: spec.state === 'absent' ? [] : [...names.map((name) => `package:${bareName(name)}`), '*'],
     data: {
       manager,
@@ -57,15 +57,15 @@ function phrase({ name, before, after }: Pending): string {
   return before === null ? `install ${name}` : `upgrade ${name}`
 }
 
-/** A package file is right where its version is installed, or a newer one; one that is not there yet is not known. */
+/** Returns the .deb file if it must be installed, which is assumed if it does not exist yet. Downgrades must be allowed. */
 function debFile({ deb, allow_downgrade }: PackageSpec, { deb: file }: PackageState): string[] {
   if (deb === undefined) return []
   return file?.installed === 'same' || (file?.installed === 'newer' && !allow_downgrade) ? [] : [deb]
 }
 
 /**
- * dnf goes back to an older version without a question; the others refuse it themselves.
- * @throws ModuleFailure
+ * Rejects an unrequested downgrade. Only dnf and yum need this, because the other package managers refuse it themselves.
+ * @throws ModuleFailure if a newer version is installed and `allow_downgrade` is not set
  */
 function refuseDowngrade(spec: PackageSpec, { manager }: PackageState, name: string, version: string): void {
   const asked = askedVersion(name)
@@ -123,7 +123,7 @@ function differs(spec: PackageSpec, state: PackageState, name: string): boolean 
   return state.blind || (candidate !== undefined && candidate !== version)
 }
 
-/** A version is also meant by less of it: without its epoch, without its release. */
+/** Returns the forms in which a version can be requested: with or without its epoch and its release. */
 function versionsOf(version: string): string[] {
   const plain = version.replace(/^\d+:/, '')
   return [version, plain, version.replace(/-[^-]*$/, ''), plain.replace(/-[^-]*$/, '')]

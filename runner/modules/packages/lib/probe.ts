@@ -52,7 +52,7 @@ esac
 exit 0`,
 )
 
-/** One round trip for all names. */
+/** Probes all packages in one round trip. */
 export async function probePackages(
   host: ProbeHost,
   spec: PackageSpec,
@@ -74,7 +74,7 @@ export async function probePackages(
   return readPackages(stdout.toString('utf8'))
 }
 
-/** The apt-get operation to simulate, if dpkg cannot predict the result. */
+/** Returns the apt-get operation to simulate, if dpkg cannot predict the result. */
 function simulated({ upgrade, buildDep, autoremove, names, deb, options }: PackageSpec): string[] {
   if (upgrade !== undefined)
     return [...options, ...(autoremove ? ['--auto-remove'] : []), ...aptUpgrade(upgrade)]
@@ -82,7 +82,7 @@ function simulated({ upgrade, buildDep, autoremove, names, deb, options }: Packa
   return autoremove && names.length === 0 && deb === undefined ? ['autoremove'] : []
 }
 
-/** Reads what the probe prints. */
+/** Parses the output of the probe script. */
 export function readPackages(text: string): PackageState {
   const installed = new Map<string, string>()
   const remains = new Set<string>()
@@ -116,7 +116,7 @@ export function readPackages(text: string): PackageState {
     deb: ([name = '', version = '', known = '']) => {
       deb = { name, version, installed: known }
     },
-    // Two repositories may have the same version.
+    // Skip duplicates, because two repositories may offer the same version.
     will: (_words, line) => {
       const next = readPending(line)
       if (!pending.some(({ name, after }) => name === next.name && after === next.after)) pending.push(next)
@@ -151,7 +151,7 @@ export function readPackages(text: string): PackageState {
   return deb ? { ...found, deb } : found
 }
 
-/** `will Inst NAME [OLD] (NEW …)`, `will Remv NAME [OLD]`. */
+/** Parses `will Inst NAME [OLD] (NEW …)` or `will Remv NAME [OLD]`. */
 function readPending(line: string): Pending {
   const [, verb, name = '', rest = ''] = /^will (Inst|Remv) (\S+)(.*)$/.exec(line) ?? []
   const old = /^ \[([^\]]*)\]/.exec(rest)

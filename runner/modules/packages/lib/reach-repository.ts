@@ -4,7 +4,7 @@ import { shellScript } from '../../kit/script.js'
 import { joinWords } from '../../kit/shell-words.js'
 import { readSource } from './apt-sources.js'
 
-// apt's own helper, as apt may have a proxy that nothing else has.
+// Download with apt-helper, because a proxy may be configured only for apt.
 const script = shellScript(
   'reach-apt-repository',
   'probe',
@@ -33,7 +33,7 @@ done
 printf '%s\\n' "$why" | sed -n 's/^E: *//p' | head -n 1`,
 )
 
-/** The files by which a repository is known to apt; none for a line that is read from elsewhere than the web or the disk. */
+/** Returns the URLs of a repository's release files, or none if its scheme is not http, https, ftp or file. */
 export function releaseFiles(repo: string): readonly string[] {
   const [uri = '', suite = ''] = readSource(repo)?.rest.split(' ') ?? []
   if (!/^(?:https?|ftp|file):/.test(uri) || suite === '') return []
@@ -42,8 +42,8 @@ export function releaseFiles(repo: string): readonly string[] {
 }
 
 /**
- * Whether a new repository answers, as its lists will be fetched.
- * @throws ModuleFailure with apt's reason; Unpredictable where a trusted one may do without these files
+ * Checks that a new repository is reachable, because applying will fetch its package lists.
+ * @throws ModuleFailure with apt's error, or Unpredictable for a trusted repository, which does not need release files
  */
 export async function reachRepository(host: ProbeHost, repo: string): Promise<void> {
   const urls = releaseFiles(repo)

@@ -1,4 +1,4 @@
-/** Two versions as rpm orders them: runs of digits as numbers, runs of letters as text, `~` before everything, `^` after. */
+/** Compares versions as rpm does: digit runs numerically and letter runs as text. `~` sorts before a version, and `^` after. */
 export function compareRpmVersions(left: string, right: string): number {
   const a = segments(left)
   const b = segments(right)
@@ -11,7 +11,7 @@ export function compareRpmVersions(left: string, right: string): number {
 
 const segments = (version: string) => version.match(/\d+|[A-Za-z]+|[~^]/g) ?? []
 
-/** What is missing is older than any segment but `~`. */
+/** Compares two segments. A missing segment is older than any segment except `~`. */
 function compareSegments(a: string, b: string): number {
   const rank = (segment: string) =>
     segment === '~' ? 0 : segment === '' ? 1 : segment === '^' ? 2 : /^\d/.test(segment) ? 4 : 3

@@ -1,12 +1,12 @@
 import { commandsOf } from './commands.js'
 import type { ManagerName, PackageChanges, PackageSpec } from './wanted.js'
 
-/** A package that would have to be downloaded to be looked at. */
+/** Returns whether a package is a URL, which cannot be checked without downloading it. */
 const isRemote = (name: string) => /^https?:/.test(name)
 
 /**
- * The words that ask a tool whether it would install the packages, from the lists that the host has; nothing where the tool cannot
- * tell.
+ * Returns the command that simulates the installation with the host's cached package lists, or undefined if there is nothing
+ * that the package manager can simulate.
  */
 export function simulationOf(spec: PackageSpec, work: PackageChanges): readonly string[] | undefined {
   const names = work.names.filter((name) => !isRemote(name))
@@ -19,7 +19,7 @@ export function simulationOf(spec: PackageSpec, work: PackageChanges): readonly 
       return [program, '-s', ...options]
     case 'dnf':
     case 'yum':
-      // What is to be passed over is no mistake.
+      // With --skip-broken, an unavailable package is not an error.
       if (names.length === 0 || spec.options.includes('--skip-broken')) return undefined
       return [program, '--assumeno', '-C', ...without('-y')]
     case 'zypper': {
@@ -37,9 +37,9 @@ export function simulationOf(spec: PackageSpec, work: PackageChanges): readonly 
 }
 
 interface Answers {
-  /** How the tool names a package that no repository has: its name, and its version where that is what is missing. */
+  /** Matches the error for an unavailable package, capturing its name and, if only that is missing, its version. */
   readonly unknown: RegExp
-  /** How it says that it has no lists yet. */
+  /** Matches the message that there are no package lists yet. */
   readonly blind?: RegExp
 }
 
@@ -69,7 +69,7 @@ const answers: Readonly<Record<ManagerName, Answers>> = {
   },
 }
 
-/** The packages that no repository has, as the tool says, and whether it has no lists to look at. */
+/** Parses a simulation's output into the unavailable packages, and whether the package lists are missing. */
 export function readSimulation(manager: ManagerName, text: string): { missing: string[]; isBlind: boolean } {
   const { unknown, blind } = answers[manager]
   const missing = [...text.matchAll(unknown)].map(({ 1: one, 2: other, groups }) =>

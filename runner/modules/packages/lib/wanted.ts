@@ -1,54 +1,54 @@
 import type { Change } from '../../kit/module.js'
 
-/** The tools that packages come by, in the order in which they are looked for: openSUSE may have dnf too. */
+/** The supported package managers in detection order. zypper precedes dnf, because openSUSE may have both. */
 export const managers = ['apt', 'zypper', 'dnf', 'yum', 'pacman', 'apk'] as const
 
 export type ManagerName = (typeof managers)[number]
 
-/** What is asked of packages, whatever tool brings them. */
+/** The desired package state, independent of the package manager. */
 export interface PackageSpec {
-  /** `auto`: the first that the host has. */
+  /** The package manager. `auto` selects the first one that is installed. */
   readonly use: ManagerName | 'auto'
-  /** `name` or `name=version`; with rpm also `name-version`, and the path or URL of a package. */
+  /** Packages as `name` or `name=version`. RPM systems also accept `name-version` and the path or URL of a package. */
   readonly names: readonly string[]
   readonly state: 'present' | 'latest' | 'absent'
   readonly update_cache: boolean
-  /** In seconds. */
+  /** The maximum age of the package lists, in seconds. */
   readonly cache_valid_time: number
-  /** In seconds. */
+  /** The time to wait for the package manager's lock, in seconds. */
   readonly lock_timeout: number
-  /** Bring everything that is installed to its newest version. With apt, how: the verb of apt-get. */
+  /** Set to upgrade all installed packages. For apt, the value is the apt-get command to use. */
   readonly upgrade?: string | undefined
-  /** Remove what nothing needs any more. */
+  /** Whether to remove packages that are no longer needed. */
   readonly autoremove: boolean
-  /** Only packages that are installed: nothing new comes. */
+  /** Whether to upgrade installed packages only, without installing new ones. */
   readonly only_upgrade: boolean
   readonly allow_downgrade: boolean
-  /** The configuration files go too (apt, pacman, apk). */
+  /** Whether to remove configuration files too (apt, pacman, apk). */
   readonly purge: boolean
-  /** Of apt. */
+  /** Whether to install recommended packages (apt). */
   readonly install_recommends?: boolean | undefined
-  /** A package file of the host (apt). */
+  /** The path of a .deb file on the host (apt). */
   readonly deb?: string | undefined
-  /** Install what building these needs (apt). */
+  /** Whether to install the packages' build dependencies instead (apt). */
   readonly buildDep: boolean
-  /** Remove package files that were fetched (apt): all of them, or those that are outdated. */
+  /** Removes downloaded package files (apt): `clean` removes all, and `autoclean` only obsolete ones. */
   readonly clean?: 'clean' | 'autoclean' | undefined
-  /** What dpkg does with changed configuration files, with commas (apt). */
+  /** Comma-separated dpkg options for handling modified configuration files (apt). */
   readonly dpkg_options: string
-  /** Exit code of policy-rc.d during the work (apt); '' leaves it as it is. */
+  /** The exit code of policy-rc.d during the task, or '' to leave it unchanged (apt). */
   readonly policy?: string
-  /** How often fetching the lists is tried again, and the longest wait between two tries, in seconds. */
+  /** The number of retries for updating the lists, and the maximum delay between them in seconds. */
   readonly update_cache_retries: number
   readonly update_cache_retry_max_delay: number
-  /** Options of dnf and yum that choose repositories; other tools know none of them. */
+  /** Options that select repositories (dnf and yum only). */
   readonly repositories?: readonly string[]
-  /** Words for the tool, before the names; for the probe too where they choose repositories. */
+  /** Options for the package manager, placed before the names. `probeOptions` are the ones that the probe also needs. */
   readonly options: readonly string[]
   readonly probeOptions: readonly string[]
 }
 
-/** An order with nothing special about it. */
+/** The default values of a `PackageSpec`. */
 export const plainSpec: Omit<PackageSpec, 'use' | 'names' | 'state'> = {
   update_cache: false,
   cache_valid_time: 3600,
@@ -65,66 +65,66 @@ export const plainSpec: Omit<PackageSpec, 'use' | 'names' | 'state'> = {
   probeOptions: [],
 }
 
-/** One package that the tool itself says it would install, upgrade or remove. Null: not there. */
+/** A package that the package manager would install, upgrade or remove. A null version means not installed. */
 export interface Pending {
   readonly name: string
   readonly before: string | null
   readonly after: string | null
 }
 
-/** What the host has. */
+/** The probed package state of the host. */
 export interface PackageState {
   readonly manager: ManagerName | 'none'
-  /** Version by the name that was asked for, only of what is installed whole. */
+  /** The versions of fully installed packages, keyed by the requested name. */
   readonly installed: ReadonlyMap<string, string>
-  /** Names that are known to dpkg and not whole: half-installed, or only their configuration is left. */
+  /** The packages that dpkg lists as half-installed or as having only configuration files left. */
   readonly remains: ReadonlySet<string>
-  /** Names that installed packages stand for (`awk` for `mawk`). */
+  /** The virtual names that installed packages provide, such as `awk` for `mawk`. */
   readonly provided: ReadonlySet<string>
-  /** The version that would be installed, by name; only for `latest`. */
+  /** The candidate version of each package. Probed only for `latest`. */
   readonly candidates: ReadonlyMap<string, string>
-  /** What upgrading everything, or removing what is not needed, would do. */
+  /** The changes that a full upgrade or an autoremove would make. */
   readonly pending: readonly Pending[]
-  /** The package file that was asked for, compared with what is installed of its name. */
+  /** The requested .deb file, and how the installed version compares to it. */
   readonly deb?: { readonly name: string; readonly version: string; readonly installed: string }
-  /** How many package files `clean` would remove. */
+  /** The number of package files that `clean` would remove. */
   readonly fetched: number
-  /** Names of package files that are not there. */
+  /** The requested package files that do not exist. */
   readonly missing: ReadonlySet<string>
-  /** The host has no lists of packages yet: what is newest cannot be told before they are fetched. */
+  /** Whether the host has no package lists yet, so that the latest versions are unknown. */
   readonly blind: boolean
-  /** Seconds since the lists were fetched; Infinity if never. */
+  /** The age of the package lists in seconds, or Infinity if they were never fetched. */
   readonly listsAge: number
 }
 
-/** What applying does. */
+/** The package changes to apply. */
 export interface PackageChanges {
   readonly manager: ManagerName
   readonly names: readonly string[]
   readonly update: boolean
-  /** Also what is pending. */
+  /** Whether to apply the changes in `PackageState.pending` too. */
   readonly pending: boolean
 }
 
 export type PlannedPackages = Change<PackageChanges>
 
-/** The commands of a tool, as words, and how it says what went wrong. */
+/** The command lines of a package manager, and the patterns of its errors. */
 export interface Commands {
-  /** Fetches the lists; run first, where asked for. */
+  /** The command that updates the package lists. It runs first, if requested. */
   readonly update: readonly string[]
   readonly main: readonly (readonly string[])[]
-  /** Basic regular expressions on the output: another run holds the lock; an earlier run was cut off. */
+  /** Basic regular expressions for the output: `locked` detects a held lock, and `broken` an interrupted earlier run. */
   readonly locked: string
   readonly broken?: string
-  /** What puts right what was cut off. */
+  /** The command that repairs an interrupted run. */
   readonly repair?: readonly string[]
   /** Exit codes that mean success, besides 0. */
   readonly fine?: readonly number[]
   readonly environment?: Readonly<Record<string, string>>
 }
 
-/** A name without the version that is asked for. */
+/** Strips the `=version` suffix from a name. */
 export const bareName = (name: string) => name.replace(/=.*/, '')
 
-/** The version that is asked for, if one is. */
+/** Returns the version in `name=version`, if any. */
 export const askedVersion = (name: string) => /=(.*)/.exec(name)?.[1]

@@ -1,4 +1,4 @@
-/** The lines of a .repo file with one section as it shall be, or without it; the same array where it is not there. */
+/** Sets or removes a section in the lines of a .repo file. Returns the same array if a section to remove does not exist. */
 export function withSection(
   lines: readonly string[],
   id: string,
@@ -15,13 +15,13 @@ export function withSection(
     .join('\n')
     .split('\n')
   if (at < 0) return [...lines, ...(lines.length > 0 && lines.at(-1) !== '' ? [''] : []), ...section]
-  // The empty lines before the next section are kept.
+  // Keep the empty lines before the next section.
   const body = lines.slice(at, end)
   const empty = body.length - (body.findLastIndex((line) => line.trim() !== '') + 1)
   return lines.toSpliced(at, end - at - empty, ...section)
 }
 
-/** The sections of .repo files, with their options. A value that goes on over several lines is its first one. */
+/** Parses the sections and options of .repo files. Only the first line of a multi-line value is kept. */
 export function readSections(text: string): { id: string; options: Map<string, string> }[] {
   const sections: { id: string; options: Map<string, string> }[] = []
   for (const line of text.split('\n')) {
