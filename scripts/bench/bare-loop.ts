@@ -41,7 +41,7 @@ function openShell(host: BenchHost, { user, key, knownHosts }: Access): Promise<
     client.connect({
       sock: connect({ host: host.address, port: host.port, noDelay: true }),
       username: user,
-      // As tsplay: without ssh's `none`, which would cost a round trip.
+      // Like tsplay, skip the `none` authentication method, which would cost a round trip.
       authHandler: ['publickey'],
       privateKey: readFileSync(key),
       hostVerifier: (hostKey: Buffer) => known.has(hostKey.toString('base64')),
