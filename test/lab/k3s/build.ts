@@ -5,16 +5,16 @@ import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 
 /**
- * The releases that the stand-in is made for: one of each of three neighbouring minors, and one that can encrypt the Secrets of a
- * cluster that began without.
+ * The k3s versions that the stand-in is built for: three consecutive minor versions, and one that can enable secrets encryption
+ * on an existing cluster.
  */
 export const standInVersions = ['v1.33.10+k3s1', 'v1.34.2+k3s1', 'v1.35.0+k3s1', 'v1.35.1+k3s1'] as const
 
 const entry = path.join(path.dirname(fileURLToPath(import.meta.url)), 'src', 'main.ts')
-/** Of authorities it needs the cluster's alone: without this each process that talks reads the world's first, half of its start. */
+/** The stand-in needs only the cluster CA. --use-openssl-ca skips loading Node's bundled CAs, which is half the startup time. */
 const shebang = '#!/opt/tsplay-lab/node --use-openssl-ca\n'
 
-/** Writes only what differs, through a rename, so that a host that runs the old file keeps it. */
+/** Writes a file if its content differs. Uses a rename, so that a host that is running the old file is not affected. */
 async function place(file: string, content: string | Buffer, mode: number): Promise<void> {
   const old = await fs.readFile(file).catch(() => undefined)
   if (old?.equals(Buffer.from(content))) return
@@ -27,7 +27,7 @@ async function place(file: string, content: string | Buffer, mode: number): Prom
 
 const sha256 = (content: string): string => createHash('sha256').update(content).digest('hex')
 
-/** Not an archive, only a file of that name, for whatever copies and checks it. */
+/** Placeholder content for the airgap archive. Tests only copy it and verify its checksum. */
 const images = 'tsplay lab stand-in for the k3s airgap images, not a real archive\n'
 
 async function bundle(version: string): Promise<string> {
@@ -49,8 +49,8 @@ async function bundle(version: string): Promise<string> {
 }
 
 /**
- * Builds the stand-in for every version, or for others, into `<dir>/<version>/`, laid out like a k3s release: the executable `k3s`,
- * an airgap image file, and `sha256sum-amd64.txt`.
+ * Builds the stand-in for each version into `<dir>/<version>/`, with the layout of a k3s release: the executable `k3s`, an airgap
+ * image file, and `sha256sum-amd64.txt`.
  */
 export async function buildStandIns(
   dir: string,

@@ -2,10 +2,10 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { Lab } from '../lab.js'
 
-/** The newest and the middle version of the stand-ins, for tests that upgrade. */
+/** Two stand-in versions one minor apart, for upgrade tests. */
 export const [oldVersion, newVersion] = ['v1.34.2+k3s1', 'v1.35.0+k3s1'] as const
 
-/** The unit that k3s's install.sh writes, in what matters here. */
+/** Returns the relevant parts of the systemd unit that k3s's install.sh writes. */
 function unit(role: 'server' | 'agent'): string {
   return `[Unit]
 Description=tsplay lab stand-in for k3s, not the real k3s
@@ -23,27 +23,27 @@ ExecStart=/usr/local/bin/k3s ${role}
 `
 }
 
-/** The service's name on a host of that role. */
+/** Returns the name of the systemd service for a role. */
 function service(role: 'server' | 'agent'): string {
   return role === 'server' ? 'k3s' : 'k3s-agent'
 }
 
-/** Lab hosts with the stand-in on them. */
+/** Helpers for running the stand-in on lab hosts. */
 export interface K3sHosts {
-  /** Runs a script as root; the exit code, and stdout with stderr behind it. */
+  /** Runs a script as root. Returns the exit code, and stdout followed by stderr. */
   sh(name: string, script: string): Promise<{ code: number; text: string }>
-  /** Runs `k3s kubectl` on a host; stdout and stderr together. */
+  /** Runs `k3s kubectl` on a host, and returns the combined stdout and stderr. */
   kubectl(name: string, argv: string): Promise<string>
-  /** Puts binary, configuration and unit on a host; does not start it. */
+  /** Installs the binary, configuration and unit on a host, without starting the service. */
   install(name: string, role: 'server' | 'agent', config: string, version?: string): Promise<void>
   /** Replaces the binary through a rename, as an upgrade does. */
   replaceBinary(name: string, version: string): void
-  /** Writes a file on a host, as root with this mode. */
+  /** Writes a root-owned file on a host. The mode defaults to 0600. */
   write(name: string, file: string, content: string, mode?: number): void
   address(name: string): string
 }
 
-/** Adds what tests of the stand-in need to a lab. */
+/** Creates the helpers for a lab. */
 export function k3sHosts(lab: Lab): K3sHosts {
   const hostOf = (name: string) => {
     const host = lab.hosts.find((item) => item.name === name)

@@ -27,7 +27,7 @@ COMMANDS:
    certificate      Manage K3s certificates
 `
 
-/** Commands by name; each is loaded only when it is called. */
+/** The commands by name, each loaded on demand. */
 const commands: Record<string, () => Promise<Command>> = {
   server: async () => (await import('./commands/server.js')).server,
   agent: async () => (await import('./commands/agent.js')).agent,
@@ -41,7 +41,7 @@ const commands: Record<string, () => Promise<Command>> = {
   certificate: async () => (await import('./commands/certificate.js')).certificate,
 }
 
-/** k3s calls itself by the name of its file. */
+/** Prints the version. Like k3s, it uses the file name as the program name. */
 function printVersion(called: string): void {
   process.stdout.write(`${called} version ${version} (standin0)\ngo version go1.24.9\n`)
 }

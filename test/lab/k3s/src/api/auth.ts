@@ -6,13 +6,13 @@ import { getObject } from './objects.js'
 import { secrets } from './resources.js'
 import { notAuthorized } from './status.js'
 
-/** Who asks: a name and groups, as in Kubernetes. */
+/** An authenticated user, with a name and groups as in Kubernetes. */
 export interface User {
   name: string
   groups: string[]
 }
 
-/** Groups of holders of the cluster's tokens; the last is that of bootstrap tokens. */
+/** The groups for the server token, the agent token and bootstrap tokens. */
 export const serverGroup = 'k3s:server'
 export const agentGroup = 'k3s:agent'
 export const bootstrapGroup = 'system:bootstrappers'
@@ -22,13 +22,13 @@ function same(a: string, b: string): boolean {
   return left.length === right.length && timingSafeEqual(left, right)
 }
 
-/** Finds out who asks; undefined for who says nothing. @throws ApiError 401 for credentials that are wrong */
+/** Returns the user of a request, or undefined if it has no credentials. @throws ApiError 401 for invalid credentials */
 export async function authenticate(
   context: ServerContext,
   incoming: IncomingMessage,
 ): Promise<User | undefined> {
   const socket = incoming.socket as TLSSocket
-  // a resumed session is `authorized` without a certificate, so the certificate itself must be there
+  // A resumed TLS session is `authorized` without a certificate, so also check that there is one.
   const subject = socket.getPeerCertificate()?.subject as { CN: string; O?: string | string[] } | undefined
   if (socket.authorized && subject !== undefined) {
     const groups = subject.O === undefined ? [] : [subject.O].flat()
@@ -40,7 +40,7 @@ export async function authenticate(
   return undefined
 }
 
-/** The users of server/cred/passwd: `node` has the agent-token where there is one, and then no other. */
+/** Authenticates the users in server/cred/passwd. If an agent token is set, `node` accepts only that token. */
 
 function basic(context: ServerContext, text: string): User {
   const colon = text.indexOf(':')
@@ -52,7 +52,7 @@ function basic(context: ServerContext, text: string): User {
   throw notAuthorized
 }
 
-/** Bootstrap tokens are secrets `bootstrap-token-<id>` in kube-system, as kubeadm's. */
+/** Authenticates a bootstrap token against the Secret `bootstrap-token-<id>` in kube-system, as in kubeadm. */
 async function bearer(context: ServerContext, text: string): Promise<User> {
   const [id = '', secret = ''] = text.split('.')
   const kv = await context.store.read()

@@ -2,34 +2,34 @@ import type { Config } from '../config/config.js'
 import type { Critical } from '../config/critical.js'
 import type { Store } from '../store/store.js'
 
-/** Directories of one installation; all absolute, the overridable root included. */
+/** The directories of an installation, as absolute paths that include TSPLAY_STANDIN_ROOT. */
 export interface Dirs {
   data: string
   server: string
   agent: string
   tls: string
   db: string
-  /** Whether a server has been here, and not only an agent. */
+  /** Whether a server, and not only an agent, has ever run on this host. */
   isServer(): boolean
 }
 
-/** What belongs to one running server. */
+/** The state of a running server. */
 export interface ServerContext {
   config: Config
   dirs: Dirs
   nodeName: string
   nodeIp: string
   port: number
-  /** The cluster's secret, without CA hash and user. Changes when it is rotated here. */
+  /** The cluster secret, without CA hash and user name. Updated when the token is rotated on this server. */
   token: string
-  /** Passwords are read at the start: a rotation does not change this one. */
+  /** The secret that authentication accepts. It is read at startup, so a rotation does not change it. */
   readonly acceptedToken: string
-  /** A secret for agents alone; undefined when none is set. */
+  /** The separate secret for agents, if one is set. */
   agentToken: string | undefined
   critical: Critical
   store: Store
-  /** Node name → time of its last heartbeat; only filled at the leader. */
+  /** The time of the last heartbeat, by node name. Populated only on the leader. */
   beats: Map<string, number>
-  /** Whether /readyz says yes. */
+  /** Whether /readyz reports success. */
   ready: boolean
 }

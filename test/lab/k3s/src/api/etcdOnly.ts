@@ -7,7 +7,7 @@ import { forbidden } from './status.js'
 
 const addressesKey = '/apiaddresses'
 
-/** Tells etcd-only servers that this server has an API. */
+/** Publishes the address of this API server in the datastore, for etcd-only servers to find. */
 export async function announceApi({ config, store, nodeIp }: ServerContext): Promise<void> {
   if (store.kind !== 'etcd' || config.bool('disable-apiserver')) return
   const known = localKv(store).data.get(addressesKey)?.value as string[] | undefined
@@ -19,7 +19,7 @@ async function reach(host: string, port: number): Promise<void> {
   await once(socket, 'connect', { signal: AbortSignal.timeout(2000) }).finally(() => socket.destroy())
 }
 
-/** On an etcd-only server, kubectl talks to another server, for which the request is not local. @throws ApiError */
+/** Simulates an etcd-only server, which forwards kubectl to another API server, where it is not local. @throws ApiError */
 export async function requireOtherApi({ store, port }: ServerContext, path: string): Promise<void> {
   const addresses = (localKv(store).data.get(addressesKey)?.value ?? []) as string[]
   await Promise.any(addresses.map((address) => reach(address, port))).catch(() => {

@@ -16,7 +16,7 @@ function isHealthy(pod: KubeObject): boolean {
   return pod.status?.phase === 'Running'
 }
 
-/** How many more pods of a budget may go away now. */
+/** Returns how many more pods of a PodDisruptionBudget may be evicted now. */
 export function disruptionsAllowed(budget: KubeObject, all: readonly KubeObject[]): number {
   const mine = all.filter(
     (pod) =>
@@ -31,7 +31,7 @@ export function disruptionsAllowed(budget: KubeObject, all: readonly KubeObject[
   return Math.max(0, most - (expected - healthy))
 }
 
-/** @throws ApiError 429 when a PodDisruptionBudget does not let the pod go now. */
+/** @throws ApiError 429 if evicting the pod would violate a PodDisruptionBudget */
 export function checkEviction(kv: Kv, pod: KubeObject): void {
   const all = listObjects(kv, pods)
   for (const budget of listObjects(kv, budgets, pod.metadata.namespace)) {

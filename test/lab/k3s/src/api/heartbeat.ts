@@ -6,7 +6,7 @@ import { changeObject, getObject, listObjects } from './objects.js'
 import { type KubeObject, nodes, pods } from './resources.js'
 import { serverAddresses } from './supervisor.js'
 
-/** What a kubelet tells about itself every second. */
+/** The heartbeat that a kubelet sends every second. */
 export interface Beat {
   node: string
   ready: boolean
@@ -14,7 +14,7 @@ export interface Beat {
   message: string
   nodeInfo: Record<string, string>
   addresses: { type: string; address: string }[]
-  /** Of a kubelet that has just started: it reports its status though nothing has changed. */
+  /** True for the first heartbeat after a start, which updates the status even if nothing has changed. */
   first: boolean
 }
 
@@ -33,7 +33,7 @@ interface Condition {
   lastTransitionTime?: string
 }
 
-/** Puts a condition into an object's list; keeps the transition time when the status stays. `anew`: even if nothing has changed. */
+/** Sets a condition, keeping its transition time if the status is unchanged. `anew` also updates an identical condition. */
 export function setCondition(object: KubeObject, wanted: Condition, anew = false): KubeObject {
   const old: Condition[] = object.status?.conditions ?? []
   const before = old.find((condition) => condition.type === wanted.type)
@@ -55,7 +55,7 @@ function withStatus(node: KubeObject, beat: Beat): KubeObject {
   return { ...next, status: { ...next.status, nodeInfo: beat.nodeInfo, addresses: beat.addresses } }
 }
 
-/** Takes a kubelet's heartbeat: writes its status when it changed, tells the leader that the node lives. */
+/** Handles a kubelet heartbeat: notifies the leader, and updates the node status if it changed. */
 export async function heartbeat(context: ServerContext, beat: Beat): Promise<BeatReply> {
   const kv = localKv(context.store)
   const node = getObject(kv, nodes, undefined, beat.node)
@@ -78,7 +78,7 @@ export async function heartbeat(context: ServerContext, beat: Beat): Promise<Bea
   }
 }
 
-/** The node reports its pods as running as soon as it is Ready. */
+/** Marks the pending pods of a node as running. */
 async function startPods(context: ServerContext, mine: KubeObject[]): Promise<void> {
   for (const pod of mine.filter((item) => item.status?.phase === 'Pending')) {
     const status = {

@@ -22,8 +22,8 @@ interface Result {
 }
 
 /**
- * Listens for the Kubernetes API and the supervisor, which share one port, and on the next port inside the host, where k3s has
- * kube-apiserver.
+ * Serves the Kubernetes API and the supervisor, which share one port. Also listens on the next port on loopback, where real k3s
+ * runs kube-apiserver. Returns a function that stops the listeners.
  */
 export async function serveApi(context: ServerContext, address: string | undefined): Promise<() => void> {
   const places = [
@@ -46,7 +46,7 @@ async function serve(context: ServerContext, place: { port: number; host?: strin
       cert: presented(serving.cert),
       key: serving.key,
       ca: mustReadPair(context.dirs.tls, 'client-ca').cert,
-      // no session tickets: a resumed session would not show the client's certificate again
+      // Disable session tickets, because a resumed session does not present the client certificate again.
       secureOptions: constants.SSL_OP_NO_TICKET,
       requestCert: true,
       rejectUnauthorized: false,
@@ -102,7 +102,7 @@ async function route(context: ServerContext, incoming: IncomingMessage): Promise
   const text = await readBody(incoming)
   const body: unknown = text === '' ? undefined : JSON.parse(text)
   if (isOwn) return { status: 200, body: await supervise(context, user, pathname, body, local) }
-  // kube-apiserver knows certificates and bootstrap tokens, but no user of server/cred/passwd.
+  // kube-apiserver accepts certificates and bootstrap tokens, but not the users in server/cred/passwd.
   if (user === undefined || user.groups.some((group) => group.startsWith('k3s:'))) throw unauthorized
   if (/^\/(readyz|livez|healthz)/.test(pathname)) return health(context, pathname)
   if (pathname === '/version') return { status: 200, body: versionInfo() }

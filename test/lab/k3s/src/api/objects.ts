@@ -4,7 +4,7 @@ import { type Store, update } from '../store/store.js'
 import { type KubeObject, keyOf, nodes, prefixOf, type Resource, resourceOf, secrets } from './resources.js'
 import { openSecret, sealSecret } from './secretCipher.js'
 
-/** An error with the status that Kubernetes would give it. */
+/** An error with the HTTP status and reason that Kubernetes would return. */
 export class ApiError extends Error {
   constructor(
     readonly status: number,
@@ -20,7 +20,7 @@ export function notFound(resource: Resource, name: string): ApiError {
   return new ApiError(404, 'NotFound', `${resource.plural}${group} "${name}" not found`)
 }
 
-/** All objects of a kind in a state, by key order; with resourceVersion. */
+/** Returns all objects of a resource in key order, each with its resourceVersion. */
 export function listObjects(kv: Kv, resource: Resource, namespace?: string): KubeObject[] {
   const prefix = prefixOf(resource) + (namespace === undefined || !resource.namespaced ? '' : `${namespace}/`)
   return [...kv.data.keys()]
@@ -29,7 +29,7 @@ export function listObjects(kv: Kv, resource: Resource, namespace?: string): Kub
     .map((key) => shown(kv, key))
 }
 
-/** The object behind a stored value: Secrets may be encrypted. @throws ApiError 500 when this server cannot decrypt it */
+/** Decodes a stored value, decrypting it if it is an encrypted Secret. @throws ApiError 500 if decryption fails */
 function opened(key: string, value: unknown): KubeObject {
   try {
     return openSecret(value) as KubeObject
@@ -42,14 +42,14 @@ function opened(key: string, value: unknown): KubeObject {
   }
 }
 
-/** What is stored is never changed in place, so only what is added is made anew: controllers look several times a second. */
+/** Returns an object with its resourceVersion. Stored values are immutable, so a shallow copy suffices and keeps polling fast. */
 function shown(kv: Kv, key: string): KubeObject {
   const entry = kv.data.get(key)
   const object = opened(key, entry?.value)
   return { ...object, metadata: { ...object.metadata, resourceVersion: String(entry?.mod ?? 0) } }
 }
 
-/** One object; undefined when it does not exist. */
+/** Returns an object, or undefined if it does not exist. */
 export function getObject(
   kv: Kv,
   resource: Resource,
@@ -68,7 +68,7 @@ function stored(object: KubeObject): KubeObject {
 const sealed = (resource: Resource, object: KubeObject): unknown =>
   resource === secrets ? sealSecret(object) : object
 
-/** Stores a new object. @throws ApiError 409 when it exists, 404 when its namespace does not. */
+/** Stores a new object. @throws ApiError 409 if it already exists */
 export async function createObject(
   store: Store,
   object: KubeObject,
@@ -91,7 +91,7 @@ export async function createObject(
   return ready
 }
 
-/** Changes an object. @throws ApiError 404 when it is not there. */
+/** Updates an object. @throws ApiError 404 if it does not exist */
 export async function changeObject(
   store: Store,
   resource: Resource,
@@ -110,12 +110,12 @@ export async function changeObject(
   return result
 }
 
-/** Name of the secret that keeps the hash of a node's password. */
+/** Returns the name of the Secret that stores the hash of a node's password. */
 export function nodePasswordSecret(nodeName: string): string {
   return `${nodeName}.node-password.k3s`
 }
 
-/** Deletes an object; a Node takes its password secret with it. @throws ApiError 404 */
+/** Deletes an object, along with the password Secret of a Node or the contents of a Namespace. @throws ApiError 404 */
 export async function deleteObject(
   store: Store,
   resource: Resource,
@@ -135,7 +135,7 @@ export async function deleteObject(
   return object
 }
 
-/** RFC 7386 merge patch; null deletes. */
+/** Applies an RFC 7386 merge patch, in which null deletes a key. */
 export function mergePatch(target: unknown, patch: unknown): unknown {
   if (patch === null || typeof patch !== 'object' || Array.isArray(patch)) return patch
   const result: Record<string, unknown> =

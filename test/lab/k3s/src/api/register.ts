@@ -9,7 +9,7 @@ import { createObject, getObject, nodePasswordSecret } from './objects.js'
 import { type KubeObject, secrets } from './resources.js'
 import { forbidden } from './status.js'
 
-/** What a node says of itself when it asks for its certificates. */
+/** A node's request for its certificates. */
 export interface Registration {
   name: string
   password: string
@@ -17,7 +17,7 @@ export interface Registration {
   addresses: string[]
 }
 
-/** What it gets. */
+/** The response to a registration. */
 export interface Registered {
   clientCa: string
   serverCa: string
@@ -34,7 +34,7 @@ function hash(password: string, salt: string): string {
   return createHash('sha256').update(`${salt}:${password}`).digest('hex')
 }
 
-/** Who first comes by a name sets its password. A Secret that cannot be read keeps nobody out. @throws ApiError 403 */
+/** Verifies a node password, which the first registration sets. An unreadable Secret skips the check. @throws ApiError 403 */
 async function checkPassword(context: ServerContext, name: string, password: string): Promise<void> {
   const kv = await context.store.read()
   const secretName = nodePasswordSecret(name)
@@ -66,7 +66,7 @@ async function checkPassword(context: ServerContext, name: string, password: str
   }
 }
 
-/** Checks a node's password and issues its certificates. @throws ApiError 403 for another host of the same name. */
+/** Verifies a node's password and issues its certificates. @throws ApiError 403 if another host has registered the name */
 export async function registerNode(context: ServerContext, body: Registration): Promise<Registered> {
   await checkPassword(context, body.name, body.password)
   if (compareVersions(body.version, version) > 0)

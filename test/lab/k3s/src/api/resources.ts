@@ -1,4 +1,4 @@
-/** A Kubernetes object, as far as the stand-in looks into it. */
+/** The metadata fields of a Kubernetes object that the stand-in uses. */
 export interface Meta {
   name: string
   namespace?: string
@@ -20,7 +20,7 @@ export interface KubeObject {
   [field: string]: any
 }
 
-/** One kind of object: where it lives and what people call it. */
+/** A resource type, with its API version and names. */
 export interface Resource {
   kind: string
   plural: string
@@ -30,7 +30,7 @@ export interface Resource {
   short: string[]
 }
 
-/** kind plural apiVersion scope short names */
+/** Columns: kind, plural, apiVersion, scope (`n` for namespaced), short names. */
 const known: Resource[] = `
 Node nodes v1 - no
 Namespace namespaces v1 - ns
@@ -86,7 +86,7 @@ ETCDSnapshotFile etcdsnapshotfiles k3s.cattle.io/v1 -
     }
   })
 
-/** Finds a kind by what a person types: `node`, `nodes`, `no`, `nodes.v1`, `Deployment.apps`. */
+/** Finds a resource by any name that kubectl accepts: `node`, `nodes`, `no`, `nodes.v1`, `Deployment.apps`. */
 export function findResource(word: string): Resource | undefined {
   const name = word.toLowerCase().split('.')[0] ?? ''
   return known.find(
@@ -94,7 +94,7 @@ export function findResource(word: string): Resource | undefined {
   )
 }
 
-/** The resource of an object; a kind that is not in the table (a custom one) is taken as namespaced. */
+/** Returns the resource for a kind. Unknown (custom) kinds are assumed to be namespaced. */
 export function resourceOf(apiVersion: string, kind: string): Resource {
   const exact = known.find((item) => item.kind === kind && item.apiVersion === apiVersion)
   if (exact !== undefined) return exact
@@ -107,7 +107,7 @@ export function resourceOf(apiVersion: string, kind: string): Resource {
   return { kind, plural, apiVersion, namespaced: true, short: [] }
 }
 
-/** The resource behind a REST path's group, version and plural. */
+/** Returns the resource for the API version and plural in a REST path. */
 export function resourceByPath(apiVersion: string, plural: string): Resource {
   const exact = known.find(
     (item) => item.plural === plural && groupOf(item.apiVersion) === groupOf(apiVersion),
@@ -119,18 +119,18 @@ function groupOf(apiVersion: string): string {
   return apiVersion.includes('/') ? (apiVersion.split('/')[0] ?? '') : ''
 }
 
-/** The prefix of a kind's keys in the datastore. */
+/** Returns the datastore key prefix of a resource. */
 export function prefixOf(resource: Resource): string {
   const group = groupOf(resource.apiVersion)
   return `/registry/${resource.plural}${group === '' ? '' : `.${group}`}/`
 }
 
-/** The key of one object in the datastore. */
+/** Returns the datastore key of an object. */
 export function keyOf(resource: Resource, namespace: string | undefined, name: string): string {
   return `${prefixOf(resource)}${resource.namespaced ? (namespace ?? 'default') : ''}/${name}`
 }
 
-/** The REST path of a collection or an object. */
+/** Returns the REST path of a collection or an object. */
 export function pathOf(resource: Resource, namespace?: string, name?: string): string {
   const base = resource.apiVersion.includes('/')
     ? `/apis/${resource.apiVersion}`

@@ -15,7 +15,7 @@ import {
 import { type KubeObject, type Resource, resourceByPath } from './resources.js'
 import { matchesFields, matchesLabels } from './selectors.js'
 
-/** A REST address of the Kubernetes API, taken apart. */
+/** A parsed REST path of the Kubernetes API. */
 export interface Target {
   resource: Resource
   namespace?: string
@@ -23,7 +23,7 @@ export interface Target {
   sub?: string
 }
 
-/** Parses `/api/v1/namespaces/a/pods/b/eviction` and the like; undefined when the path is none. */
+/** Parses a path such as `/api/v1/namespaces/a/pods/b/eviction`. Returns undefined if it is not a resource path. */
 function parseTarget(path: string): Target | undefined {
   const match = /^\/(?:api\/(v1)|apis\/([^/]+\/[^/]+))\/(.+)$/.exec(path)
   if (match === null) return undefined
@@ -39,7 +39,7 @@ function parseTarget(path: string): Target | undefined {
   }
 }
 
-/** Runs one request on the store. @throws ApiError */
+/** Handles a REST request against the store. @throws ApiError */
 export async function rest(
   store: Store,
   method: string,

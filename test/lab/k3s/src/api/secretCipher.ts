@@ -1,12 +1,12 @@
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto'
 
-/** A key of kube-apiserver's encryption configuration; the secret is base64 of 32 bytes. */
+/** A key in kube-apiserver's encryption configuration. The secret is 32 bytes in base64. */
 export interface Key {
   name: string
   secret: string
 }
 
-/** One provider of that configuration. `identity` stores in the clear. */
+/** A provider in the encryption configuration. `identity` stores data unencrypted. */
 export interface Provider {
   aescbc?: { keys: Key[] }
   secretbox?: { keys: Key[] }
@@ -15,14 +15,14 @@ export interface Provider {
 
 let providers: readonly Provider[] = [{ identity: {} }]
 
-/** Takes the providers of this server; there is one server to a process. */
+/** Sets the active providers. They are global, because each process runs one server. */
 export function useProviders(list: readonly Provider[]): void {
   providers = list
 }
 
 const ciphers = {
   aescbc: { name: 'aes-256-cbc', ivBytes: 16, tagBytes: 0 },
-  // Node.js has no XSalsa20.
+  // Real secretbox uses XSalsa20, which Node.js lacks.
   secretbox: { name: 'chacha20-poly1305', ivBytes: 12, tagBytes: 16 },
 } as const
 type Kind = keyof typeof ciphers
@@ -36,13 +36,13 @@ const keysOf = (list: readonly Provider[]): { kind: Kind; key: Key }[] =>
 
 const secretOf = (key: Key): Buffer => Buffer.from(key.secret, 'base64')
 
-/** What the datastore keeps of a Secret: text that begins with `k8s:enc:`, or the object itself. */
+/** Returns the stored form of a Secret: a string that starts with `k8s:enc:`, or the object itself if encryption is off. */
 export function sealSecret(object: unknown, list: readonly Provider[] = providers): unknown {
   const [first] = keysOf(list.slice(0, 1))
   if (first === undefined) return object
   const { name, ivBytes, tagBytes } = ciphers[first.kind]
   const iv = randomBytes(ivBytes)
-  // `as 'chacha20-poly1305'`: the one that has a tag; the other one ignores the length
+  // The cast selects the overload with an auth tag. AES-CBC ignores authTagLength.
   const cipher = createCipheriv(name as 'chacha20-poly1305', secretOf(first.key), iv, {
     authTagLength: 16,
   })
@@ -58,7 +58,7 @@ function unknownKey(list: readonly Provider[], kind: string | undefined): string
     : 'identity transformer tried to read encrypted data'
 }
 
-/** Reads what `sealSecret` made. @throws Error in kube-apiserver's words when this server has another key, or none */
+/** Reverses `sealSecret`. @throws Error with kube-apiserver's message if the key is wrong or missing */
 export function openSecret(value: unknown, list: readonly Provider[] = providers): unknown {
   if (typeof value !== 'string') return value
   const [, kind, name = '', text = ''] = /^k8s:enc:(\w+):v1:(.*):([^:]*)$/.exec(value) ?? []

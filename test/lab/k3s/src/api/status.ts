@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto'
 import { log, reason } from '../core/log.js'
 import { ApiError } from './objects.js'
 
-/** A Kubernetes Status object for an error. */
+/** Converts an error to a Kubernetes Status object. */
 export function statusOf(error: ApiError): unknown {
   return {
     kind: 'Status',
@@ -15,12 +15,12 @@ export function statusOf(error: ApiError): unknown {
   }
 }
 
-/** What kube-apiserver says to who may not log in, and what k3s's own supervisor says. */
+/** The 401 errors of kube-apiserver and of the k3s supervisor, whose messages differ. */
 export const unauthorized = new ApiError(401, 'Unauthorized', 'Unauthorized')
 export const notAuthorized = new ApiError(401, 'Unauthorized', 'not authorized')
 export const forbidden = (message: string): ApiError => new ApiError(403, 'Forbidden', message)
 
-/** Keeps the reason in this server's log: who asked is told a number alone, under which it stands there. */
+/** Logs the cause under a random error ID, and returns an error that reveals only the ID to the client. */
 export function withId(component: string, status: 400 | 500, error: unknown): ApiError {
   const id = `${component} error ID ${String(randomInt(99_999)).padStart(5, '0')}`
   log('error', `${id}: ${reason(error)}`)

@@ -8,20 +8,20 @@ import { ApiError } from './objects.js'
 import { registerNode } from './register.js'
 import { forbidden, withId } from './status.js'
 
-/** Who may call a route: holders of the server token, nodes and those who join, or a server and whoever asks from this host. */
+/** The access level of a route: the server token; nodes, including joining ones; or the server token and any local client. */
 type Who = 'server' | 'node' | 'local'
 
 interface Route {
   who: Who
   run(context: ServerContext, body: never): Promise<unknown> | unknown
-  /** Errors are told by a number under which they stand in the server's log. */
+  /** If set, errors are logged under this component name, and the client receives only an error ID. */
   component?: string
   status?: 400 | 500
 }
 
 const nodeGroups = [agentGroup, 'system:nodes', bootstrapGroup]
 
-/** The members as etcd lists them, and as the stand-in's own servers need them. */
+/** Returns the member list as JSON in etcd's format, plus a `standIn` field for other stand-in servers. */
 function info(context: ServerContext): string {
   const members = memberList(context.store)
   const answer = {
@@ -34,13 +34,13 @@ function info(context: ServerContext): string {
     })),
     standIn: members,
   }
-  // Go writes the number as one, which is beyond what JavaScript counts in.
+  // Go writes member IDs as JSON numbers, which exceed JavaScript's safe integer range.
   return JSON.stringify(answer).replace(/"ID":"(\d+)"/g, '"ID":$1')
 }
 
 const encryption = { who: 'server', component: 'secret-encrypt' } as const
 
-/** The paths of pkg/server/handlers/router.go and pkg/etcd, and two of the stand-in's own for its kubelets. */
+/** The routes of k3s's pkg/server/handlers/router.go and pkg/etcd, plus two that only the stand-in's kubelets use. */
 const routes: Record<string, Route> = {
   '/db/info': { who: 'local', run: info },
   '/db/snapshot': {
@@ -95,7 +95,7 @@ const routes: Record<string, Route> = {
   },
 }
 
-/** `address:port` of all servers, this one first. */
+/** Returns `address:port` of all servers, this one first. */
 export function serverAddresses(context: ServerContext): string[] {
   const others = memberList(context.store).map((member) => member.address)
   const all = [context.nodeIp, ...others.filter((address) => address !== '')]
@@ -108,7 +108,7 @@ function may(who: Who, user: User | undefined, local: boolean): boolean {
   return (who === 'local' && local) || has([serverGroup])
 }
 
-/** Answers a request to k3s's own paths; `local` when it came from this host. @throws ApiError */
+/** Handles a request to the supervisor API. `local` is true if it came from this host. @throws ApiError */
 export async function supervise(
   context: ServerContext,
   user: User | undefined,

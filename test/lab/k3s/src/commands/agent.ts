@@ -10,7 +10,7 @@ import { nodeIp, nodeName } from '../node/identity.js'
 import { startKubelet } from '../node/kubelet.js'
 import { startLoadBalancer } from '../node/loadbalancer.js'
 
-/** Tries until a server answers and its CA is the token's; a wrong hash is logged and retried, as in k3s. */
+/** Retries until a server responds with a CA that matches the token. A hash mismatch is logged and retried, as in k3s. */
 async function connectUntilDone(
   base: string,
   url: string,
@@ -28,7 +28,7 @@ async function connectUntilDone(
   }
 }
 
-/** `k3s agent`: runs until it is told to stop. */
+/** Implements `k3s agent`, which runs until it receives a signal. */
 export async function agent(argv: readonly string[]): Promise<void> {
   const command = { name: 'agent', usage: 'Run node agent', flags: agentFlags }
   const config = await loadConfig(command, argv, 'all')

@@ -9,7 +9,7 @@ import { certificateRows, type Row, remaining } from '../pki/certificateInfo.js'
 import { filesOf, serviceNames } from '../pki/services.js'
 import { ask, runSubcommand, type Subcommand, say, serverToken } from './local.js'
 
-/** The services asked for, else all that this host has. @throws Fatal */
+/** Returns the requested services, or all services of this host by default. @throws Fatal for an unknown name */
 function services(config: Config, doing: string): string[] {
   const wanted = config.list('service')
   for (const name of wanted)
@@ -66,7 +66,7 @@ async function check(config: Config): Promise<void> {
       )
 }
 
-/** Sends the files of `--path`/tls. What isn't there stays as it is; when nothing is there, k3s says the same as ever. */
+/** Uploads the files in `--path`/tls. Missing ones stay unchanged. Like k3s, it reports success even if all are missing. */
 async function rotateCa(config: Config): Promise<void> {
   const directory = config.str('path') ?? ''
   const token = serverToken(config, undefined)
@@ -107,6 +107,6 @@ const commands: Subcommand[] = [
   },
 ]
 
-/** `k3s certificate check|rotate|rotate-ca`. */
+/** Implements `k3s certificate check|rotate|rotate-ca`. */
 export const certificate = (argv: readonly string[]): Promise<void> =>
   runSubcommand('Manage K3s certificates', commands, argv)

@@ -85,7 +85,7 @@ function printContainers(quiet: boolean, json: boolean): void {
     )
 }
 
-/** `k3s crictl`: the few commands that operators' checks use. */
+/** Implements the few `k3s crictl` commands that operators use for checks. */
 export async function crictl(argv: readonly string[]): Promise<void> {
   const words = argv.filter((word) => !word.startsWith('-'))
   const json = /(-o|--output)[= ]json/.test(argv.join(' '))
@@ -128,7 +128,7 @@ export async function crictl(argv: readonly string[]): Promise<void> {
   }
 }
 
-/** `k3s ctr`: version and lists. */
+/** Implements `k3s ctr version` and the list commands. */
 export function ctr(argv: readonly string[]): void {
   const words = argv.filter(
     (word, i) => !word.startsWith('-') && !/^(-n|--namespace|-a|--address)$/.test(argv[i - 1] ?? ''),
@@ -147,7 +147,7 @@ export function ctr(argv: readonly string[]): void {
   else throw new CommandError(`ctr of the ${standInNotice}: no command ${JSON.stringify(words[0] ?? '')}`)
 }
 
-/** `k3s check-config`: says what it looks at, and ends well when the memory cgroup is there. */
+/** Implements `k3s check-config`, which succeeds if the memory cgroup is available. */
 export function checkConfig(): void {
   checkCgroups()
   process.stdout.write(`${standInNotice}\n- cgroup hierarchy: good\n- memory cgroup: good\nSTATUS: pass\n`)

@@ -7,7 +7,7 @@ import { ask, runSubcommand, type Subcommand, serverToken } from './local.js'
 
 const path = '/v1-k3s/encrypt'
 
-/** The text of `status`, as k3s lays it out. */
+/** Formats the output of `secrets-encrypt status` as k3s does. */
 export function showStatus(status: EncryptionStatus): string {
   if (status.enable === undefined) return 'Encryption Status: Disabled, no configuration file found\n'
   const rows = [
@@ -33,7 +33,7 @@ async function status(config: Config): Promise<void> {
   process.stdout.write(json ? `${JSON.stringify(found, null, '\t')}\n` : showStatus(found))
 }
 
-/** A command that changes something: what it asks for, and what it says when that is done. */
+/** Defines a subcommand that sends `body` to the server and prints `done` on success. `more` lists additional flags. */
 const change = (
   verb: string,
   usage: string,
@@ -90,6 +90,6 @@ const commands: Subcommand[] = [
   ),
 ]
 
-/** `k3s secrets-encrypt status|enable|disable|prepare|rotate|reencrypt|rotate-keys`. */
+/** Implements `k3s secrets-encrypt status|enable|disable|prepare|rotate|reencrypt|rotate-keys`. */
 export const encrypt = (argv: readonly string[]): Promise<void> =>
   runSubcommand('Control secrets encryption and keys rotation', commands, argv)

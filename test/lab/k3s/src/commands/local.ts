@@ -6,15 +6,15 @@ import { CommandError, Fatal, log, reason } from '../core/log.js'
 import { directories } from '../core/start.js'
 import { connect, hostPort, serverUrl } from '../node/access.js'
 
-/** A subcommand, or a list of them by name; `ls` and `list` may mean the same one. */
+/** A subcommand such as `token list`. An alias such as `ls` is a separate entry. */
 export interface Subcommand extends Command {
   reads?: Reads
-  /** A flag that must be there. */
+  /** The name of a required flag. */
   needs?: string
   run(config: Config): Promise<void> | void
 }
 
-/** Runs one subcommand of a group: `k3s token list`. */
+/** Dispatches to a subcommand of a group, as in `k3s token list`. */
 export async function runSubcommand(
   usage: string,
   list: readonly Subcommand[],
@@ -38,7 +38,7 @@ export async function runSubcommand(
   await found.run(config)
 }
 
-/** The server's token: given, or that of server/token in the data-dir. @throws Fatal when there is none */
+/** Returns the given token, or the one in server/token of the data directory. @throws Fatal if there is neither */
 export function serverToken(config: Config, given: string | undefined): string {
   const file = path.join(directories(config).server, 'token')
   const text = given ?? readText(file)?.trimEnd()
@@ -50,16 +50,16 @@ interface Request {
   method: 'GET' | 'PUT' | 'POST'
   path: string
   body?: unknown
-  /** `https://127.0.0.1:6443` when not given: no command looks for the port in the configuration. */
+  /** Defaults to `https://127.0.0.1:6443`. The port in the configuration file is not consulted. */
   server?: string | undefined
   token: string
-  /** k3s puts this before what the server said. */
+  /** The prefix that k3s adds to an error message from the server. */
   hint?: string
 }
 
 const logHint = 'see server log for details'
 
-/** Asks a server with the rights of its token. @throws Fatal in k3s's words */
+/** Sends a request to a server, authenticated with the server token. @throws Fatal with k3s's error message */
 export async function ask<T>({ method, path, body, server, token, hint = logHint }: Request): Promise<T> {
   const base = `https://${hostPort(serverUrl(server ?? 'https://127.0.0.1:6443'))}`
   const { client } = await connect(base, token, 'server').catch((error: unknown) => {
@@ -74,5 +74,5 @@ export async function ask<T>({ method, path, body, server, token, hint = logHint
   }
 }
 
-/** Says a line in logrus' format: on stderr, as all of k3s's commands do. */
+/** Logs an info line in logrus format to stderr, as all k3s commands do. */
 export const say = (message: string): void => log('info', message)

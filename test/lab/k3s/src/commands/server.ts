@@ -60,7 +60,7 @@ function refuseBadCombinations(config: Config): void {
 
 const command = { name: 'server', usage: 'Run management server', flags: serverFlags }
 
-/** Runs a part of the start; what goes wrong there is told with the name that k3s has for it. @throws Fatal */
+/** Runs a startup phase, and prefixes any error with k3s's name for that phase. @throws Fatal */
 async function during<T>(part: string, run: () => Promise<T>): Promise<T> {
   try {
     return await run()
@@ -87,7 +87,7 @@ function newContext(config: Config, dirs: Dirs, port: number): ServerContext {
   }
 }
 
-/** `k3s server`: runs until it is told to stop, or ends after a cluster reset. */
+/** Implements `k3s server`, which runs until it receives a signal, or exits after a cluster reset. */
 export async function server(argv: readonly string[]): Promise<void> {
   const config = await loadConfig(command, argv, 'known')
   const dirs = directories(config)

@@ -74,6 +74,6 @@ const commands = [
   ),
 ]
 
-/** `k3s etcd-snapshot save|list|delete|prune`. */
+/** Implements `k3s etcd-snapshot save|list|delete|prune`. */
 export const snapshot = (argv: readonly string[]): Promise<void> =>
   runSubcommand('Manage etcd snapshots', commands, argv)

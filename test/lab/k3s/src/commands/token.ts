@@ -60,7 +60,7 @@ async function create(config: Config): Promise<void> {
   process.stdout.write(`K10${hashCa(connection.ca ?? '')}::${token}\n`)
 }
 
-/** A duration as `token list` rounds it: hours up to two days, then days. */
+/** Formats the remaining lifetime as `token list` does: in hours for up to two days, then in days. */
 const left = (expiration: string): string =>
   Date.parse(expiration) < Date.now()
     ? '<invalid>'
@@ -139,6 +139,6 @@ const commands: Subcommand[] = [
   },
 ]
 
-/** `k3s token create|delete|generate|list|rotate`. */
+/** Implements `k3s token create|delete|generate|list|rotate`. */
 export const token = (argv: readonly string[]): Promise<void> =>
   runSubcommand('Manage tokens', commands, argv)

@@ -1,19 +1,19 @@
 import type { Flag } from './flags.js'
 import { type Command, helpOf, UsageError } from './usage.js'
 
-/** What flags were set to, by name; a list keeps all its values. */
+/** Flag values by flag name. Only list flags have more than one value. */
 export type Values = Map<string, string[]>
 
 const isFlag = /^--?([A-Za-z][^=]*)(?:=([\s\S]*))?$/
 
-/** The flag that a word of the command line means, by any of its names. */
+/** Finds a flag by its name or alias. */
 export function findFlag(flags: readonly Flag[], name: string): Flag | undefined {
   return flags.find((flag) => flag.name === name || flag.alias === name)
 }
 
 /**
- * Reads arguments as k3s's command line library does: flags end at the first word that is none, a repeated list adds up,
- * any other flag takes its last value. @throws UsageError
+ * Parses arguments as k3s's CLI library does: flags end at the first positional argument, a repeated list flag accumulates,
+ * and for any other flag the last value wins. @throws UsageError
  */
 export function parseArguments(
   command: Command,
@@ -52,7 +52,7 @@ function problemOf(flag: Flag, name: string, value: string): string | undefined 
   return undefined
 }
 
-/** Keeps a value: at the end of a list, else in place of the one before. */
+/** Appends the value for a list flag, and replaces the previous value for any other flag. */
 export function setValue(values: Values, flag: Flag, value: string): void {
   values.set(flag.name, flag.kind === 'list' ? [...(values.get(flag.name) ?? []), value] : [value])
 }

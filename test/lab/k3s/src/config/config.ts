@@ -3,21 +3,21 @@ import { parseArguments, setValue, type Values } from './arguments.js'
 import { fileArguments, withoutUnknown } from './files.js'
 import type { Command } from './usage.js'
 
-/** The settings of one call, after files, environment and flags were merged. */
+/** The settings of one invocation, merged from files, environment and flags. */
 export interface Config {
   str(name: string): string | undefined
   bool(name: string): boolean
   int(name: string, fallback: number): number
   list(name: string): string[]
-  /** Whether anything set the value. */
+  /** Whether any source set the value. */
   has(name: string): boolean
-  /** What is not a flag on the command line. */
+  /** The positional arguments. */
   rest: string[]
 }
 
 /**
- * What becomes of config.yaml: `known` keys count and others are skipped (server, etcd-snapshot); `all` keys count, and one
- * that is no flag is an error (agent); every other command does not read it.
+ * How a command uses config.yaml. `known` skips unknown keys (server, etcd-snapshot), `all` treats them as errors (agent),
+ * and `nothing` does not read the file (all other commands).
  */
 export type Reads = 'known' | 'all' | 'nothing'
 
@@ -34,7 +34,7 @@ function view(values: Values, rest: string[]): Config {
   }
 }
 
-/** Puts the layers together: the file's flags stand before those of the command line; the environment fills what is left. */
+/** Merges the sources. Command-line flags override the file, and the environment supplies values that neither sets. */
 export function buildConfig(
   command: Command,
   fromFile: readonly string[],
@@ -58,13 +58,13 @@ function configFile(argv: readonly string[]): string {
   )
 }
 
-/** Reads everything that configures one call of k3s. */
+/** Loads the configuration for one invocation of k3s. */
 export async function loadConfig(
   command: Command,
   argv: readonly string[],
   reads: Reads = 'nothing',
 ): Promise<Config> {
-  // What is wrong on the command line is said before the file is read.
+  // Report command-line errors before reading the file.
   parseArguments(command, argv)
   const all = reads === 'nothing' ? [] : await fileArguments(configFile(argv))
   const fromFile = reads === 'known' ? withoutUnknown(command.flags, all) : all

@@ -1,6 +1,6 @@
 import type { Config } from './config.js'
 
-/** The values that must be equal on all servers, by flag name; all as text so that they compare simply. */
+/** The values that must be equal on all servers, by flag name. They are strings, for easy comparison. */
 export type Critical = Record<string, string>
 
 function network(config: Config, name: string, fallback: string): string {
@@ -8,7 +8,7 @@ function network(config: Config, name: string, fallback: string): string {
   return list.length === 0 ? fallback : list.join(',')
 }
 
-/** The tenth address of the first service network, k3s's default for `cluster-dns`. */
+/** Returns k3s's default for `cluster-dns`: the tenth address of the first service network. */
 export function defaultDns(serviceCidr: string): string {
   const octets = (serviceCidr.split(',')[0] ?? '').split('/')[0]?.split('.') ?? []
   return octets.length === 4 ? `${octets[0]}.${octets[1]}.${octets[2]}.10` : ''
@@ -38,14 +38,14 @@ export function criticalValues(config: Config): Critical {
   }
 }
 
-/** The fields of k3s's program that hold networks and addresses: it names the byte that differs, not the flag. */
+/** The Go struct fields for networks and addresses. For these, k3s reports the differing byte instead of the flag. */
 const fields: Record<string, { list: string; one: string; part: string }> = {
   'cluster-dns': { list: 'ClusterDNSs', one: 'ClusterDNS', part: '' },
   'cluster-cidr': { list: 'ClusterIPRanges', one: 'ClusterIPRange', part: 'IP.' },
   'service-cidr': { list: 'ServiceIPRanges', one: 'ServiceIPRange', part: 'IP.' },
 }
 
-/** An IPv4 address as the last four of sixteen bytes, and the bytes of its mask. */
+/** Splits an IPv4 CIDR into its four address bytes and the number of mask bits in each byte. */
 function bytesOf(text: string): { address: number[]; mask: number[] } {
   const [address = '', prefix] = text.split('/')
   const mask =
@@ -76,7 +76,7 @@ function namesOf(flag: string, theirs: string, ours: string): string[] {
   return [...all, ...first]
 }
 
-/** What k3s names where two servers differ: the flag, or a byte of an address. */
+/** Returns the names that k3s reports for the differences between two servers: flags, or bytes of addresses. */
 export function criticalMismatch(theirs: Critical, ours: Critical): string[] {
   return Object.keys(ours).flatMap((name) => {
     const [one = '', other = ''] = [theirs[name], ours[name]]

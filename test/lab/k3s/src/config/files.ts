@@ -12,7 +12,7 @@ function texts(value: unknown): string[] {
   return [String(value ?? '')]
 }
 
-/** Merges documents in their order: the last wins, `key+` appends to what came before. */
+/** Merges documents in order. The last value wins, and `key+` appends to the previous value. */
 export function mergeDocuments(documents: readonly Yaml[]): Map<string, string[]> {
   const merged = new Map<string, string[]>()
   for (const document of documents)
@@ -24,7 +24,7 @@ export function mergeDocuments(documents: readonly Yaml[]): Map<string, string[]
   return merged
 }
 
-/** The configuration file and the files of its .d directory, in the order in which they count. */
+/** Returns the configuration file and the YAML files in its .d directory, in merge order. */
 export function configFiles(file: string): string[] {
   const directory = `${file}.d`
   const found = fs.existsSync(file) ? [file] : []
@@ -39,7 +39,7 @@ async function readDocuments(file: string): Promise<Yaml[]> {
   const { parse } = await import('yaml')
   return files.map((name) => {
     try {
-      // Of a key that stands twice the last one counts: k3s does not refuse it.
+      // k3s accepts duplicate keys, and the last one wins.
       const document: unknown = parse(readText(name) ?? '', { uniqueKeys: false })
       if (document === null || document === undefined) return {}
       if (typeof document !== 'object' || Array.isArray(document)) throw new Error('not a mapping')
@@ -50,7 +50,7 @@ async function readDocuments(file: string): Promise<Yaml[]> {
   })
 }
 
-/** The configuration files as the flags that k3s makes of them: `--key=value`, `-k=value`. */
+/** Converts the configuration files to flags, as k3s does: `--key=value`, `-k=value`. */
 export async function fileArguments(file: string): Promise<string[]> {
   return asArguments(mergeDocuments(await readDocuments(file)))
 }
@@ -61,7 +61,7 @@ export function asArguments(merged: Map<string, string[]>): string[] {
   )
 }
 
-/** Leaves out, with a warning, what a command does not know. The line break at the end is k3s's. */
+/** Drops flags that the command does not support, with a warning. k3s's warning also ends with a newline. */
 export function withoutUnknown(flags: readonly Flag[], args: readonly string[]): string[] {
   return args.filter((arg) => {
     const form = arg.split('=')[0] ?? ''

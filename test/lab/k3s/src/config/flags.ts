@@ -1,4 +1,4 @@
-/** How a flag's value is read: text, switch, whole number, or a list of texts. */
+/** The type of a flag's value. */
 export type FlagKind = 'string' | 'bool' | 'int' | 'list'
 
 export interface Flag {
@@ -8,7 +8,7 @@ export interface Flag {
   env?: string
 }
 
-/** `name[,alias]:kind[:ENV]`, one per word; the lists follow pkg/cli/cmds of k3s. */
+/** Parses whitespace-separated flag definitions of the form `name[,alias]:kind[:ENV]`. The tables follow k3s's pkg/cli/cmds. */
 export function flagTable(text: string): Flag[] {
   return text
     .trim()
@@ -65,13 +65,13 @@ disable-apiserver:bool disable-controller-manager:bool disable-etcd:bool disable
 supervisor-metrics:bool secrets-encryption:bool secrets-encryption-provider:string
 system-default-registry:string:K3S_SYSTEM_DEFAULT_REGISTRY`)
 
-/** Flags and configuration keys of `k3s server`: an agent's and a server's own. */
+/** Flags and configuration keys of `k3s server`, which include those of an agent. */
 export const serverFlags: Flag[] = [...agentFlags, ...serverOnly]
 
 const logging = 'config,c:string:K3S_CONFIG_FILE debug:bool:K3S_DEBUG log,l:string alsologtostderr:bool'
 const dataDir = 'data-dir,d:string:K3S_DATA_DIR'
 
-/** Of `k3s etcd-snapshot`; keys of the configuration that aren't here are skipped with a warning. */
+/** Flags of `k3s etcd-snapshot`. Other configuration keys are skipped with a warning. */
 export const snapshotFlags: Flag[] = flagTable(`${logging} ${dataDir}
 node-name:string:K3S_NODE_NAME etcd-token,t:string etcd-server,s:string dir,etcd-snapshot-dir:string name:string
 snapshot-compress,etcd-snapshot-compress:bool snapshot-retention,etcd-snapshot-retention:int s3,etcd-s3:bool
@@ -83,16 +83,16 @@ s3-bucket-lookup-type,etcd-s3-bucket-lookup-type:string s3-region,etcd-s3-region
 s3-retention,etcd-s3-retention:int s3-folder,etcd-s3-folder:string s3-proxy,etcd-s3-proxy:string
 s3-config-secret,etcd-s3-config-secret:string s3-insecure,etcd-s3-insecure:bool s3-timeout,etcd-s3-timeout:string`)
 
-/** Of `k3s secrets-encrypt`. */
+/** Flags of `k3s secrets-encrypt`. */
 export const encryptFlags: Flag[] = flagTable(`${dataDir} token,t:string:K3S_TOKEN server,s:string:K3S_URL`)
 
-/** Of `k3s certificate check` and `rotate`. */
+/** Flags of `k3s certificate check` and `rotate`. */
 export const certificateFlags: Flag[] = flagTable(`${logging} ${dataDir} service,s:list`)
 
-/** Of `k3s certificate rotate-ca`. */
+/** Flags of `k3s certificate rotate-ca`. */
 export const rotateCaFlags: Flag[] = flagTable(`${dataDir} server,s:string:K3S_URL path:string force:bool`)
 
-/** Of `k3s token`; `rotate` also takes the second list. */
+/** Flags of `k3s token`. `token rotate` uses `tokenRotateFlags`. */
 export const tokenFlags: Flag[] = flagTable(`${dataDir} kubeconfig:string:KUBECONFIG`)
 export const tokenRotateFlags: Flag[] = [
   ...tokenFlags,

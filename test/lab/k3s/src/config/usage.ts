@@ -1,9 +1,9 @@
 import { Fatal } from '../core/log.js'
 import type { Flag } from './flags.js'
 
-/** A command as its help names it, with what it takes. */
+/** A command, with its help text and flags. */
 export interface Command {
-  /** `server`, `etcd-snapshot save` */
+  /** For example `server` or `etcd-snapshot save`. */
   name: string
   usage: string
   flags: readonly Flag[]
@@ -11,7 +11,7 @@ export interface Command {
 
 const placeholder = (flag: Flag): string => (flag.kind === 'bool' ? '' : ' value')
 
-/** The help of a command, in the layout of k3s's command line library. */
+/** Renders the help of a command in the format of k3s's CLI library. */
 export function helpOf({ name, usage, flags }: Command): string {
   const left = flags.map((flag) =>
     [flag.name, ...(flag.alias === undefined ? [] : [flag.alias])]
@@ -30,7 +30,7 @@ ${options.join('')}   --help, -h
 `
 }
 
-/** A command line that k3s cannot read: it prints the reason and the help to stdout, and ends with a fatal line. */
+/** An invalid command line. k3s prints the reason and the help to stdout, then exits with a fatal log line. */
 export class UsageError extends Fatal {
   constructor(
     message: string,

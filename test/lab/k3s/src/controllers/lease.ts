@@ -11,7 +11,7 @@ interface Lease {
 const leaseOf = (context: ServerContext): Lease | undefined =>
   localKv(context.store).data.get(leaseKey)?.value as Lease | undefined
 
-/** Whether this server manages the members of etcd. One that holds the lease and is gone keeps it until it has run out. */
+/** Whether this server holds the lease for managing etcd members. Takes over another server's lease once it has expired. */
 export async function holdsLease(context: ServerContext): Promise<boolean> {
   const { nodeName, store } = context
   const holder = leaseOf(context)?.holder
@@ -23,12 +23,12 @@ export async function holdsLease(context: ServerContext): Promise<boolean> {
   return true
 }
 
-/** A server that stops in order gives the lease back, so that the next one need not wait. */
+/** Releases the lease on a graceful shutdown, so that the next leader does not have to wait. */
 export async function releaseLease(context: ServerContext): Promise<void> {
   if (leaseOf(context)?.holder === context.nodeName) await context.store.txn({ del: [leaseKey] })
 }
 
-/** Who loses its datastore cannot renew the lease: k3s ends when it has held it, and goes on without an API otherwise. */
+/** Handles the loss of the datastore. The lease holder cannot renew and exits, like k3s. Other servers keep running. */
 export function loseLease(context: ServerContext): void {
   if (leaseOf(context)?.holder !== context.nodeName) return
   setTimeout(

@@ -19,7 +19,7 @@ function unreachable(node: KubeObject): KubeObject {
   })
 }
 
-/** Marks nodes whose heartbeats stopped, gives each node its pod network, and removes pods of deleted nodes. */
+/** Marks nodes without heartbeats as unreachable, assigns pod CIDRs, and removes the pods of deleted nodes. */
 export async function lifecycle(context: ServerContext): Promise<void> {
   const kv = localKv(context.store)
   const grace = knobs().nodeGraceMs

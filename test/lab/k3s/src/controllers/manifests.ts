@@ -20,7 +20,7 @@ function manifestFiles(directory: string): string[] {
     .sort()
 }
 
-/** Reads the objects of a YAML text with any number of documents. */
+/** Parses the objects in a multi-document YAML string. */
 export async function parseObjects(text: string): Promise<KubeObject[]> {
   const { parseAllDocuments } = await import('yaml')
   const documents = parseAllDocuments(text)
@@ -48,7 +48,7 @@ async function applyObject(context: ServerContext, object: KubeObject): Promise<
     )
 }
 
-/** Applies new and changed files of server/manifests; a `.skip` file beside one leaves it out. */
+/** Applies new and changed files in server/manifests, except those with a matching `.skip` file. */
 export async function deployManifests(context: ServerContext): Promise<void> {
   await dropDisabled(context)
   const directory = path.join(context.dirs.server, 'manifests')
@@ -88,7 +88,7 @@ async function noteAddon(
     await changeObject(context.store, addons, 'kube-system', name, (now) => ({ ...now, spec: object.spec }))
 }
 
-/** Deletes what an addon deployed earlier, once its component is disabled. */
+/** Deletes the objects of addons that are now disabled. */
 async function dropDisabled(context: ServerContext): Promise<void> {
   for (const name of context.config.list('disable')) {
     const addon = getObject(localKv(context.store), addons, 'kube-system', name)

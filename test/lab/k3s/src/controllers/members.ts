@@ -13,7 +13,7 @@ import { holdsLease } from './lease.js'
 const removeAnnotation = 'etcd.k3s.cattle.io/remove'
 const removedAnnotation = 'etcd.k3s.cattle.io/removed-node-name'
 
-/** Does for etcd's members what k3s does: its leader promotes and reports, who holds the lease removes. */
+/** Manages etcd members as k3s does: the leader promotes learners and reports their status, the lease holder removes members. */
 export async function members(context: ServerContext): Promise<void> {
   if (context.store.kind !== 'etcd') return
   for (const member of memberList(context.store)) {
@@ -24,7 +24,7 @@ export async function members(context: ServerContext): Promise<void> {
   if (await holdsLease(context)) await removals(context)
 }
 
-/** Members leave with their Node, or when it asks for that. One whose Node never was stays: nothing tells of it. */
+/** Removes members whose Node was deleted or is annotated for removal. A member that never had a Node is kept. */
 async function removals(context: ServerContext): Promise<void> {
   for (const member of memberList(context.store)) {
     const node = getObject(localKv(context.store), nodes, undefined, member.nodeName)
@@ -37,7 +37,7 @@ async function removals(context: ServerContext): Promise<void> {
   await finishRemovals(context)
 }
 
-/** A leader that took itself out is gone before it could say so: its successor does, as in k3s. */
+/** Annotates the Node of a former leader that removed itself and could no longer record it, as k3s does. */
 async function finishRemovals(context: ServerContext): Promise<void> {
   for (const node of listObjects(localKv(context.store), nodes)) {
     const { annotations = {}, name } = node.metadata
@@ -47,7 +47,7 @@ async function finishRemovals(context: ServerContext): Promise<void> {
   }
 }
 
-/** Once all members are of a newer minor of etcd, its data is, too. */
+/** Raises the etcd storage version once all members run a newer minor version. */
 async function noteEtcdVersion(context: ServerContext): Promise<void> {
   const kv = localKv(context.store)
   const minors = memberList(context.store).map(({ nodeName }) => {
@@ -73,7 +73,7 @@ async function change(context: ServerContext, member: Member): Promise<void> {
   if (!member.learner) log('info', `etcd: member ${member.name} is a voter`)
 }
 
-/** Takes a member out. Says why not, when that would cost the quorum. */
+/** Removes a member. If that would break the quorum, returns the reason instead. */
 async function remove(context: ServerContext, member: Member): Promise<string | undefined> {
   const all = memberList(context.store)
   const refusal = refuseRemove(all, context.store.replica.live(), member.id)
@@ -95,7 +95,7 @@ async function remove(context: ServerContext, member: Member): Promise<string | 
   return undefined
 }
 
-/** The only voter cannot leave: then the annotation goes, and whoever set it may ask again. */
+/** Removes an annotated member. The last voter cannot leave, so its annotation is cleared and may be set again. */
 async function removeAnnotated(context: ServerContext, member: Member, node: KubeObject): Promise<void> {
   const voters = memberList(context.store).filter((item) => !item.learner)
   const refusal = await remove(context, member)
@@ -105,7 +105,7 @@ async function removeAnnotated(context: ServerContext, member: Member, node: Kub
   await changeAnnotations(context, node.metadata.name, { [removeAnnotation]: undefined })
 }
 
-/** The name and address of the member go; they come back when it joins again. */
+/** Marks a Node as removed from etcd, and deletes its member name and address annotations until it joins again. */
 async function markRemoved(context: ServerContext, node: string, member: string): Promise<void> {
   await changeAnnotations(context, node, {
     [removeAnnotation]: undefined,

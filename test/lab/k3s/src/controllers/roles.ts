@@ -16,7 +16,7 @@ function withRoles(node: KubeObject, context: ServerContext): KubeObject {
   return { ...node, metadata: { ...node.metadata, labels, annotations } }
 }
 
-/** Keeps the role labels of this server's own Node. */
+/** Reconciles the role labels and etcd annotations of this server's Node. */
 export async function roles(context: ServerContext): Promise<void> {
   const node = getObject(localKv(context.store), nodes, undefined, context.nodeName)
   if (node === undefined || JSON.stringify(withRoles(node, context)) === JSON.stringify(node)) return

@@ -16,7 +16,7 @@ interface Toleration {
   effect?: string
 }
 
-/** Whether a pod tolerates a taint. PreferNoSchedule never keeps it away. */
+/** Whether a pod tolerates a taint. PreferNoSchedule is always tolerated. */
 export function tolerates(spec: { tolerations?: Toleration[] }, taint: Taint): boolean {
   if (taint.effect === 'PreferNoSchedule') return true
   return (spec.tolerations ?? []).some((item) => {
@@ -26,7 +26,7 @@ export function tolerates(spec: { tolerations?: Toleration[] }, taint: Taint): b
   })
 }
 
-/** Whether a pod may be put on a node now. */
+/** Whether a pod can be scheduled on a node now. */
 export function fits(pod: KubeObject, node: KubeObject): boolean {
   if (node.spec?.unschedulable === true) return false
   const conditions: { type: string; status: string }[] = node.status?.conditions ?? []
@@ -37,7 +37,7 @@ export function fits(pod: KubeObject, node: KubeObject): boolean {
   return (node.spec?.taints ?? []).every((taint: Taint) => tolerates(pod.spec ?? {}, taint))
 }
 
-/** Puts pods without a node on the fitting node with the fewest pods. */
+/** Assigns each unscheduled pod to the eligible node with the fewest pods. */
 export async function schedule(context: ServerContext): Promise<void> {
   const kv = localKv(context.store)
   const all = listObjects(kv, pods)

@@ -9,7 +9,7 @@ import { roles } from './roles.js'
 import { schedule } from './schedule.js'
 import { workloads } from './workloads.js'
 
-/** One control loop: looks at the state and mends one thing or several. */
+/** One iteration of a control loop, which reconciles part of the cluster state. */
 export type Controller = (context: ServerContext) => Promise<void>
 
 const intervalMs = 250
@@ -32,7 +32,7 @@ function loop(context: ServerContext, everywhere: boolean, run: Controller, ms: 
   }
 }
 
-/** Starts all control loops; most work only while this server leads. */
+/** Starts all control loops, and returns a function that stops them. Most run only while this server is the leader. */
 export function startControllers(context: ServerContext): () => void {
   const stops = [
     loop(context, true, roles, 500),

@@ -11,7 +11,7 @@ function ownedBy(pod: KubeObject, owner: KubeObject): boolean {
   return (pod.metadata.ownerReferences ?? []).some((reference) => reference.uid === owner.metadata.uid)
 }
 
-/** Daemon pods run on every node whose taints they tolerate; cordoned nodes do not matter to them. */
+/** Returns the nodes for a DaemonSet: all whose taints it tolerates, including cordoned ones. */
 function daemonNodes(owner: KubeObject, all: KubeObject[]): string[] {
   const spec = owner.spec?.template?.spec ?? {}
   return all
@@ -23,7 +23,7 @@ function podOf(owner: KubeObject, kind: string, nodeName?: string): KubeObject {
   const template = owner.spec?.template ?? {}
   const hash = createHash('sha1').update(JSON.stringify(template)).digest('hex').slice(0, 9)
   const middle = kind === 'Deployment' ? `${hash}-` : ''
-  // a Deployment's pods belong to its ReplicaSet; drain asks only that a controller exists
+  // A Deployment's pods are owned by a ReplicaSet. None is created, because drain checks only for an owner reference.
   const ownerKind = kind === 'Deployment' ? 'ReplicaSet' : kind
   return {
     apiVersion: 'v1',
@@ -46,7 +46,7 @@ function podOf(owner: KubeObject, kind: string, nodeName?: string): KubeObject {
   }
 }
 
-/** Keeps as many pods as each workload wants. */
+/** Creates and deletes pods to match the desired state of each workload. */
 export async function workloads(context: ServerContext): Promise<void> {
   const kv = localKv(context.store)
   const allPods = listObjects(kv, pods)

@@ -2,7 +2,7 @@ import https from 'node:https'
 import { goReason } from './goErrors.js'
 import { type Reply, request } from './http.js'
 
-/** An answer that was not 2xx; the message is that of its Status body, else `<url>: 404 Not Found`. */
+/** A non-2xx response. The message comes from its Status body, or else is the URL and the status code. */
 export class HttpError extends Error {
   constructor(
     readonly status: number,
@@ -12,7 +12,7 @@ export class HttpError extends Error {
   }
 }
 
-/** How a client proves who it is. */
+/** The CA to trust, and the client's credentials. */
 export interface Credentials {
   ca: string | null
   authorization?: string
@@ -20,14 +20,14 @@ export interface Credentials {
   key?: string
 }
 
-/** A client of one server's (or load balancer's) port 6443. */
+/** A client for port 6443 of a server or load balancer. */
 export interface Client {
   call<T>(method: string, path: string, body?: unknown, timeoutMs?: number): Promise<T>
   text(path: string): Promise<string>
   stop(): void
 }
 
-/** The message of a Kubernetes Status body, or the bare text. */
+/** Returns the message of a Kubernetes Status body, or else the raw text. */
 export function messageOf(reply: Reply): string {
   try {
     return String((JSON.parse(reply.text) as { message?: string }).message ?? reply.text)

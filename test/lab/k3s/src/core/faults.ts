@@ -2,7 +2,7 @@ import { hostPath, readText } from './files.js'
 import { Fatal, log, sleep } from './log.js'
 import { version } from './version.js'
 
-/** The places where a test can make the stand-in slow, stuck or failing. */
+/** The points at which a test can make the stand-in slow, hang or fail. */
 export type FaultPoint =
   | 'start'
   | 'self-check'
@@ -18,30 +18,30 @@ export type FaultPoint =
   | 'token-rotate'
   | 'secrets-encrypt'
 
-/** How long things take in the lab, in milliseconds. */
+/** The timings of the stand-in, in milliseconds. */
 export interface Knobs {
-  /** How long a learner stays one. */
+  /** The time until an etcd learner is promoted. */
   promotionMs: number
-  /** Silence after which a node is NotReady (40 s in a real cluster). */
+  /** The time without heartbeats after which a node is NotReady (40 s in a real cluster). */
   nodeGraceMs: number
   /** Interval of node heartbeats. */
   heartbeatMs: number
   /** Interval at which server/manifests is read. */
   manifestsMs: number
-  /** How long a lease of k3s's controllers outlives the server that held it (45 s in a real cluster). */
+  /** The time until the lease of a stopped server expires (45 s in a real cluster). */
   leaseMs: number
-  /** For how long after its start a server answers some questions with "runtime core not ready". */
+  /** The time after startup during which a server answers some requests with "runtime core not ready". */
   coreMs: number
 }
 
-/** One fault: `slow` waits `ms`, `stuck` waits for ever, `fail` is an error with `message`. */
+/** An injected fault: `slow` waits for `ms`, `stuck` waits until the fault is removed, and `fail` throws `message`. */
 export interface Fault {
   mode: 'slow' | 'stuck' | 'fail'
   ms?: number
   message?: string
-  /** Only for this version of the binary. */
+  /** Restricts the fault to this version of the binary. */
   version?: string
-  /** Only where this node name is concerned. */
+  /** Restricts the fault to this node name. */
   node?: string
 }
 
@@ -71,12 +71,12 @@ function load(): FaultsFile {
   }
 }
 
-/** The speed knobs now in force. */
+/** Returns the current timings. */
 export function knobs(): Knobs {
   return { ...defaults, ...load().knobs }
 }
 
-/** The fault switched on at a point for this version (and node), if any. */
+/** Returns the fault that is active at a point for this version and node, if any. */
 export function activeFault(point: FaultPoint, node?: string): Fault | undefined {
   const fault = load().faults?.[point]
   if (fault === undefined) return undefined
@@ -85,7 +85,7 @@ export function activeFault(point: FaultPoint, node?: string): Fault | undefined
   return fault
 }
 
-/** Passes the point, or is held up there for as long as the switch stands; `fail` throws Fatal. */
+/** Applies the active fault at a point, if any: waits for `slow` and `stuck`, and throws Fatal for `fail`. */
 export async function passFault(point: FaultPoint, node?: string): Promise<void> {
   const started = Date.now()
   let told = false

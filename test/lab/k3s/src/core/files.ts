@@ -1,15 +1,15 @@
 import fs from 'node:fs'
 import path from 'node:path'
 
-/** Prefix of /etc, /var/lib and /run, so that several instances can live side by side in one file system. */
+/** A prefix for /etc, /var/lib and /run, so that several instances can share one file system. */
 const root = process.env.TSPLAY_STANDIN_ROOT ?? ''
 
-/** An absolute path of the host, under the overridable root. */
+/** Prefixes an absolute path with the root of this instance. */
 export function hostPath(absolute: string): string {
   return root + absolute
 }
 
-/** Reads a text file; undefined when it does not exist. Other errors are thrown. */
+/** Reads a text file. Returns undefined if it does not exist, and throws on other errors. */
 export function readText(file: string): string | undefined {
   try {
     return fs.readFileSync(file, 'utf8')
@@ -19,7 +19,7 @@ export function readText(file: string): string | undefined {
   }
 }
 
-/** Writes a file so that a power cut leaves the old content or the new one: temporary file, fsync, rename. */
+/** Writes a file atomically and durably: temporary file, fsync, rename. */
 export function writeFile(file: string, content: string | Buffer, mode = 0o600): void {
   replaceFile(file, content, mode, true)
 }
@@ -49,8 +49,8 @@ function syncDirectory(directory: string): void {
 }
 
 /**
- * A free name for what is kept of old files, with the seconds of now as k3s gives it. Two calls may fall into one second here,
- * where k3s itself takes longer.
+ * Returns an unused backup name with the current Unix time as suffix, as in k3s. Increments the suffix on a collision, because
+ * the stand-in, unlike k3s, is fast enough to be called twice in one second.
  */
 export function datedName(base: string): string {
   let stamp = Math.floor(Date.now() / 1000)
@@ -59,8 +59,8 @@ export function datedName(base: string): string {
 }
 
 /**
- * Writes only when the content differs, so that time stamps tell of real changes. As in k3s, nobody waits for the disk
- * with certificates and the like: a start has some forty of them.
+ * Writes a file only if its content differs, so that its mtime reflects real changes. Like k3s, it skips fsync for
+ * certificates and similar files, of which a start writes about forty.
  */
 export function writeIfChanged(file: string, content: string, mode = 0o600): void {
   if (readText(file) !== content) replaceFile(file, content, mode, false)

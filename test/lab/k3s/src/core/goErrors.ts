@@ -7,7 +7,7 @@ const dialing: Record<string, string> = {
   ETIMEDOUT: 'i/o timeout',
 }
 
-/** Why a request to `host:port` failed, in the words of Go's network library, which k3s passes on. */
+/** Translates a failed request to `host:port` into the message of Go's network library, which k3s prints. */
 export function goReason(error: unknown, host: string): string {
   const code = (error as NodeJS.ErrnoException).code ?? ''
   const text = reason(error)

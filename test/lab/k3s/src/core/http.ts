@@ -1,7 +1,7 @@
 import https from 'node:https'
 import { presented } from './presented.js'
 
-/** What a request needs beside its address. `ca: null` accepts any server certificate. */
+/** The options of a request. `ca: null` accepts any server certificate. */
 export interface RequestOptions {
   method?: string
   body?: unknown
@@ -18,7 +18,7 @@ export interface Reply {
   text: string
 }
 
-/** One HTTPS request. Host names are not checked, only the chain: addresses of lab hosts come and go. */
+/** Sends an HTTPS request. Verifies the certificate chain but not the host name, because lab addresses change. */
 export function request(url: string, options: RequestOptions): Promise<Reply> {
   const body = options.body === undefined ? undefined : JSON.stringify(options.body)
   const timeoutMs = options.timeoutMs ?? 10_000
@@ -55,7 +55,7 @@ export function request(url: string, options: RequestOptions): Promise<Reply> {
   })
 }
 
-/** The whole body of an incoming request, at most 8 MiB. */
+/** Reads the body of an incoming request, up to 8 MiB. */
 export async function readBody(stream: AsyncIterable<Buffer>): Promise<string> {
   const chunks: Buffer[] = []
   let size = 0

@@ -3,7 +3,7 @@ import { log, reason } from './log.js'
 
 const loopback = '127.0.0.1'
 
-/** The ports that parts of a node and of a control plane take for their health and metrics; most inside the host alone. */
+/** The health and metrics ports of the node and control plane components. Most are bound to loopback. */
 export const nodePorts = { kubelet: [10248], containerd: [10010], kubeProxy: [10249, 10256] }
 export const controlPorts = {
   etcd: [2381],
@@ -12,7 +12,7 @@ export const controlPorts = {
   cloudController: [10258],
 }
 
-/** Answers `ok` on each port. One that another program holds is told of, and left to it. */
+/** Serves `ok` on each port. If a port is in use, logs an error and continues. */
 export function openLocalPorts(ports: readonly number[]): () => void {
   const servers = ports.map((port) => {
     const server = http.createServer((_incoming, outgoing) => outgoing.end('ok'))

@@ -1,4 +1,4 @@
-/** Ends the process with exit code 1 and a `level=fatal` line. k3s puts "Error: " before what ended a command. */
+/** Exits the process with code 1 and a `level=fatal` line. k3s prefixes the error of a command with "Error: ". */
 export class Fatal extends Error {
   constructor(
     message: string,
@@ -8,7 +8,7 @@ export class Fatal extends Error {
   }
 }
 
-/** A command's failure: the text goes to stderr as it is, without a log prefix. */
+/** A command failure whose message is printed to stderr without a log prefix. */
 export class CommandError extends Error {
   constructor(
     message: string,
@@ -24,18 +24,17 @@ export function log(level: 'info' | 'warning' | 'error' | 'fatal', message: stri
   process.stderr.write(`time="${time}" level=${level} msg=${JSON.stringify(message)}\n`)
 }
 
-/** What k3s does when a part of it gives up: an error in the log, and an end with exit code 0. */
+/** Logs an error and exits with code 0, as k3s does when one of its components fails. */
 export function shutDown(why: string): never {
   log('error', `Shutdown request received: ${JSON.stringify(why)}`)
   process.exit(0)
 }
 
-/** The text of anything thrown. */
+/** Returns the message of any thrown value. */
 export function reason(error: unknown): string {
   return error instanceof Error ? error.message : String(error)
 }
 
-/** Waits; the timer alone does not keep the process alive. */
 export function sleep(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms))
 }

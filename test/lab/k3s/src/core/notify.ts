@@ -4,12 +4,12 @@ import { log } from './log.js'
 
 let readyAt = Number.POSITIVE_INFINITY
 
-/** Some parts of k3s start after it has told that it is up. @throws Error until then */
+/** Simulates the parts of k3s that start only after it has reported readiness. @throws Error until they have started */
 export function requireCore(): void {
   if (Date.now() - readyAt < knobs().coreMs) throw new Error('runtime core not ready')
 }
 
-/** Tells systemd that the service is up; systemd-notify speaks in the name of its parent, this process. */
+/** Reports readiness to systemd. systemd-notify sends the message on behalf of its parent, which is this process. */
 export function notifyReady(): void {
   readyAt = Date.now()
   if (process.env.NOTIFY_SOCKET === undefined) return
@@ -18,7 +18,7 @@ export function notifyReady(): void {
   })
 }
 
-/** Ends the process cleanly on SIGTERM and SIGINT, at the latest after 300 ms. */
+/** Calls `stop` on SIGTERM or SIGINT, then exits within 300 ms. */
 export function onStop(stop: () => Promise<void> | void): void {
   const end = (): void => {
     log('info', 'Shutdown request received')

@@ -1,8 +1,8 @@
 import { certificatesOf } from './tokens.js'
 
 /**
- * The certificates of a file that a TLS connection shows. Its own file has the roots, too, and a new one twice: signed by itself
- * and by the old one. Go tries every way from a certificate to a root that it trusts, OpenSSL the first, which has to be the right one.
+ * Returns the chain to present in a TLS handshake, without self-signed roots. After a CA rotation, the file has the new root
+ * twice: self-signed and cross-signed. Go tries every path to a trusted root, but OpenSSL tries only the first.
  */
 export const presented = (pem: string): string =>
   certificatesOf(pem)

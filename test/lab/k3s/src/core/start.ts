@@ -7,7 +7,7 @@ import { hostPath, readText, writeFile } from './files.js'
 import { log } from './log.js'
 import { standInNotice, version } from './version.js'
 
-/** The directories of an installation under its data-dir. */
+/** Returns the directories of an installation, based on its data-dir. */
 export function directories(config: Config): Dirs {
   const data = hostPath(config.str('data-dir') ?? '/var/lib/rancher/k3s')
   const server = path.join(data, 'server')
@@ -21,7 +21,7 @@ export function directories(config: Config): Dirs {
   }
 }
 
-/** Says what starts, passes the fault points of a start, and notes the version for the next one. */
+/** Logs the start, applies the startup faults, and records the version so that the next start can detect an upgrade. */
 export async function announce(role: 'server' | 'agent', dirs: Dirs): Promise<void> {
   log('info', `Starting k3s ${role} ${version} (${standInNotice})`)
   await passFault('self-check')

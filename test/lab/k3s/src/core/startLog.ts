@@ -1,20 +1,20 @@
 import { log } from './log.js'
 
-/** One line as etcd writes it: JSON. */
+/** Logs a line in etcd's JSON format. */
 function etcdLog(level: 'info' | 'warn' | 'panic', message: string, fields: object = {}): void {
   const ts = new Date().toISOString().replace('Z', '000Z')
   const line = { level, ts, caller: 'embed/etcd.go:140', msg: message, ...fields }
   process.stderr.write(`${JSON.stringify(line)}\n`)
 }
 
-/** Lines as Kubernetes' parts write them: `I1218 03:40:47.123456    1234 file.go:1] "Message" key="value"`. */
+/** Logs lines in the klog format of Kubernetes: `I1218 03:40:47.123456    1234 file.go:1] "Message" key="value"`. */
 function klog(lines: readonly string[]): void {
   const [date = '', time = ''] = new Date().toISOString().replace('Z', '000').split('T')
   const head = `I${date.slice(5).replace('-', '')} ${time} ${String(process.pid).padStart(7)} `
   process.stderr.write(lines.map((line) => `${head}${line}\n`).join(''))
 }
 
-/** What etcd says when a member starts. */
+/** Imitates the startup log of an etcd member. */
 export function logEtcdStart(name: string, address: string): void {
   const [peers, clients] = [
     [`https://127.0.0.1:2380`, `https://${address}:2380`],
@@ -48,7 +48,7 @@ const groups =
 const controllers =
   'serviceaccount-token-controller endpoints-controller endpointslice-controller endpointslice-mirroring-controller replicationcontroller-controller pod-garbage-collector-controller resourcequota-controller namespace-controller serviceaccount-controller garbage-collector-controller daemonset-controller job-controller deployment-controller replicaset-controller horizontal-pod-autoscaler-controller disruption-controller statefulset-controller cronjob-controller certificatesigningrequest-signing-controller certificatesigningrequest-approving-controller certificatesigningrequest-cleaner-controller ttl-controller token-cleaner-controller node-ipam-controller node-lifecycle-controller persistentvolume-binder-controller persistentvolume-attach-detach-controller persistentvolume-expander-controller clusterrole-aggregation-controller persistentvolumeclaim-protection-controller persistentvolume-protection-controller ttl-after-finished-controller root-ca-certificate-publisher-controller ephemeral-volume-controller validatingadmissionpolicy-status-controller taint-eviction-controller'
 
-/** What the control plane says while it starts: most of the hundreds of lines that k3s writes then. */
+/** Imitates the startup log of the control plane, which is most of the hundreds of lines that k3s logs at startup. */
 export function logApiStart(port: number, address: string): void {
   log(
     'info',
@@ -92,7 +92,7 @@ export function logApiStart(port: number, address: string): void {
   )
 }
 
-/** What a node says while its kubelet and its container runtime start. */
+/** Imitates the startup log of the kubelet and the container runtime. */
 export function logNodeStart(name: string, agentDir: string): void {
   log('info', 'Module overlay was already loaded')
   log('info', 'Module br_netfilter was already loaded')

@@ -1,11 +1,11 @@
 import { createHash, X509Certificate } from 'node:crypto'
 
-/** A join token taken apart. `caHash` is empty for the short form. */
+/** A parsed join token. `caHash` is empty for the short form. */
 export interface Token {
   caHash: string
   username: string
   password: string
-  /** The whole `id.secret`, when it is a bootstrap token. */
+  /** The full `id.secret`, if this is a bootstrap token. */
   bootstrap?: string
 }
 
@@ -13,7 +13,7 @@ const bootstrapForm = /^[a-z0-9]{6}\.[a-z0-9]{16}$/
 
 /**
  * Parses a token as pkg/clientaccess/token.go does.
- * @throws Error with k3s's wording when it has no valid form.
+ * @throws Error with k3s's message if the format is invalid
  */
 export function parseToken(text: string): Token {
   if (text === '') throw new Error('token must not be empty')
@@ -34,7 +34,7 @@ export function parseToken(text: string): Token {
   return { caHash, username: body.slice(0, colon), password: body.slice(colon + 1) }
 }
 
-/** The certificates of a PEM file, in its order. */
+/** Returns the certificates in a PEM file, in order. */
 export function certificatesOf(pem: string): X509Certificate[] {
   const blocks = pem.match(/-----BEGIN CERTIFICATE-----[\s\S]*?-----END CERTIFICATE-----/g) ?? []
   return blocks.map((block) => new X509Certificate(block))
@@ -43,7 +43,7 @@ export function certificatesOf(pem: string): X509Certificate[] {
 const signs = (parent: X509Certificate, child: X509Certificate): boolean =>
   child.issuer === parent.subject && child.verify(parent.publicKey)
 
-/** The root of the chain that begins with the first of some certificates; a root that signs directly comes first. */
+/** Extends a chain with certificates from `others` until it reaches a root. Prefers a root that signs directly. */
 function rootOf(chain: X509Certificate[], others: readonly X509Certificate[]): X509Certificate | undefined {
   const last = chain.at(-1) as X509Certificate
   const isTwin = (one: X509Certificate): boolean =>
@@ -59,8 +59,8 @@ function rootOf(chain: X509Certificate[], others: readonly X509Certificate[]): X
 }
 
 /**
- * The hash that a secure token carries: of the PEM file as it is for a single certificate; of a bundle, the DER of the root to
- * which its first certificate leads (pkg/clientaccess hashCA).
+ * Computes the CA hash of a secure token, like hashCA in pkg/clientaccess. For a single certificate, it hashes the PEM text.
+ * For a bundle, it hashes the DER of the root that the first certificate chains to.
  */
 export function hashCa(pem: string): string {
   const [first, ...others] = certificatesOf(pem)
@@ -70,12 +70,12 @@ export function hashCa(pem: string): string {
     .digest('hex')
 }
 
-/** The secure form of a token. */
+/** Formats a token in the secure form, which includes the CA hash. */
 export function formatToken(caPem: string, username: string, password: string): string {
   return `K10${hashCa(caPem)}::${username}:${password}`
 }
 
-/** @throws Error when the token names another CA than the one the server showed. */
+/** @throws Error if the CA hash in the token does not match the server's CA */
 export function checkCaHash(token: Token, caPem: string): void {
   const actual = hashCa(caPem)
   if (token.caHash !== '' && token.caHash !== actual)
@@ -84,7 +84,7 @@ export function checkCaHash(token: Token, caPem: string): void {
     )
 }
 
-/** The value of an Authorization header for the token, as `node` or `server`. */
+/** Returns the Authorization header value for a token, as the user `node` or `server`. */
 export function authorization(token: Token, user: 'node' | 'server'): string {
   if (token.bootstrap !== undefined) return `Bearer ${token.bootstrap}`
   return `Basic ${Buffer.from(`${user}:${token.password}`).toString('base64')}`

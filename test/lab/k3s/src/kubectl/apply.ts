@@ -6,10 +6,10 @@ import { CommandError } from '../core/log.js'
 import { type Connection, ServerError } from './connection.js'
 import { type Args, flag } from './flags.js'
 
-/** A stream of JSON objects as YAML documents. */
+/** Converts a stream of JSON objects to YAML documents. */
 const asYaml = (text: string): string => text.replaceAll('}\n{', '}\n---\n{')
 
-/** The objects of all -f files; `-` is stdin. */
+/** Reads the objects from all -f files, where `-` is stdin. */
 export async function objectsOf(args: Args): Promise<KubeObject[]> {
   const files = args.flags.get('filename') ?? []
   if (files.length === 0) throw new CommandError('error: must specify one of -f and -k')
@@ -36,7 +36,7 @@ export async function objectsOf(args: Args): Promise<KubeObject[]> {
   return objects
 }
 
-/** Where an object lives: its own namespace, else that of the call. */
+/** Returns the resource, namespace and display label of an object. Its own namespace takes precedence over -n. */
 export function placeOf(
   args: Args,
   object: KubeObject,
@@ -47,7 +47,7 @@ export function placeOf(
   return { resource, namespace, label: `${object.kind.toLowerCase()}${group}/${object.metadata.name}` }
 }
 
-/** Leaves out objects of another namespace than `-n` names. kubectl does the rest, and then ends with this error. */
+/** Filters out objects whose namespace conflicts with -n. kubectl processes the others, then fails with these errors. */
 export function inNamespace(
   args: Args,
   objects: readonly KubeObject[],
@@ -66,7 +66,7 @@ export function inNamespace(
 
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
 
-/** `kubectl apply -f`. */
+/** Implements `kubectl apply -f`. */
 export async function apply(connection: Connection, args: Args): Promise<void> {
   const { fit, problems } = inNamespace(args, await objectsOf(args))
   const items: unknown[] = []
@@ -100,7 +100,7 @@ async function applyOne(connection: Connection, args: Args, given: KubeObject): 
 const isMapping = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** Sets the fields to null that only the last applied object has. */
+/** Sets fields that exist only in the last applied object to null, so that the merge patch deletes them. */
 function withRemovals(wanted: unknown, last: unknown): unknown {
   if (!isMapping(wanted) || !isMapping(last)) return wanted ?? null
   return {
@@ -109,7 +109,7 @@ function withRemovals(wanted: unknown, last: unknown): unknown {
   }
 }
 
-/** `kubectl create -f`, and `kubectl create namespace NAME`. */
+/** Implements `kubectl create -f` and `kubectl create namespace NAME`. */
 export async function create(connection: Connection, args: Args): Promise<void> {
   const [kind, name] = args.words
   const named = kind === 'namespace' || kind === 'ns'

@@ -6,12 +6,12 @@ import { CommandError, reason } from '../core/log.js'
 import { type Args, flag } from './flags.js'
 import { parseKubeconfig } from './kubeconfig.js'
 
-/** A cluster as the kubeconfig tells of it. */
+/** A connection to the cluster in the kubeconfig. */
 export interface Connection {
   server: string
-  /** The cluster's authorities; null when none are given. */
+  /** The CA certificates of the cluster, or null if none are configured. */
   ca: string | null
-  /** Runs one request; a failed one is a CommandError in kubectl's words. */
+  /** Sends a request. Throws a CommandError with kubectl's message if it fails. */
   call<T>(method: string, path: string, body?: unknown): Promise<T>
   raw(method: string, path: string, body?: unknown): Promise<Reply>
 }
@@ -38,7 +38,7 @@ function material(entry: Record<string, string>, name: string): string | undefin
   return file === undefined ? undefined : fs.readFileSync(file, 'utf8')
 }
 
-/** The cluster of the current context. Without any kubeconfig: kubectl's default, localhost:8080. */
+/** Connects to the cluster of the current context. Without a kubeconfig, fails as kubectl does for localhost:8080. */
 export async function openConnection(args: Args): Promise<Connection> {
   const text = readConfig(args)
   if (text === undefined) throw refused('localhost:8080')
@@ -106,7 +106,7 @@ function explain(error: unknown, host: string): CommandError {
   )
 }
 
-/** An API error in kubectl's words: `Error from server (NotFound): …`. */
+/** An API error in kubectl's format: `Error from server (NotFound): …`. */
 export class ServerError extends CommandError {
   constructor(
     readonly status: number,
@@ -123,7 +123,7 @@ export function statusError(reply: Reply): ServerError {
   try {
     kind = (JSON.parse(reply.text) as { reason?: string }).reason ?? ''
   } catch {
-    // a plain text answer has no reason
+    // A plain text response has no reason field.
   }
   const label = kind === '' || kind === 'InternalError' ? 'Error from server' : `Error from server (${kind})`
   return new ServerError(reply.status, `${label}: ${messageOf(reply)}`)

@@ -4,7 +4,7 @@ import type { Connection } from './connection.js'
 import { type Args, flag } from './flags.js'
 import { fetchObjects } from './get.js'
 
-/** Nodes by name, `node/name` or -l. @throws CommandError when one is missing */
+/** Fetches the nodes selected by name, `node/name` or -l. @throws CommandError if one does not exist */
 export async function nodesNamed(connection: Connection, args: Args): Promise<KubeObject[]> {
   const names = args.words.map((word) => word.replace(/^(nodes?|no)\//, ''))
   if (names.length === 0 && flag(args, 'selector') === undefined)
@@ -15,7 +15,7 @@ export async function nodesNamed(connection: Connection, args: Args): Promise<Ku
   return found
 }
 
-/** Makes a node (un)schedulable and says so as kubectl does. */
+/** Cordons or uncordons a node, and prints kubectl's message. */
 export async function setSchedulable(
   connection: Connection,
   node: KubeObject,

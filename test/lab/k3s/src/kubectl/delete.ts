@@ -5,7 +5,7 @@ import { type Connection, ServerError } from './connection.js'
 import { type Args, flag, isOn } from './flags.js'
 import { fetchObjects, namespaceOf, parseWanted } from './get.js'
 
-/** `kubectl delete`. */
+/** Implements `kubectl delete`. */
 export async function remove(connection: Connection, args: Args): Promise<void> {
   const problems: string[] = []
   if (args.flags.has('filename')) {

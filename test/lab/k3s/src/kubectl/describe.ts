@@ -59,7 +59,7 @@ async function describeNode(connection: Connection, node: KubeObject): Promise<s
   ].join('')
 }
 
-/** `kubectl describe`. */
+/** Implements `kubectl describe`. */
 export async function describe(connection: Connection, args: Args): Promise<void> {
   const missing: string[] = []
   const texts: string[] = []

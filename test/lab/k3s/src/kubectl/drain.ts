@@ -8,7 +8,7 @@ import { type Args, durationMs, flag, isOn } from './flags.js'
 
 const ref = (pod: KubeObject): string => `${pod.metadata.namespace}/${pod.metadata.name}`
 
-/** Sorts a node's pods into those to evict and the reasons why a drain cannot begin. */
+/** Splits the pods of a node into those to evict and those to ignore, and lists the errors that block the drain. */
 export function planDrain(
   all: readonly KubeObject[],
   args: Args,
@@ -43,7 +43,7 @@ export function planDrain(
   return { evict, ignored, errors }
 }
 
-/** `kubectl drain`. */
+/** Implements `kubectl drain`. */
 export async function drain(connection: Connection, args: Args): Promise<void> {
   const timeout = durationMs(flag(args, 'timeout') ?? '0')
   const end = timeout === 0 ? Number.POSITIVE_INFINITY : Date.now() + timeout
@@ -67,7 +67,7 @@ export async function drain(connection: Connection, args: Args): Promise<void> {
   }
 }
 
-/** Holds up a drain where the fault switch says so, but not beyond --timeout. */
+/** Waits while a `drain` fault is active, but no longer than --timeout. */
 async function waitForFault(node: string, end: number): Promise<void> {
   let timer: NodeJS.Timeout | undefined
   const late = new Promise<boolean>((resolve) => {

@@ -4,18 +4,18 @@ import type { Connection } from './connection.js'
 import { type Args, flag, isOn } from './flags.js'
 import { fetchObjects, namespaceOf, parseWanted, resourceNamed } from './get.js'
 
-/** Changes asked for on the command line: values to set, and keys to take away. */
+/** The label or annotation changes on a command line: values to set, and keys to remove. */
 export interface Changes {
   set: Record<string, string>
   remove: string[]
 }
 
-/** Whether a word is `key=value` or `key-`, not a name. */
+/** Whether an argument is `key=value` or `key-` rather than a resource name. */
 export function isChange(word: string): boolean {
   return word.includes('=') || /[^-]-$/.test(word)
 }
 
-/** Parses `key=value` and `key-` words. */
+/** Parses `key=value` and `key-` arguments. */
 export function parseChanges(words: readonly string[]): Changes {
   const changes: Changes = { set: {}, remove: [] }
   for (const word of words) {
@@ -88,7 +88,7 @@ interface Taint {
   effect: string
 }
 
-/** Parses kubectl's taint words: `key=value:Effect`, `key:Effect`, `key:Effect-`, `key-`. */
+/** Parses a taint argument of kubectl: `key=value:Effect`, `key:Effect`, `key:Effect-` or `key-`. */
 export function parseTaintWord(word: string): {
   key: string
   value?: string
@@ -107,7 +107,7 @@ export function parseTaintWord(word: string): {
   }
 }
 
-/** Applies taint words to a list. @throws CommandError when one exists (without overwrite) or is missing */
+/** Applies taint arguments. @throws CommandError when removing a missing taint, or replacing one without `overwrite` */
 export function changeTaints(
   old: readonly Taint[],
   words: readonly string[],
@@ -132,7 +132,7 @@ export function changeTaints(
   return taints
 }
 
-/** `kubectl taint nodes NAME …`. */
+/** Implements `kubectl taint nodes NAME …`. */
 export async function taint(connection: Connection, args: Args): Promise<void> {
   const isTaint = (word: string): boolean =>
     /[=:]|-$/.test(word) && !word.includes('/') ? true : /:/.test(word) || /-$/.test(word)
@@ -153,7 +153,7 @@ export async function taint(connection: Connection, args: Args): Promise<void> {
   }
 }
 
-/** `kubectl patch TYPE NAME -p …`, always as a merge patch. */
+/** Implements `kubectl patch TYPE NAME -p …`, always as a merge patch. */
 export async function patch(connection: Connection, args: Args): Promise<void> {
   const [kind = '', named] = args.words[0]?.includes('/') === true ? args.words[0].split('/') : args.words
   const resource = resourceNamed(kind)

@@ -1,6 +1,6 @@
 import { CommandError } from '../core/log.js'
 
-/** Words and flags of one kubectl call. Repeated flags keep all values. */
+/** The positional arguments and flags of a kubectl call. Repeated flags keep all values. */
 export interface Args {
   words: string[]
   flags: Map<string, string[]>
@@ -74,7 +74,7 @@ const valued = new Set([
   'poll-interval',
 ])
 
-/** Reads kubectl's flags. @throws CommandError for an unknown one, with kubectl's words */
+/** Parses kubectl's arguments. @throws CommandError with kubectl's message for an unknown flag */
 export function parseArgs(argv: readonly string[]): Args {
   const args: Args = { words: [], flags: new Map() }
   for (let i = 0; i < argv.length; i += 1) {
@@ -113,7 +113,7 @@ export function isOn(args: Args, name: string): boolean {
   return value !== undefined && value !== 'false'
 }
 
-/** `5m30s`, `10s`, `90` (seconds) as milliseconds; 0 stays 0. */
+/** Converts a duration such as `5m30s`, `10s` or `90` (seconds) to milliseconds. */
 export function durationMs(text: string): number {
   if (/^-?\d+$/.test(text)) return Number(text) * 1000
   let total = 0

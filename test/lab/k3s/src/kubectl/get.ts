@@ -6,17 +6,17 @@ import { type Args, durationMs, flag, isOn } from './flags.js'
 import { renderJsonPath, select } from './jsonpath.js'
 import { objectRows, renderTable } from './table.js'
 
-/** A kind with the names asked for; no names means all. */
+/** A resource and the requested object names. An empty list selects all objects. */
 export interface Wanted {
   resource: Resource
   names: string[]
 }
 
-/** @throws CommandError as kubectl does for a kind it does not know */
+/** Resolves a resource name. @throws CommandError with kubectl's message if it is unknown */
 export function resourceNamed(word: string): Resource {
   const found = findResource(word)
   if (found !== undefined) return found
-  // Custom ones: `Cron.v1.lab.example` and `crons.lab.example`.
+  // Custom resources, such as `Cron.v1.lab.example` or `crons.lab.example`.
   const [, kind = '', version = '', ofKind = ''] = /^([A-Z]\w*)\.(v\d\w*)\.(.+)$/.exec(word) ?? []
   if (kind !== '') return resourceOf(`${ofKind}/${version}`, kind)
   const [, plural = '', group = ''] = /^([a-z]+)\.([a-z0-9-]+(?:\.[a-z0-9-]+)+)$/.exec(word) ?? []
@@ -25,7 +25,7 @@ export function resourceNamed(word: string): Resource {
   throw new CommandError(`error: the server doesn't have a resource type "${word}"`)
 }
 
-/** Reads `TYPE[,TYPE] [NAME…]` or `TYPE/NAME …`. */
+/** Parses `TYPE[,TYPE] [NAME…]` or `TYPE/NAME …`. */
 export function parseWanted(words: readonly string[]): Wanted[] {
   if (words.length === 0) throw new CommandError('error: Required resource not specified.')
   if (words.some((word) => word.includes('/')))
@@ -41,7 +41,7 @@ export function namespaceOf(args: Args): string {
   return flag(args, 'namespace') ?? 'default'
 }
 
-/** Fetches the objects asked for; `missing` collects the errors of names that are not there. */
+/** Fetches the requested objects, and appends an error to `missing` for each name that does not exist. */
 export async function fetchObjects(
   connection: Connection,
   args: Args,
@@ -70,7 +70,7 @@ export async function fetchObjects(
   return (await connection.call<{ items: KubeObject[] }>('GET', pathOf(resource, namespace) + suffix)).items
 }
 
-/** `kubectl get`. */
+/** Implements `kubectl get`. */
 export async function get(connection: Connection, args: Args): Promise<void> {
   const path = flag(args, 'raw')
   if (path !== undefined) return getRaw(connection, path)
@@ -102,7 +102,7 @@ async function getFiles(connection: Connection, args: Args): Promise<void> {
   if (missing.length > 0 && !isOn(args, 'ignore-not-found')) throw new CommandError(missing.join('\n'))
 }
 
-/** The API of the stand-in has no watches, so this polls. */
+/** Implements --watch by polling, because the stand-in's API does not support watches. */
 async function watch(connection: Connection, args: Args, wanted: Wanted): Promise<void> {
   const end = Date.now() + (durationMs(flag(args, 'request-timeout') ?? '0') || Infinity)
   const printed = new Map<string, string>()

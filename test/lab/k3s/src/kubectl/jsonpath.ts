@@ -45,7 +45,7 @@ function show(value: unknown): string {
   return typeof value === 'object' && value !== null ? JSON.stringify(value) : String(value)
 }
 
-/** All values that a path selects. A path that leads nowhere selects nothing. */
+/** Returns all values that a path selects, or none if the path does not exist. */
 export function select(path: string, current: unknown, root: unknown): unknown[] {
   const start = path.startsWith('$') ? root : current
   let values: unknown[] = [start]

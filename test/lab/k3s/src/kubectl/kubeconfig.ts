@@ -1,4 +1,4 @@
-/** What the stand-in needs of a kubeconfig. */
+/** The parts of a kubeconfig that the stand-in uses. */
 export interface Kubeconfig {
   clusters?: Named<Record<string, string>>[]
   users?: Named<Record<string, string>>[]
@@ -11,17 +11,17 @@ interface Named<T> {
   [kind: string]: T | string
 }
 
-/** A kubeconfig in any YAML. To load the library for it is a quarter of a call of kubectl: what k3s wrote needs none. */
+/** Parses a kubeconfig. Loads the YAML library only if `readPlain` fails, because that takes a quarter of a kubectl call. */
 export async function parseKubeconfig(text: string): Promise<Kubeconfig> {
   return (readPlain(text) ?? (await import('yaml')).parse(text)) as Kubeconfig
 }
 
-/** `indent`, whether an item of a list begins, key, and value if it is one that cannot be anything but text. */
+/** Captures the indentation, an optional list dash, the key, and a value that is unambiguously a string. */
 const line = /^( *)(- )?([a-z-]+|apiVersion):(?: ([\w+/=.:-]*[a-zA-Z/=][\w+/=.:-]*|\{\}))?$/
 
 type Plain = string | Plain[] | { [key: string]: Plain | undefined }
 
-/** Mappings and lists in block style of plain text, as k3s writes it; undefined for anything else. */
+/** Parses block-style mappings and lists of plain strings, as k3s writes them. Returns undefined for any other YAML. */
 export function readPlain(text: string): Plain | undefined {
   const rows = text
     .trimEnd()

@@ -22,7 +22,7 @@ const verbs: Record<string, () => Promise<Verb>> = {
   'cluster-info': async () => clusterInfo,
 }
 
-/** `kubectl …`. */
+/** Implements `kubectl`. */
 export async function kubectl(argv: readonly string[]): Promise<void> {
   if (argv.length === 0 || argv.includes('--help') || argv.includes('-h') || argv[0] === 'help')
     return void process.stdout.write(

@@ -1,6 +1,6 @@
 import type { KubeObject, Resource } from '../api/resources.js'
 
-/** A text table as Go programs print it: blanks between columns (kubectl has three), none narrower than the least width. */
+/** Renders a text table as Go programs do, with `gap` spaces between columns and a minimum column width of `least`. */
 export function renderTable(rows: string[][], gap = 3, least = 0): string {
   const widths = (rows[0] ?? []).map((_, column) =>
     Math.max(least, gap + Math.max(...rows.map((row) => (row[column] ?? '').length))),
@@ -16,7 +16,7 @@ export function renderTable(rows: string[][], gap = 3, least = 0): string {
     .join('')
 }
 
-/** An age as kubectl shows it: 5s, 3m12s, 2h, 4d. */
+/** Formats an age as kubectl does: 5s, 3m12s, 4h, 4d. */
 export function age(timestamp: string | undefined, now = Date.now()): string {
   if (timestamp === undefined) return '<unknown>'
   const seconds = Math.max(0, Math.floor((now - Date.parse(timestamp)) / 1000))
@@ -28,7 +28,7 @@ export function age(timestamp: string | undefined, now = Date.now()): string {
   return hours < 48 ? `${hours}h` : `${Math.floor(hours / 24)}d`
 }
 
-/** The roles of a node, as labels say: `control-plane,etcd,master`, or `<none>`. */
+/** Returns the roles in the labels of a node, such as `control-plane,etcd,master`, or `<none>`. */
 export function nodeRoles(node: KubeObject): string {
   const prefix = 'node-role.kubernetes.io/'
   const names = Object.keys(node.metadata.labels ?? {}).filter((label) => label.startsWith(prefix))
@@ -40,7 +40,7 @@ export function nodeRoles(node: KubeObject): string {
         .join(',')
 }
 
-/** Ready, NotReady or Unknown as NotReady, with SchedulingDisabled for a cordoned node. */
+/** Returns the STATUS column of a node. A Ready condition of Unknown shows as NotReady; a cordon adds SchedulingDisabled. */
 export function nodeStatus(node: KubeObject): string {
   const conditions: { type: string; status: string }[] = node.status?.conditions ?? []
   const ready = conditions.find((condition) => condition.type === 'Ready')
@@ -99,7 +99,7 @@ const plain: Columns = {
   row: (object) => [object.metadata.name, age(object.metadata.creationTimestamp)],
 }
 
-/** The rows of `kubectl get` for one kind, header first. */
+/** Returns the table rows of `kubectl get` for one resource, starting with the header. */
 export function objectRows(
   resource: Resource,
   objects: KubeObject[],

@@ -27,7 +27,7 @@ function testOf(text: string): Test | 'delete' {
   }
 }
 
-/** `kubectl wait --for=… TYPE/NAME --timeout=…`. */
+/** Implements `kubectl wait --for=… TYPE/NAME --timeout=…`. */
 export async function wait(connection: Connection, args: Args): Promise<void> {
   const test = testOf(flag(args, 'for') ?? '')
   const timeout = durationMs(flag(args, 'timeout') ?? '30s')

@@ -4,7 +4,7 @@ import { readText } from '../core/files.js'
 import { Fatal, log, reason } from '../core/log.js'
 import { authorization, checkCaHash, parseToken } from '../core/tokens.js'
 
-/** The token of the configuration: `token`, or the content of `token-file`. */
+/** Returns the configured token: the value of `token`, or else the content of `token-file`. */
 export function configuredToken(config: Config, name: 'token' | 'agent-token' = 'token'): string | undefined {
   const file = config.str(`${name}-file`)
   const direct = config.str(name)
@@ -14,7 +14,7 @@ export function configuredToken(config: Config, name: 'token' | 'agent-token' = 
   return text.trim()
 }
 
-/** `https://host:port` of the `server` setting. @throws Error when it is no https URL */
+/** Parses the `server` setting. @throws Error if it is not an https URL */
 export function serverUrl(text: string): URL {
   let url: URL
   try {
@@ -26,14 +26,14 @@ export function serverUrl(text: string): URL {
   return url
 }
 
-/** `host:port`; 443 when the URL names none, as everywhere. */
+/** Returns `host:port` of a URL. The port defaults to 443. */
 export function hostPort(url: URL): string {
   return `${url.hostname}:${url.port === '' ? 443 : url.port}`
 }
 
 /**
- * Fetches the cluster's CA, compares it with the token's hash, and only then makes a client that sends
- * credentials. @throws Error when the hash differs
+ * Fetches the cluster CA and verifies it against the hash in the token. Only then creates a client that sends credentials.
+ * @throws Error if the hash does not match
  */
 export async function connect(
   base: string,
