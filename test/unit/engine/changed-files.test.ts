@@ -3,7 +3,7 @@ import { play, temporaryFolder } from '../../support/playbook.js'
 
 const show = (what: string) => `    - debug: { msg: "<%= ${what} %>" }\n`
 
-/** Uses files of the controller, changes them, and uses them again. */
+/** Runs a task that reads controller files, modifies the files, then runs the task again. */
 async function twice(use: string, result: string, files: Readonly<Record<string, string>>): Promise<string> {
   const dir = temporaryFolder({ ...files, out: '' })
   const names = Object.keys(files).join(' ')
@@ -52,7 +52,7 @@ it('a template of a role in Jinja stays one when it has changed', async () => {
   expect(ran.messages).toEqual(['h1: two 2'])
 })
 
-/** Two plays with the same `vars_files`. The first one runs a command on the file. */
+/** Runs two plays with the same `vars_files`. The first play runs a command on that file. */
 function playsWith(name: string, command: string) {
   const dir = temporaryFolder({ 'own-h1.yaml': 'value: one\n' })
   const each = `- hosts: web\n  gather_facts: false\n  vars_files: ["${name}"]\n  tasks:\n${show('value')}`

@@ -5,7 +5,7 @@ import { play, temporaryFolder } from '../../support/playbook.js'
 
 const names = ['h1', 'h2', 'h3', 'h4', 'h5', 'h6', 'h7', 'h8']
 
-/** Runs a task on all hosts. `mkdir` is slow there, so that those who run at the same time meet in it. */
+/** Runs a task on all hosts with a slow `mkdir`, so that concurrent tasks are likely to race. */
 async function onAll(task: string, files: Record<string, string> = {}) {
   const dir = temporaryFolder({
     ...files,

@@ -30,7 +30,8 @@ export function keeperSocket(): string {
 
 /** Starts a keeper and waits until it is listening or has exited. */
 export async function startKeeper(path: string): Promise<void> {
-  // Node.js leaks inherited descriptors, such as the caller's locks and pipes. Replace them with /dev/null; the keeper closes those.
+  // Node.js passes on inherited descriptors, such as the caller's locks and pipes. Replace them with /dev/null, which the
+  // keeper then closes.
   const open = readdirSync('/dev/fd')
     .map(Number)
     .filter((fd) => fd > 2)

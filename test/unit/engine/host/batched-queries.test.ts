@@ -3,7 +3,7 @@ import { createQueryHost } from '../../../../runner/engine/host/batched-queries.
 import type { BatchedQuery } from '../../../../runner/modules/kit/batched-query.js'
 import type { Connection, Outcome, RunOptions, Script } from '../../../../runner/transport/transport.js'
 
-/** Questions that hold a word, and are answered with it. */
+/** A batch of queries that each echo one word. */
 const batch: BatchedQuery = {
   join: (questions) => ({
     script: { body: 'all', vars: { words: questions.map(({ vars }) => vars!.word).join(' ') } },

@@ -4,7 +4,7 @@ import type { Connection, Target, Transport } from '../../../../runner/transport
 
 const target: Target = { name: 'h', connection: 'ssh', address: 'h', identityFiles: [] }
 
-/** A transport that opens connections when told to, and knows those that nobody has closed. */
+/** A fake transport that completes connections on demand and tracks which ones are still open. */
 function counted() {
   const open = new Set<Connection>()
   const waiting: (() => void)[] = []

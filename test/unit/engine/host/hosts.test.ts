@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
-/** h1 and h3 are shells on this machine, nobody answers at h2's port. */
+/** h1 and h3 are local. h2 points to a closed port. */
 const inventory = `web:
   hosts:
     h1: { ansible_connection: local }

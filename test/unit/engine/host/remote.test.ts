@@ -41,7 +41,7 @@ test('nothing is uploaded while another run holds the host: that run would remov
   const connection = { lock: step('lock', 100), upload: step('upload', 0) } as unknown as Connection
   const { signal } = new AbortController()
   const options = { name: 'h', user: 'u', environment: {}, signal, ask, connect: async () => connection }
-  // To wait costs the task none of its time.
+  // Waiting for the lock does not count towards the task's timeout.
   await createRemote(connection, { ...options, exclusive: true, timeoutMs: 50 }).upload(
     Buffer.from('x'),
     '/f',

@@ -15,7 +15,7 @@ function fileOf(bytes: number): { path: string; content: Buffer } {
   return { path, content }
 }
 
-/** How often this process has the file open. */
+/** Counts this process's open descriptors for a file. */
 const opened = (path: string): number =>
   readdirSync('/proc/self/fd').filter((fd) => {
     try {

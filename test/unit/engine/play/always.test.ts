@@ -6,7 +6,7 @@ import { inventoryOf, testServer } from '../../transport/ssh-server.js'
 
 const strategies = ['linear', 'free', 'host_pinned'] as const
 
-/** A play whose tasks stand in a block, with these always. */
+/** Builds a play with one block of `tasks` and the given `always` section. */
 const blockOf = (strategy: string, tasks: readonly string[], always: readonly string[]): string =>
   `- hosts: web
   gather_facts: false

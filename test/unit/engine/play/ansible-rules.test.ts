@@ -11,7 +11,7 @@ it('handlers that notify each other come to an end: each runs once a flush', asy
     - { name: a, command: 'true', notify: b }
     - { name: b, command: 'true', notify: a }
 `)
-  // The play flushes after its tasks, and after its post_tasks.
+  // Handlers are flushed after tasks and again after post_tasks.
   expect(ran.trace).toEqual([
     'command h1: changed',
     ...['a', 'b', 'a', 'b'].map((name) => `${name} h1: changed`),

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
-/** `DIR` in the tasks is a new folder. */
+/** Runs the tasks with `DIR` replaced by a new temporary directory. */
 async function runTasks(tasks: object[], head = {}, options = {}) {
   const dir = temporaryFolder({ 'next.j2': next, 'host_vars/h1.json': JSON.stringify({ number: next }) })
   const playbook = JSON.stringify([{ hosts: 'web', gather_facts: false, ...head, tasks }])
@@ -158,7 +158,7 @@ it('reports no clock offset after a playbook that takes long to read', async () 
 })
 
 it('survives output of a batch whose trial has ended', async () => {
-  // The command of the first batch ends all trials while the second one waits for its probe.
+  // The first batch's command cancels all speculative runs while the second batch is waiting for its probe.
   const command = { cmd: 'true', creates: "{{ omit if own == 1 else '/' }}" }
   const { trace } = await runTasks([{ debug: { msg: 'first' } }, { command }], { serial: 1 }, { hosts: 2 })
   expect(trace).toEqual(['debug h1: ok', 'command h1: changed', 'debug h2: ok', 'command h2: ok'])

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
-/** A module that seems to write a file, and writes down on the host when it is asked, and when it is applied. */
+/** A module that pretends to write a file, and logs each probe and apply on the host. */
 const write = `const { defineModule, z } = require('tsplay')
 const note = (host, log, word) => host.run({ body: 'printf "%s\\\\n" "$word" >>"$log"', vars: { log, word } })
 exports.write = defineModule({
@@ -24,7 +24,7 @@ exports.write = defineModule({
   },
 })`
 
-/** What happened on the host, in its order: `a` was asked about, `+a` written. */
+/** Runs the tasks and returns the log: `a` means that file a was probed, `+a` that it was written. */
 async function happened(...tasks: string[]): Promise<string> {
   const dir = temporaryFolder({ 'library/write.js': write, here: '' })
   const log = join(dir, 'log')

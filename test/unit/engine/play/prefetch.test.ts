@@ -10,7 +10,7 @@ import { stat } from '../../../../runner/modules/files/stat.js'
 import type { Task } from '../../../../runner/plan/plays.js'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
-/** A module that writes down on the host when it is asked, and when it changes something. */
+/** A module that logs each probe and each change on the host. */
 const note = `const { defineModule, z } = require('tsplay')
 exports.note = defineModule({
   name: 'note',
@@ -27,7 +27,7 @@ exports.note = defineModule({
   result: ({ name }) => ({ name }),
 })`
 
-/** What happened on the host, in its order: `a` was asked about, `+a` changed. */
+/** Runs the tasks and returns the result with the log: `a` means that task a was probed, `+a` that it made a change. */
 async function happened(tasks: readonly string[], more: Readonly<Record<string, string>> = {}, hosts = 1) {
   const dir = temporaryFolder({ 'library/note.js': note, ...more })
   const log = join(dir, 'log')
@@ -48,7 +48,7 @@ describe('tasks to come are asked about before their turn', () => {
       'note: { name: b, change: true }',
       ...named('c', 'd', 'e'),
     ])
-    // Four at first; then, since one of them changed something, one by one, and more again.
+    // Four tasks are probed at first. After the change, the window shrinks to one task and then grows again.
     expect(log).toBe('a b c d +b c d e')
     expect(stats.h1).toMatchObject({ ok: 5, changed: 1 })
   })
@@ -117,7 +117,7 @@ describe('tasks to come are asked about before their turn', () => {
       "note: { name: c }\n      when: vars.one?.name === 'a'",
       'note: { name: d }',
     ])
-    // Of the first four, two cannot be told yet.
+    // Two of the first four probes depend on variables that are not set yet.
     expect(log).toBe('a b d ax c')
     expect(trace.every((line) => line.endsWith('ok'))).toBe(true)
   })
@@ -292,7 +292,7 @@ describe('tasks to come are asked about before their turn', () => {
     ]) {
       const tasks = [...named('a'), between, 'note: { name: b, change: true }', ...named('c')]
       const { log } = await happened(tasks, { 's.yaml': '- note: { name: s }\n' })
-      // Asked about ahead of the change, c would stand before it.
+      // If c had been prefetched before the change, it would appear before +b.
       expect(log, between).toMatch(/^a (s )?b (c )?\+b c$/)
       expect(log.indexOf('s'), between).toBeLessThan(log.indexOf('b'))
     }
@@ -395,7 +395,7 @@ describe('what was read', () => {
     expect(read(0)).toHaveLength(3)
     expect(read(4)).toHaveLength(7)
     expect(read(12)).toHaveLength(15)
-    // Those up to 27 are there.
+    // Tasks up to 27 are already prefetched.
     expect(read(20)).toEqual([28, 29, 30, 31, 32, 33, 34, 35])
     prefetcher.finished(nodes[20]!, ok)
     expect(take(21)).toBe(true)
@@ -422,11 +422,11 @@ describe('what was read', () => {
   it('is void once a variable is set that it asked for', () => {
     const { prefetcher, nodes, read, take } = setUp()
     nodes[0] = task(0, 'asked2')
-    // 2 cannot be told yet, and another takes its place.
+    // Task 2 depends on a variable that is not set yet, so one more task is prefetched.
     expect(read(0)).toEqual([1, 2, 3, 4])
     prefetcher.finished(nodes[0], ok)
     expect([take(1), take(2), take(3)]).toEqual([true, false, true])
-    // Now that the variable is known, the task is asked about anew.
+    // A result is also discarded when variablesSet reports one of its variables.
     nodes[4] = task(4, 'other')
     expect(read(4)).toHaveLength(7)
     prefetcher.variablesSet(['asked5'])

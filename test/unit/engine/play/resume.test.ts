@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { play, type Ran, temporaryFolder } from '../../../support/playbook.js'
 
-/** A folder in which a playbook is run, fails, and is resumed; each task that runs adds a line to the file `ran`. */
+/** Creates a directory for running and resuming a playbook. Each task that runs appends a line to the file `ran`. */
 function playground(files: Readonly<Record<string, string>> = {}) {
   const dir = temporaryFolder(files)
   const journal = join(dir, 'journal')
@@ -15,17 +15,17 @@ function playground(files: Readonly<Record<string, string>> = {}) {
     journal,
     run,
     resume: (playbook: string, ...args: string[]) => run(playbook, '--resume', ...args),
-    /** What ran since the last call, sorted: hosts run at the same time. */
+    /** Returns the tasks that ran since the last call, sorted because hosts run concurrently. */
     ran(): string {
       const path = join(dir, 'ran')
       const lines = existsSync(path) ? readFileSync(path, 'utf8').trim().split('\n').sort() : []
       writeFileSync(path, '')
       return lines.filter(Boolean).join(' ')
     },
-    /** The host may go past `gate`. */
+    /** Lets the host pass the `gate` task. */
     open: (host: string) => writeFileSync(join(dir, `open-${host}`), ''),
     record: () => readFileSync(join(journal, records().at(-1)!), 'utf8'),
-    /** What is on the disk if the run is killed after this line. */
+    /** Truncates the journal as if the run had been killed after the last matching line. */
     killAfter(line: RegExp) {
       const path = join(journal, records().at(-1)!)
       const lines = readFileSync(path, 'utf8').split('\n')
@@ -36,7 +36,7 @@ function playground(files: Readonly<Record<string, string>> = {}) {
   }
 }
 
-/** A task that tells that it ran, and a gate that is closed at first. */
+/** Builds a task that records that it ran. `gate` fails until `open` is called for the host. */
 const note = (name: string, more = ''): string =>
   `{ name: ${name}, shell: "echo ${name}-<%= inventory_hostname %> >> ran"${more} }`
 const gate = `{ name: gate, command: "test -e open-<%= inventory_hostname %>", changed_when: false }`

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
-/** Runs a play with `serial: 1` on three hosts. `log` has what its commands wrote, in order. */
+/** Runs a play with `serial: 1` on three hosts. `log` contains the lines that its commands wrote, in order. */
 async function roll(tasks: string, more: { hosts?: number; args?: readonly string[] } = {}) {
   const dir = temporaryFolder()
   const log = join(dir, 'log')
@@ -15,7 +15,7 @@ async function roll(tasks: string, more: { hosts?: number; args?: readonly strin
   return { ...ran, dir, log: existsSync(log) ? readFileSync(log, 'utf8').trim().split('\n') : [] }
 }
 
-/** Passes only where all three hosts are at it at the same time. */
+/** A barrier task that succeeds only if all three hosts run it concurrently. */
 const meet = `- name: Meet
   inspect:
     script: |
