@@ -31,11 +31,14 @@ it.each([
     { 'own.ejs': "<%= include('inner') %>", 'inner.ejs': 'one' },
   ],
   ['include_vars', 'include_vars: own.yaml', 'value', { 'own.yaml': 'value: one\n' }],
-])('%s uses a file as it is then', async (_what, use, result, files) => {
-  expect(await twice(`    - ${use}\n`, result, files)).toMatch(/^one.* two/)
-})
+])(
+  '%s reads the current content of a file that changed during the run',
+  async (_what, use, result, files) => {
+    expect(await twice(`    - ${use}\n`, result, files)).toMatch(/^one.* two/)
+  },
+)
 
-it('a template of a role in Jinja stays one when it has changed', async () => {
+it('still renders a template of a Jinja role as Jinja after the file changes', async () => {
   const dir = temporaryFolder({
     out: '',
     'roles/r/templates/own.conf': 'one {{ 1 + 1 }}',
@@ -60,17 +63,17 @@ function playsWith(name: string, command: string) {
   return play(`${each}${change}${each}`, { dir })
 }
 
-it('a file of vars_files that was deleted keeps its variables', async () => {
+it('keeps the variables of a vars_files entry after the file is deleted', async () => {
   expect((await playsWith('own-h1.yaml', 'rm')).messages).toEqual(['h1: one', 'h1: one'])
 })
 
 const varsFiles = ['own-h1.yaml', 'own-<%= inventory_hostname %>.yaml']
 
-it.each(varsFiles)('a play uses what its vars_files hold when it begins: %s', async (name) => {
+it.each(varsFiles)('reloads vars_files at the start of each play: %s', async (name) => {
   expect((await playsWith(name, 'sed -i s/one/two/')).messages).toEqual(['h1: one', 'h1: two'])
 })
 
-it.each(varsFiles)('a mistake that an earlier play writes there fails the hosts: %s', async (name) => {
+it.each(varsFiles)('fails the hosts if an earlier play makes a vars file invalid: %s', async (name) => {
   const ran = await playsWith(name, "sed -i 's/one/[two/'")
   expect(ran.exitCode).toBe(2)
   expect(JSON.stringify(ran.events)).toMatch(/own-h1\.yaml:\d+:\d+: /)

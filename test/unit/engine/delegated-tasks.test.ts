@@ -31,7 +31,7 @@ it.each([
   'file: { path: "DIR/a/b/HOST", state: directory }',
   'file: { path: "DIR/a/b/HOST", state: directory, mode: "0755" }',
   'lineinfile: { path: "DIR/a/b/HOST", line: x, create: true }',
-])('hosts can create the same directories: %s', async (task) => {
+])('several hosts can create the same parent directories concurrently: %s', async (task) => {
   for (const keyword of [', delegate_to: localhost', ''])
     expect(readdirSync(join(await onAll(task + keyword), 'a/b')).sort()).toEqual(names)
 })
@@ -47,6 +47,6 @@ it.each([
   'command: "sh DIR/meet.sh DIR HOST"',
   'shell: "sh DIR/meet.sh DIR HOST"',
   'script: "meet.sh DIR HOST"',
-])('delegated commands run at the same time: %s', async (task) => {
+])('delegated commands run concurrently: %s', async (task) => {
   await onAll(`${task}, delegate_to: localhost, timeout: 15`, { 'meet.sh': `#!/bin/sh\n${meet}` })
 })

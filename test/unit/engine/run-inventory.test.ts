@@ -8,7 +8,7 @@ const later = (hosts: string, msg: string) =>
   `- hosts: ${hosts}\n  gather_facts: false\n  tasks: [{ debug: { msg: "${msg}" } }]\n`
 
 describe('add_host', () => {
-  it('gives later plays a host, with groups, their variables and its own', async () => {
+  it('adds a host for later plays, with its groups, group variables and host variables', async () => {
     const ran = await play(
       `${head}    - { add_host: { name: "n<%= item %>", groups: "new, web", size: <%= item * 10 %> }, loop: [1, 2] }
     - debug: { msg: "<%= groups.new.join() %> <%= hostvars.n2.size %>" }
@@ -31,7 +31,7 @@ new:
     expect(ran.stats.n1).toMatchObject({ ok: 1, changed: 0 })
   })
 
-  it('adds to a host that is known, and takes a port', async () => {
+  it('updates an existing host and accepts host:port', async () => {
     const ran = await play(
       `${head}    - add_host: { name: "h1:2222", groups: [extra], own: 7 }
 ${later('extra', '<%= own %> <%= vars.ansible_port %>')}`,
@@ -39,7 +39,7 @@ ${later('extra', '<%= own %> <%= vars.ansible_port %>')}`,
     expect(ran.messages).toEqual(['h1: 7 2222'])
   })
 
-  it('is bound by --limit, and needs only one group of a pattern', async () => {
+  it('respects --limit, and a later pattern needs only one of its groups to exist', async () => {
     const playbook = `${head}    - add_host: { name: n1, groups: [new] }\n${later('new:nothing', 'x')}`
     const ran = await play(playbook)
     expect(ran.messages).toEqual(['n1: x'])
@@ -47,7 +47,7 @@ ${later('extra', '<%= own %> <%= vars.ansible_port %>')}`,
     expect(limited.messages).toEqual([])
   })
 
-  it('does not make a play before it take an unknown name', async () => {
+  it('does not make the new group valid in an earlier play', async () => {
     const ran = await play(`${later('new', 'x')}${head}    - add_host: { name: n1, groups: [new] }\n`)
     expect(ran.stdout + ran.stderr).toMatch(/no host or group is called new|no host matches 'new'/)
     expect(ran.messages).toEqual([])
@@ -55,7 +55,7 @@ ${later('extra', '<%= own %> <%= vars.ansible_port %>')}`,
 })
 
 describe('group_by', () => {
-  it('makes groups out of what is known in the run, below others', async () => {
+  it('creates groups from run-time values, with parent groups', async () => {
     const ran = await play(
       `${head}    - { group_by: { key: "is <%= own % 2 ? 'odd' : 'even' %>", parents: parity }, register: put }
     - debug: { msg: "<%= put.add_group %> <%= put.changed %>" }
@@ -74,7 +74,7 @@ ${later('is-odd', '<%= group_names.join() %>')}${later('parity:!is-odd', 'even')
 })
 
 describe('meta: refresh_inventory', () => {
-  it('runs programs again, once for all hosts, and keeps what was added', async () => {
+  it('reruns inventory scripts once for all hosts, and keeps hosts from add_host', async () => {
     const dir = temporaryFolder()
     const program = `#!/bin/sh
 echo run >>'${dir}/runs'
@@ -101,7 +101,7 @@ ${later('web', 'here')}`,
 })
 
 describe('set_stats', () => {
-  it('is told at the end: added up for the run, or of each host', async () => {
+  it('reports aggregated and per-host stats at the end of the run', async () => {
     const playbook = `${head}    - set_stats: { data: { total: <%= own %>, names: [<%= inventory_hostname %>] } }
     - set_stats: { data: { own: <%= own %> }, per_host: true }
     - { set_stats: { data: { last: <%= own %> }, aggregate: false } }

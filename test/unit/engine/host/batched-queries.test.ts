@@ -45,7 +45,7 @@ const said = async (outcomes: Promise<Outcome>[]) =>
   )
 const bodies = () => sent.map(({ body }) => body)
 
-test('questions of one kind that come at the same time are one script, equal ones asked once', async () => {
+test('merges concurrent queries of the same kind into one script and removes duplicates', async () => {
   const [ask, host] = [createQueryHost(), connectionThat(echo)]
   const first = ['a', 'b', 'a'].map((word) => ask(host, question(word), {}))
   expect(await said(first)).toEqual(['a', 'b', 'a'])
@@ -56,7 +56,7 @@ test('questions of one kind that come at the same time are one script, equal one
   ])
 })
 
-test('a part of the time that the script took is told of each', async () => {
+test('divides the run time of the batch among its queries', async () => {
   const [ask, host] = [
     createQueryHost(),
     connectionThat((script) => ({ ...echo(script), ranMs: 10 }) as Outcome),
@@ -68,17 +68,17 @@ test('a part of the time that the script took is told of each', async () => {
 const ways: [string, Partial<Script>, RunOptions][] = [
   ['another user', {}, { become: { method: 'sudo', user: 'root' } }],
   ['another environment', { environment: { A: 'b' } }, {}],
-  ['another limit', { timeoutMs: 5 }, {}],
-  ['an input', { stdin: 'x' }, {}],
-  ['output that is shown as it comes', {}, { onOutput: () => undefined }],
+  ['another timeout', { timeoutMs: 5 }, {}],
+  ['stdin', { stdin: 'x' }, {}],
+  ['streaming output', {}, { onOutput: () => undefined }],
 ]
-test.each(ways)('%s: asked apart', async (_what, more, options) => {
+test.each(ways)('does not batch a query with %s', async (_what, more, options) => {
   const [ask, host] = [createQueryHost(), connectionThat(echo)]
   await said([ask(host, question('a'), {}), ask(host, question('b', more), options)])
   expect(bodies()).toEqual(['one', 'one'])
 })
 
-test('another host, another kind, or none: asked apart', async () => {
+test('does not batch queries for different hosts, of different kinds, or without a batch definition', async () => {
   const [ask, host] = [createQueryHost(), connectionThat(echo)]
   await said([
     ask(host, question('a'), {}),
@@ -89,7 +89,7 @@ test('another host, another kind, or none: asked apart', async () => {
   expect(bodies()).toEqual(['one', 'one', 'one', 'one'])
 })
 
-test('the environment and the limit hold for the one script', async () => {
+test('passes the environment and the timeout to the batched script', async () => {
   const [ask, host] = [createQueryHost(), connectionThat(echo)]
   const how = { environment: { A: 'b' }, timeoutMs: 5 }
   await said(['a', 'b'].map((word) => ask(host, question(word, how), {})))
@@ -98,25 +98,25 @@ test('the environment and the limit hold for the one script', async () => {
 
 const failures: [string, Outcome][] = [
   ['fails', exited('', { code: 1 })],
-  ['printed too much', exited('a b', { truncated: true })],
-  ['cannot be taken apart', exited('a b c')],
-  ['takes too long', { ...exited(''), kind: 'timedOut', afterMs: 5 } as Outcome],
+  ['exceeds the output limit', exited('a b', { truncated: true })],
+  ['prints unparsable output', exited('a b c')],
+  ['times out', { ...exited(''), kind: 'timedOut', afterMs: 5 } as Outcome],
 ]
-test.each(failures)('where the one script %s, each is asked alone', async (_what, outcome) => {
+test.each(failures)('falls back to individual queries if the batched script %s', async (_what, outcome) => {
   const host = connectionThat((script) => (script.body === 'all' ? outcome : echo(script)))
   const ask = createQueryHost()
   expect(await said(['a', 'b'].map((word) => ask(host, question(word), {})))).toEqual(['a', 'b'])
   expect(bodies()).toEqual(['all', 'one', 'one'])
 })
 
-test('where the connection is lost, that is the answer to all of them', async () => {
+test('reports a lost connection to every query in the batch', async () => {
   const ask = createQueryHost()
   const host = connectionThat(() => ({ kind: 'lost', sent: true, reason: 'gone' }))
   expect(await said(['a', 'b'].map((word) => ask(host, question(word), {})))).toEqual(['lost', 'lost'])
   expect(bodies()).toEqual(['all'])
 })
 
-test('a value that no shell can hold is an error of its question alone', async () => {
+test('rejects a query that contains NUL without affecting the others', async () => {
   const [ask, host] = [createQueryHost(), connectionThat(echo)]
   const good = ask(host, question('a'), {})
   await expect(ask(host, question('b\0'), {})).rejects.toThrow('NUL')

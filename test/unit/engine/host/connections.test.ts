@@ -32,7 +32,7 @@ function counted() {
 
 const create = (transport: Transport) => createConnections(transport, new AbortController().signal)
 
-it('nothing is opened after the end of a run', async () => {
+it('refuses to connect after the run has ended', async () => {
   const { transport, waiting } = counted()
   const connections = create(transport)
   await connections.close()
@@ -41,7 +41,7 @@ it('nothing is opened after the end of a run', async () => {
   expect(waiting).toEqual([])
 })
 
-it('what is opened while a run ends is closed', async () => {
+it('closes a connection that finishes opening after the run has ended', async () => {
   const { transport, open, opened } = counted()
   const connections = create(transport)
   const late = connections.to(target)
@@ -54,7 +54,7 @@ it('what is opened while a run ends is closed', async () => {
   expect(open.size).toBe(0)
 })
 
-it('all who lose a connection together get one new one, and none stays open', async () => {
+it('shares one reconnect among concurrent callers and leaks no connection', async () => {
   const { transport, open, opened } = counted()
   const connections = create(transport)
   const first = connections.to(target)

@@ -11,13 +11,13 @@ const inventory = `web:
     h3: { ansible_connection: local }
 `
 
-describe('hosts of a play', () => {
+describe('host selection and scheduling', () => {
   it.each([
     ['inventory', 'h3 h1 h2'],
     ['reverse_inventory', 'h2 h1 h3'],
     ['sorted', 'h1 h2 h3'],
     ['reverse_sorted', 'h3 h2 h1'],
-  ])('come in the order %s', async (order, expected) => {
+  ])('orders hosts by %s', async (order, expected) => {
     const ran = await play(
       `- hosts: web
   gather_facts: false
@@ -30,14 +30,14 @@ describe('hosts of a play', () => {
     expect(ran.messages.map((line) => line.slice(0, 2)).join(' ')).toBe(expected)
   })
 
-  it('are none where the list that they are computed from is empty', async () => {
+  it('skips a play whose hosts template evaluates to an empty list', async () => {
     const text = (hosts: string) =>
       `- { hosts: ${hosts}, gather_facts: false, tasks: [{ debug: { msg: x } }] }\n`
     const ran = await play(text("'<%= [] %>'") + text("'<%= groups.web.slice(1) %>'"), { hosts: 2 })
     expect(ran.messages).toEqual(['h2: x'])
   })
 
-  it('come in any order with shuffle, each once', async () => {
+  it('runs each host once, in random order, with order: shuffle', async () => {
     const ran = await play(
       '- hosts: web\n  gather_facts: false\n  order: shuffle\n  serial: 1\n  tasks: [{ debug: { msg: x } }]\n',
       { hosts: 40 },
@@ -48,7 +48,7 @@ describe('hosts of a play', () => {
     expect(order.toSorted()).toEqual(inventoryOrder.toSorted())
   })
 
-  it('enter a throttled task a few at a time', async () => {
+  it('limits the concurrency of a task with throttle', async () => {
     const dir = temporaryFolder()
     const playbook = (throttle: string) => `- hosts: web
   gather_facts: false
@@ -62,7 +62,7 @@ describe('hosts of a play', () => {
     expect(refused.stdout).toContain("'throttle' must be a number")
   })
 
-  it('keep their place among the forks with host_pinned, and take turns with free', async () => {
+  it('runs hosts one by one with host_pinned, and interleaves them with free', async () => {
     const run = async (strategy: string) =>
       (
         await play(
@@ -79,10 +79,10 @@ describe('hosts of a play', () => {
   })
 })
 
-describe('a host that cannot be reached', () => {
+describe('an unreachable host', () => {
   const files = { 'inventory.yaml': inventory }
 
-  it('drops out, without rescue', async () => {
+  it('is removed from the play without running rescue', async () => {
     const ran = await play(
       `- hosts: web
   gather_facts: false
@@ -98,14 +98,14 @@ describe('a host that cannot be reached', () => {
     expect(ran.exitCode).toBe(4)
   })
 
-  it('is told why also of a task whose results are hidden', async () => {
+  it('reports the connection error even for a no_log task', async () => {
     const ran = await play('- hosts: h2\n  gather_facts: false\n  tasks: [{ ping: , no_log: true }]\n', {
       files,
     })
     expect(ran.stdout).toContain('no key, agent or password available for h2')
   })
 
-  it('goes on with ignore_unreachable', async () => {
+  it('continues with ignore_unreachable', async () => {
     const ran = await play(
       `- hosts: web
   gather_facts: false
@@ -120,7 +120,7 @@ describe('a host that cannot be reached', () => {
     expect(ran.exitCode).toBe(0)
   })
 
-  it('is charged to the host that delegated to it', async () => {
+  it('is counted against the host that delegated to it', async () => {
     const ran = await play(
       `- hosts: h1
   gather_facts: false
@@ -138,7 +138,7 @@ describe('a host that cannot be reached', () => {
     expect(ran.exitCode).toBe(4)
   })
 
-  it('counts for max_fail_percentage and any_errors_fatal', async () => {
+  it('counts towards max_fail_percentage and any_errors_fatal', async () => {
     for (const keyword of ['max_fail_percentage: 20', 'any_errors_fatal: true']) {
       const ran = await play(
         `- hosts: web\n  gather_facts: false\n  ${keyword}\n  tasks: [{ ping:  }, { debug: { msg: going } }]\n`,
@@ -148,7 +148,7 @@ describe('a host that cannot be reached', () => {
     }
   })
 
-  it('fails everybody where the task is run_once', async () => {
+  it('fails all hosts if the task is run_once', async () => {
     const ran = await play(
       `- hosts: h2,h1
   gather_facts: false
@@ -164,7 +164,7 @@ describe('a host that cannot be reached', () => {
 })
 
 describe('delegation', () => {
-  it('leaves facts with the host, or gives them to the delegate', async () => {
+  it('stores facts on the original host, or on the delegate with delegate_facts', async () => {
     const ran = await play(
       `- hosts: h1
   gather_facts: false
@@ -184,7 +184,7 @@ describe('delegation', () => {
 })
 
 describe('facts of another host', () => {
-  it('are in hostvars once they are gathered', async () => {
+  it('appear in hostvars after they are gathered', async () => {
     const seen = `debug: { msg: "<%= 'facts' in hostvars.h2 %>" }`
     const tasks = `- ${seen}\n    - { setup: , delegate_to: h2, delegate_facts: true }\n    - ${seen}`
     const ran = await play(`- hosts: h1\n  gather_facts: false\n  tasks:\n    ${tasks}\n`, { hosts: 2 })
@@ -192,9 +192,9 @@ describe('facts of another host', () => {
   })
 })
 
-describe('timeouts', () => {
+describe('timeout', () => {
   it.each(['command: sleep 20', 'pause: { seconds: 20 }', 'setup:', 'shell: sleep 20; true'])(
-    'fail %s',
+    'fails a task that takes too long: %s',
     async (action) => {
       const isQuick = action === 'setup:'
       const ran = await play(
@@ -210,7 +210,7 @@ describe('timeouts', () => {
     },
   )
 
-  it('are of all scripts of a task together', async () => {
+  it('applies to the total time of all scripts of a task', async () => {
     const module = `import { defineModule, z } from 'tsplay'
 export const twice = defineModule({
   name: 'twice', doc: { summary: 'x', examples: [] }, args: z.strictObject({ each: z.string() }),
@@ -236,14 +236,14 @@ export const twice = defineModule({
     expect(ran.stdout).toContain('timed out after 1.8 s')
   })
 
-  it('of the gathering are gather_timeout', async () => {
+  it('is set by gather_timeout for fact gathering', async () => {
     const ran = await play('- hosts: web\n  gather_timeout: 0.001\n')
     expect(ran.stdout).toContain('timed out after 0.001 s')
   })
 })
 
-describe('limits of a play', () => {
-  it('may be templates', async () => {
+describe('failure handling and batches', () => {
+  it('accepts templates for any_errors_fatal and max_fail_percentage', async () => {
     const playbook = (keyword: string) => `- hosts: web
   gather_facts: false
   vars: { strict: false, limit: 40 }
@@ -259,7 +259,7 @@ describe('limits of a play', () => {
     expect(await on('max_fail_percentage: <%= limit + 10 %>')).toEqual(['h2: going'])
   })
 
-  it('stop the run after a batch in which every host failed, and only then', async () => {
+  it('stops the run only if every host of a batch has failed', async () => {
     const playbook = (failing: string) => `- hosts: web
   gather_facts: false
   serial: 2
@@ -274,7 +274,7 @@ describe('limits of a play', () => {
     )
   })
 
-  it('run_once runs once in each batch', async () => {
+  it('runs a run_once task once per batch', async () => {
     const ran = await play(
       '- hosts: web\n  gather_facts: false\n  serial: 2\n  tasks: [{ debug: { msg: once }, run_once: true }]\n',
       { hosts: 4 },
@@ -282,7 +282,7 @@ describe('limits of a play', () => {
     expect(ran.messages).toEqual(['h1: once', 'h3: once'])
   })
 
-  it('--force-handlers runs handlers on hosts that failed or were stopped', async () => {
+  it('runs handlers on failed and stopped hosts with --force-handlers', async () => {
     const playbook = `- hosts: web
   gather_facts: false
   any_errors_fatal: true

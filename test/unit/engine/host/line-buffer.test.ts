@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { byLine } from '../../../../runner/engine/host/line-buffer.js'
 
-it('passes whole lines, whatever the chunks', () => {
+it('emits complete lines regardless of chunk boundaries', () => {
   const passed: string[] = []
   const lines = byLine((text) => passed.push(text))
   const bytes = Buffer.from('grüße\nein geheimes wort\nrest')

@@ -5,7 +5,7 @@ import type { Connection } from '../../../../runner/transport/transport.js'
 
 const ask = createQueryHost()
 
-test('what a probe printed in part is no answer', async () => {
+test('rejects a query whose output was truncated', async () => {
   const stdout = Buffer.from('a\nb')
   const outcome = { kind: 'exited', code: 0, stdout, stderr: Buffer.alloc(0), truncated: true }
   const connection = { run: async () => outcome } as unknown as Connection
@@ -18,7 +18,7 @@ test('what a probe printed in part is no answer', async () => {
   expect((await host.run({ body: 'x' })).truncated).toBe(true)
 })
 
-test("an upload that does not come to its end is ended by the task's limit", async () => {
+test('aborts a hanging upload when the task times out', async () => {
   const connection = {
     upload: (_content: unknown, _path: string, { signal }: { signal: AbortSignal }) =>
       new Promise((resolve) => signal.addEventListener('abort', () => resolve({ kind: 'aborted' }))),
@@ -30,7 +30,7 @@ test("an upload that does not come to its end is ended by the task's limit", asy
   await expect(host.upload(Buffer.from('x'), '/f')).rejects.toThrow('timed out after 0.05 s')
 })
 
-test('nothing is uploaded while another run holds the host: that run would remove it', async () => {
+test('acquires the lock before uploading, because the lock holder could remove the file', async () => {
   const steps: string[] = []
   const done = { kind: 'exited', code: 0, stdout: Buffer.alloc(0), stderr: Buffer.alloc(0), truncated: false }
   const step = (name: string, ms: number) => async () => {

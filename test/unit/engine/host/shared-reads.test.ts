@@ -25,16 +25,19 @@ const opened = (path: string): number =>
     }
   }).length
 
-describe('streams that share what they read', () => {
-  it.each([0, 1, 256 * 1024, 256 * 1024 + 1, 3 * mebibyte])('give all of %i bytes to each', async (bytes) => {
-    const { path, content } = fileOf(bytes)
-    const stream = createSharedReads()
-    for (const got of await Promise.all([1, 2, 3].map(() => buffer(stream(path)))))
-      expect(got.equals(content)).toBe(true)
-    expect(opened(path)).toBe(0)
-  })
+describe('createSharedReads', () => {
+  it.each([0, 1, 256 * 1024, 256 * 1024 + 1, 3 * mebibyte])(
+    'delivers all %i bytes to every reader',
+    async (bytes) => {
+      const { path, content } = fileOf(bytes)
+      const stream = createSharedReads()
+      for (const got of await Promise.all([1, 2, 3].map(() => buffer(stream(path)))))
+        expect(got.equals(content)).toBe(true)
+      expect(opened(path)).toBe(0)
+    },
+  )
 
-  it('open the file once, and give the same bytes to one that falls far behind', async () => {
+  it('opens the file once and delivers the same bytes to a slow reader', async () => {
     const { path, content } = fileOf(12 * mebibyte)
     const stream = createSharedReads()
     const slow = stream(path)
@@ -45,7 +48,7 @@ describe('streams that share what they read', () => {
     expect(opened(path)).toBe(0)
   })
 
-  it('let go of a file that is given up, and tell of one that is not there', async () => {
+  it('closes the file when a reader stops early, and rejects for a missing file', async () => {
     const { path } = fileOf(2 * mebibyte)
     const stream = createSharedReads()
     for await (const piece of stream(path)) if (piece) break

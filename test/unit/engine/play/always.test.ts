@@ -17,21 +17,29 @@ ${tasks.map((task) => `        - ${task}\n`).join('')}      always:
 ${always.map((task) => `        - ${task}\n`).join('')}    - debug: { msg: not after }
 `
 
-describe('after an interruption, an `always` section runs whole', () => {
-  it.each(strategies)('if it came during the last task before it (%s)', async (strategy) => {
-    const text = blockOf(strategy, ['debug: { msg: now }'], ['debug: { msg: one }', 'debug: { msg: two }'])
-    const ran = await play(text, { interruptAt: '"msg":"now"' })
-    expect(ran.messages).toEqual(['h1: now', 'h1: one', 'h1: two'])
-    expect(ran.exitCode).toBe(130)
-  })
+describe('`always` after an interrupt', () => {
+  it.each(strategies)(
+    'runs completely if the interrupt arrives during the last task of the block (%s)',
+    async (strategy) => {
+      const text = blockOf(strategy, ['debug: { msg: now }'], ['debug: { msg: one }', 'debug: { msg: two }'])
+      const ran = await play(text, { interruptAt: '"msg":"now"' })
+      expect(ran.messages).toEqual(['h1: now', 'h1: one', 'h1: two'])
+      expect(ran.exitCode).toBe(130)
+    },
+  )
 
-  it.each(strategies)('if it came during its first task (%s)', async (strategy) => {
-    const always = ['debug: { msg: now }', 'debug: { msg: two }', 'debug: { msg: three }']
-    const ran = await play(blockOf(strategy, ['debug: { msg: in }'], always), { interruptAt: '"msg":"now"' })
-    expect(ran.messages).toEqual(['h1: in', 'h1: now', 'h1: two', 'h1: three'])
-  })
+  it.each(strategies)(
+    'runs completely if the interrupt arrives during its first task (%s)',
+    async (strategy) => {
+      const always = ['debug: { msg: now }', 'debug: { msg: two }', 'debug: { msg: three }']
+      const ran = await play(blockOf(strategy, ['debug: { msg: in }'], always), {
+        interruptAt: '"msg":"now"',
+      })
+      expect(ran.messages).toEqual(['h1: in', 'h1: now', 'h1: two', 'h1: three'])
+    },
+  )
 
-  it.each(strategies)('on hosts that wait for their place among the forks, too (%s)', async (strategy) => {
+  it.each(strategies)('also runs on hosts that are waiting for a free fork (%s)', async (strategy) => {
     const always = ['debug: { msg: one }', 'debug: { msg: two }']
     const ran = await play(blockOf(strategy, ['debug: { msg: in }'], always), {
       args: ['--forks', '1'],
@@ -44,7 +52,7 @@ describe('after an interruption, an `always` section runs whole', () => {
     for (const texts of done) expect(texts.slice(-2).map((text) => text.slice(4))).toEqual(['one', 'two'])
   })
 
-  it('with every item of a loop, every try, and its rescue', async () => {
+  it('runs all loop items, retries and nested rescue sections', async () => {
     const dir = temporaryFolder()
     const count = `echo x >>${join(dir, 'tries')}; [ "$(wc -l <${join(dir, 'tries')})" -ge 3 ]`
     const ran = await play(
@@ -66,8 +74,8 @@ describe('after an interruption, an `always` section runs whole', () => {
   })
 })
 
-describe('where a play ends early for all hosts', () => {
-  it('`always` sections run on each of them, if max_fail_percentage ends it', async () => {
+describe('when a failure stops all hosts', () => {
+  it('runs `always` on every host after max_fail_percentage is exceeded', async () => {
     const ran = await play(
       `- hosts: web
   gather_facts: false
@@ -86,7 +94,7 @@ describe('where a play ends early for all hosts', () => {
     expect(ran.exitCode).toBe(2)
   })
 
-  it('`always` sections run on each of them, if any_errors_fatal ends it', async () => {
+  it('runs `always` on every host after any_errors_fatal', async () => {
     const ran = await play(
       `- hosts: web
   gather_facts: false
@@ -105,7 +113,7 @@ describe('where a play ends early for all hosts', () => {
     expect(ran.messages.toSorted()).toEqual(['h1: one', 'h1: two', 'h2: one', 'h2: two'])
   })
 
-  it('any_errors_fatal ends a block with a rescue for all, all run the rescue, and the play goes on', async () => {
+  it('runs the rescue on every host after any_errors_fatal, then continues the play', async () => {
     const ran = await play(
       `- hosts: web
   gather_facts: false
@@ -125,7 +133,7 @@ describe('where a play ends early for all hosts', () => {
   })
 })
 
-it('`always` sections run on a host whose connection was lost, once it is back', async () => {
+it('reconnects to run `always` on a host whose connection was lost', async () => {
   const server = await testServer()
   onTestFinished(() => server.close())
   const dir = temporaryFolder()

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
-it('handlers that notify each other come to an end: each runs once a flush', async () => {
+it('runs handlers that notify each other only once per flush', async () => {
   const ran = await play(`- hosts: web
   gather_facts: false
   tasks:
@@ -19,7 +19,7 @@ it('handlers that notify each other come to an end: each runs once a flush', asy
   expect(ran.exitCode).toBe(0)
 })
 
-it('a playbook after one that failed is not run', async () => {
+it('skips the remaining playbooks after one fails', async () => {
   const text = (task: string) => `- hosts: web\n  gather_facts: false\n  tasks: [{ ${task} }]\n`
   const files = { 'first.yaml': text("command: 'false'") }
   const failed = await play(text('debug: { msg: second }'), { files, args: ['first.yaml'], hosts: 2 })
@@ -30,7 +30,7 @@ it('a playbook after one that failed is not run', async () => {
   expect(ran.messages).toEqual(['h1: second'])
 })
 
-it('the loop item can name the handler', async () => {
+it('allows the loop item in a notify name', async () => {
   const ran = await play(`- hosts: web
   gather_facts: false
   tasks:
@@ -48,7 +48,7 @@ it('the loop item can name the handler', async () => {
   expect(ran.exitCode).toBe(0)
 })
 
-it('a delegate that is down does not keep the other items of a loop from being done', async () => {
+it('runs the remaining loop items when one delegate is unreachable', async () => {
   const inventory = `all:
   hosts:
     h1: { ansible_connection: local }
@@ -71,7 +71,7 @@ it('a delegate that is down does not keep the other items of a loop from being d
   expect(ran.exitCode).toBe(4)
 })
 
-it("a play's force_handlers: false wins over --force-handlers", async () => {
+it("lets a play's force_handlers: false override --force-handlers", async () => {
   const text = (keyword: string) => `- hosts: web
   gather_facts: false
   ${keyword}
@@ -86,7 +86,7 @@ it("a play's force_handlers: false wins over --force-handlers", async () => {
   expect((await play(text('order: inventory'), { args })).messages).toEqual(['h1: told'])
 })
 
-it('hosts that edit one file of a delegate take turns: no line is lost', async () => {
+it('serializes delegated edits of the same file, so no line is lost', async () => {
   const dir = temporaryFolder()
   const ran = await play(
     `- hosts: web
@@ -107,7 +107,7 @@ it('hosts that edit one file of a delegate take turns: no line is lost', async (
   ])
 })
 
-it('debug shows a variable that nothing defines as such, and is skipped below its verbosity', async () => {
+it('debug reports an undefined variable, and is skipped below its verbosity', async () => {
   const ran = await play(`- hosts: web
   gather_facts: false
   tasks:

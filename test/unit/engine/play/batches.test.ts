@@ -17,13 +17,13 @@ describe('serial', () => {
     expect(sizes(value, total)).toEqual(expected)
   })
 
-  it('repeats the last size, and takes zero for all', () => {
+  it('repeats the last size, and treats zero as all hosts', () => {
     expect(cutBatches([1, 2, 3, 4, 5], [1, 2])).toEqual([[1], [2, 3], [4, 5]])
     expect(cutBatches([1, 2, 3], [0])).toEqual([[1, 2, 3]])
     expect(cutBatches([1, 2], [])).toEqual([[1, 2]])
   })
 
-  it('refuses what is no size', () => {
+  it('rejects an invalid size', () => {
     expect(() => sizes('half', 10)).toThrow(/'serial' must be a number or a percentage/)
   })
 })

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { play } from '../../../support/playbook.js'
 
 describe('blocks', () => {
-  it('rescues a failure, counts it as rescued, and goes on', async () => {
+  it('rescues a failure, counts it as rescued, and continues', async () => {
     const ran = await play(`- hosts: web
   gather_facts: false
   tasks:
@@ -21,7 +21,7 @@ describe('blocks', () => {
     expect(ran.exitCode).toBe(0)
   })
 
-  it('tell the rescue what failed as Ansible does, of a loop with the results of its items', async () => {
+  it('sets ansible_failed_task and ansible_failed_result in rescue, including loop results', async () => {
     const ran = await play(`- hosts: web
   gather_facts: false
   tasks:
@@ -35,11 +35,9 @@ describe('blocks', () => {
     expect(ran.messages).toEqual(['h1: slurp True False', 'h1: False True'])
   })
 
-  it.each(['linear', 'free'])(
-    'of an interrupted run do what they promise, and rescue nothing (%s)',
-    async (strategy) => {
-      const ran = await play(
-        `- hosts: web
+  it.each(['linear', 'free'])('runs always but not rescue after an interrupt (%s)', async (strategy) => {
+    const ran = await play(
+      `- hosts: web
   gather_facts: false
   strategy: ${strategy}
   tasks:
@@ -55,14 +53,13 @@ describe('blocks', () => {
         - debug: { msg: outer }
     - debug: { msg: not after }
 `,
-        { interruptAt: '"msg":"now"' },
-      )
-      expect(ran.messages).toEqual(['h1: now', 'h1: inner', 'h1: outer'])
-      expect(ran.exitCode).toBe(130)
-    },
-  )
+      { interruptAt: '"msg":"now"' },
+    )
+    expect(ran.messages).toEqual(['h1: now', 'h1: inner', 'h1: outer'])
+    expect(ran.exitCode).toBe(130)
+  })
 
-  it('fails the host when the rescue fails, after always', async () => {
+  it('runs always and then fails the host if the rescue fails', async () => {
     const ran = await play(`- hosts: web
   gather_facts: false
   tasks:
@@ -79,7 +76,7 @@ describe('blocks', () => {
     expect(ran.exitCode).toBe(2)
   })
 
-  it('evaluates when of a block for each task in it', async () => {
+  it("evaluates a block's when separately for each task", async () => {
     const ran = await play(`- hosts: web
   gather_facts: false
   vars: { go: true }
@@ -93,7 +90,7 @@ describe('blocks', () => {
     expect(ran.messages).toEqual(['h1: first'])
   })
 
-  it('goes on after ignore_errors', async () => {
+  it('continues after a failure with ignore_errors', async () => {
     const ran = await play(`- hosts: web
   gather_facts: false
   tasks:
@@ -121,7 +118,7 @@ ${more}
     - { name: third, debug: { msg: third } }
 `
 
-  it('run once, in the order they are defined, after the tasks', async () => {
+  it('run once, in definition order, after the tasks', async () => {
     const ran = await play(
       notifying(`    - { command: 'true', notify: first }
     - debug: { msg: task }`),
@@ -129,7 +126,7 @@ ${more}
     expect(ran.messages).toEqual(['h1: task', 'h1: first', 'h1: third'])
   })
 
-  it('run where they are flushed', async () => {
+  it('run at meta: flush_handlers', async () => {
     const ran = await play(
       notifying(`    - meta: flush_handlers
     - debug: { msg: task }`),
@@ -137,7 +134,7 @@ ${more}
     expect(ran.messages).toEqual(['h1: first', 'h1: third', 'h1: task'])
   })
 
-  it('are lost when the host fails, unless force_handlers', async () => {
+  it('do not run on a failed host unless force_handlers is set', async () => {
     const failing = notifying("    - command: 'false'")
     expect((await play(failing)).messages).toEqual([])
     const forced = failing.replace(
@@ -147,7 +144,7 @@ ${more}
     expect((await play(forced)).messages).toEqual(['h1: first', 'h1: third'])
   })
 
-  it('answer to topics, and may call handlers that are defined before them', async () => {
+  it('support listen topics, and can notify handlers defined earlier', async () => {
     const ran = await play(`- hosts: web
   gather_facts: false
   tasks:
@@ -161,8 +158,8 @@ ${more}
   })
 })
 
-describe('includes', () => {
-  it('evaluate when once, and loop with a variable', async () => {
+describe('includes and imports', () => {
+  it('include_tasks evaluates when once and passes the loop variable', async () => {
     const ran = await play(
       `- hosts: web
   gather_facts: false
@@ -177,7 +174,7 @@ describe('includes', () => {
     expect(ran.messages).toEqual(['h1: a', 'h1: b'])
   })
 
-  it('imports hand when down to every task', async () => {
+  it('import_tasks applies when to every imported task', async () => {
     const ran = await play(
       `- hosts: web
   gather_facts: false

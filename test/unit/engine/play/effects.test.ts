@@ -32,7 +32,7 @@ describe('a password lookup', () => {
     },
   )
 
-  it('does not satisfy a guard before it', async () => {
+  it('does not create its file before an earlier task checks for it', async () => {
     const { exitCode, read } = await runTasks([stat, guard, write(password)])
     expect([exitCode, read('password')]).toEqual([2, undefined])
   })
@@ -46,7 +46,7 @@ describe('a password lookup', () => {
     expect(exitCode).toBe(0)
   })
 
-  it('is masked where it computes a secret variable', async () => {
+  it('is masked when it is the value of a secret variable', async () => {
     const { stdout, read, exitCode } = await runTasks([{ debug: { msg: '{{ ansible_become_password }}' } }], {
       vars: { ansible_become_password: password },
     })
@@ -75,13 +75,13 @@ describe.each([
     expect([read('calls'), read('out')]).toEqual(['\n', '1'])
   })
 
-  it('never runs after a failure', async () => {
+  it('does not run if an earlier task fails', async () => {
     const { exitCode, read } = await runTasks([stat, guard, task], head)
     expect([exitCode, read('calls')]).toEqual([2, undefined])
   })
 })
 
-it('reads a file after a lookup has renewed it', async () => {
+it('reads the new content of a file that an earlier lookup rewrote', async () => {
   const renew = { debug: { msg: "{{ lookup('pipe', 'echo new >token') }}" } }
   const { read } = await runTasks(
     [stat, renew, write("{{ lookup('file', 'DIR/token') }}")],
@@ -112,7 +112,7 @@ it.each([
 })
 
 it.each(['<%= String(Date.now()) %>', "{{ now(fmt='%s') }}999", "{{ '%s' | strftime }}999"])(
-  'reads the clock in the turn of the task: %s',
+  'reads the clock when the task runs, not during prefetch: %s',
   async (time) => {
     const { read } = await runTasks([
       { inspect: { script: 'sleep 1.2; date +%s000 >DIR/before' } },
@@ -125,7 +125,7 @@ it.each(['<%= String(Date.now()) %>', "{{ now(fmt='%s') }}999", "{{ '%s' | strft
 it.each([
   [[], '\n'],
   [['--no-prefetch'], undefined],
-])('sends a probe early unless that is turned off: %j', async (args, probed) => {
+])('prefetches a probe unless --no-prefetch is given: %j', async (args, probed) => {
   const probe = { inspect: { script: 'echo >>DIR/probed' } }
   const { read } = await runTasks([{ block: [stat, guard, probe], rescue: [{ ping: {} }] }], {}, { args })
   expect(read('probed')).toBe(probed)
@@ -144,7 +144,7 @@ it.each([
   ])
 })
 
-it('reports no clock offset after a playbook that takes long to read', async () => {
+it('reports no clock offset when the playbook is slow to load', async () => {
   const { messages } = await play(
     `- { hosts: web, gather_facts: true, tasks: [debug: { msg: "<%= facts.time.offset_ms %>" }] }\n${'- { hosts: web, tasks: [] }\n'.repeat(50)}- import_playbook: slow.yaml`,
     {
@@ -157,7 +157,7 @@ it('reports no clock offset after a playbook that takes long to read', async () 
   expect(messages).toEqual(['h1: 0'])
 })
 
-it('survives output of a batch whose trial has ended', async () => {
+it('handles output from a batch whose speculative run was cancelled', async () => {
   // The first batch's command cancels all speculative runs while the second batch is waiting for its probe.
   const command = { cmd: 'true', creates: "{{ omit if own == 1 else '/' }}" }
   const { trace } = await runTasks([{ debug: { msg: 'first' } }, { command }], { serial: 1 }, { hosts: 2 })

@@ -6,7 +6,7 @@ const show =
 const gathers = (trace: readonly string[]) => trace.filter((line) => line.startsWith('Gather facts')).length
 
 describe('gather_subset', () => {
-  it('asks for some groups of facts, and later plays for what is missing alone', async () => {
+  it('gathers the requested fact groups, and only the missing ones in later plays', async () => {
     const ran = await play(
       `- hosts: web\n  gather_subset: min\n${show}- hosts: web\n  gather_subset: [hardware]\n${show}- hosts: web\n  gather_subset: [min, hardware]\n${show}- hosts: web\n${show}- hosts: web\n${show}`,
     )
@@ -21,14 +21,14 @@ describe('gather_subset', () => {
     expect(gathers(ran.trace)).toBe(3)
   })
 
-  it('leaves groups out, and may be a template', async () => {
+  it('supports exclusions and templates', async () => {
     const ran = await play(
       `- hosts: web\n  vars: { wanted: ['!all', '!min', network] }\n  gather_subset: <%= wanted %>\n${show}`,
     )
     expect(ran.messages).toEqual(['h1: network'])
   })
 
-  it('comes from module_defaults too, and setup may filter', async () => {
+  it('can be set in module_defaults, and combined with the filter of setup', async () => {
     const ran = await play(`- hosts: web
   module_defaults: { setup: { gather_subset: ['!all'] } }
 ${show}- hosts: web
@@ -40,7 +40,7 @@ ${show}- hosts: web
     expect(ran.messages).toEqual(['h1: kernel', 'h1: network'])
   })
 
-  it('is forgotten with the facts', async () => {
+  it('is gathered again after meta: clear_facts', async () => {
     const ran = await play(`- hosts: web
   gather_subset: min
   tasks: [{ meta: clear_facts }]
@@ -51,7 +51,7 @@ ${show}`)
     expect(ran.messages).toEqual(['h1: kernel'])
   })
 
-  it('is checked before the run', async () => {
+  it('is validated before the run', async () => {
     const ran = await play('- hosts: web\n  gather_subset: [minn]\n  fact_path: <%= nowhere %>\n')
     expect(ran.exitCode).toBe(1)
     expect(ran.stderr).toContain("argument 'gather_subset' of 'setup'")

@@ -16,7 +16,7 @@ describe('include_tasks', () => {
     'b.yaml': '- debug: { msg: "b<%= vars.item ?? 0 %>" }\n',
   }
 
-  it('takes a name that is only known in the run, on each host its own', async () => {
+  it('resolves a templated file name separately for each host', async () => {
     const ran = await play(
       `${head}  tasks:\n    - include_tasks: <%= ['a', 'b'][own - 1] %>.yaml\n    - debug: { msg: after }\n`,
       { files, hosts: 2 },
@@ -24,12 +24,12 @@ describe('include_tasks', () => {
     expect(ran.messages).toEqual(['h1: a0', 'h2: b0', 'h1: after', 'h2: after'])
   })
 
-  it('takes the name from the item, and its when from each item', async () => {
+  it('evaluates the file name and when for each loop item', async () => {
     const tasks = '  tasks: [{ include_tasks: <%= item %>.yaml, loop: [a, b, x], when: "item !== \'x\'" }]\n'
     expect(await said(tasks, files)).toBe('aa bb')
   })
 
-  it('tells the mistakes of a file that is read in the run', async () => {
+  it('reports errors in a file that is loaded at run time', async () => {
     const ran = await play(`${head}  tasks: [{ include_tasks: <%= 'bro' + 'ken' %>.yaml }]\n`, {
       files: { 'broken.yaml': '- cpy: {}\n' },
     })
@@ -37,7 +37,7 @@ describe('include_tasks', () => {
     expect(ran.stdout).toContain("'cpy' is neither a keyword nor a module")
   })
 
-  it('hands keywords down by apply, and variables above set_fact', async () => {
+  it('passes keywords through apply, and its vars override set_fact', async () => {
     const tasks = `  tasks:
     - set_fact: { v: fact }
     - include_tasks: { file: c.yaml, apply: { environment: { E: applied }, vars: { w: block } } }
@@ -47,7 +47,7 @@ describe('include_tasks', () => {
     expect(await said(tasks, { 'c.yaml': c })).toBe('applied param block')
   })
 
-  it('refuses keywords that it would ignore', async () => {
+  it('rejects keywords that would have no effect', async () => {
     const ran = await play(
       `${head}  tasks: [{ include_tasks: a.yaml, become: true }, { import_tasks: a.yaml, register: x }]\n# tsplay: javascript\n`,
       { files },
@@ -56,7 +56,7 @@ describe('include_tasks', () => {
     expect(ran.stderr).toMatch(/'register' cannot be used with 'import_tasks'/)
   })
 
-  it('may include itself until a condition ends it', async () => {
+  it('can include itself recursively until a condition is false', async () => {
     const again = `- debug: { msg: "<%= round %>" }
 - set_fact: { round: <%= round + 1 %> }
 - { include_tasks: again.yaml, when: round < 4 }
@@ -68,7 +68,7 @@ describe('include_tasks', () => {
     ).toBe('1 2 3')
   })
 
-  it('chooses by tags in what is read in the run, too', async () => {
+  it('applies --tags to a file that is loaded at run time', async () => {
     const ran = await play(`${head}  tasks: [{ include_tasks: <%= 'c' %>.yaml, tags: t }]\n`, {
       files: { 'c.yaml': '- { debug: { msg: tagged }, tags: t }\n- { debug: { msg: plain } }\n' },
       args: ['--tags', 't'],
@@ -77,7 +77,7 @@ describe('include_tasks', () => {
   })
 })
 
-describe('roles brought in by tasks', () => {
+describe('include_role and import_role', () => {
   const files = {
     'roles/r/tasks/main.yaml': '- debug: { msg: "main <%= d %> <%= v %>" }\n',
     'roles/r/tasks/other.yaml': '- debug: { msg: "other <%= d %> <%= v %>" }\n',
@@ -91,12 +91,15 @@ describe('roles brought in by tasks', () => {
     'roles/t/handlers/main.yaml': '- { name: t changed, debug: { msg: handled by <%= role_name %> } }\n',
   }
 
-  it.each(['include_role', 'import_role'])('%s takes other files', async (directive) => {
-    const args = '{ name: r, tasks_from: other, vars_from: v2.yaml, defaults_from: d2 }'
-    expect(await said(`  tasks: [{ ${directive}: ${args} }]\n`, files)).toBe('other default2 var2')
-  })
+  it.each(['include_role', 'import_role'])(
+    '%s supports tasks_from, vars_from and defaults_from',
+    async (directive) => {
+      const args = '{ name: r, tasks_from: other, vars_from: v2.yaml, defaults_from: d2 }'
+      expect(await said(`  tasks: [{ ${directive}: ${args} }]\n`, files)).toBe('other default2 var2')
+    },
+  )
 
-  it.each(['include_role', 'import_role'])('%s takes other handlers', async (directive) => {
+  it.each(['include_role', 'import_role'])('%s supports handlers_from', async (directive) => {
     const role = {
       'roles/h/tasks/main.yaml': "- { command: 'true', notify: changed }\n",
       'roles/h/handlers/main.yaml': '- { name: changed, debug: { msg: main } }\n',
@@ -106,7 +109,7 @@ describe('roles brought in by tasks', () => {
     expect(await said(playbook, role)).toBe('other')
   })
 
-  it('names are templates in include_role', async () => {
+  it('include_role accepts templates for name and tasks_from', async () => {
     expect(
       await said(
         "  tasks: [{ include_role: { name: <%= 'r' %>, tasks_from: <%= item %> }, loop: [main, other] }]\n",
@@ -115,7 +118,7 @@ describe('roles brought in by tasks', () => {
     ).toBe('main default var other default var')
   })
 
-  it('refuse a file that is not there, and an argument that is not known', async () => {
+  it('reject a missing file and an unknown argument', async () => {
     const ran = await play(
       `${head}  tasks: [{ include_role: { name: r, tasks_from: othr } }, { import_role: { name: r, task_from: x } }]\n`,
       { files },
@@ -124,7 +127,7 @@ describe('roles brought in by tasks', () => {
     expect(ran.stderr).toMatch(/unknown key 'task_from'[\s\S]*did you mean 'tasks_from'/)
   })
 
-  it('keep their variables to themselves, unless they are imported or public', async () => {
+  it('keep role variables private, unless the role is imported or public', async () => {
     const tasks = (directive: string) =>
       `  tasks: [{ debug: { msg: "<%= String(vars.v) %>" } }, { ${directive} }, { debug: { msg: "<%= String(vars.v) %>" } }]\n`
     expect(await said(tasks('include_role: { name: r }'), files)).toBe('undefined main default var undefined')
@@ -134,7 +137,7 @@ describe('roles brought in by tasks', () => {
     expect(await said(tasks('import_role: { name: r }'), files)).toBe('var main default var var')
   })
 
-  it('bring their handlers, and know the role they are in', async () => {
+  it("load the role's handlers and set the role name variables", async () => {
     for (const directive of ['include_role', 'import_role'])
       for (const name of ['s', "<%= 's' %>"].slice(0, directive === 'import_role' ? 1 : 2))
         expect(await said(`  tasks: [{ ${directive}: { name: ${name} } }]\n`, files)).toBe(
@@ -143,8 +146,8 @@ describe('roles brought in by tasks', () => {
   })
 })
 
-describe('variables of roles', () => {
-  it('of a dependency are seen by the tasks of the role, also where an include brings it in', async () => {
+describe('role variables', () => {
+  it('include those of dependencies, even for an included role', async () => {
     const files = {
       'roles/low/defaults/main.yaml': 'd: low\nboth: low\n',
       'roles/low/vars/main.yaml': 'v: low\n',
@@ -173,7 +176,7 @@ describe('variables of roles', () => {
     expect(await said('  tasks: [{ include_role: { name: called } }]\n', files)).toBe('h low low')
   })
 
-  it("are the role's own where an outer role has some of the same name", async () => {
+  it('override same-named variables of an enclosing role', async () => {
     const files = {
       'roles/outer/defaults/main.yaml': 'd: outer\nonly: outer\n',
       'roles/outer/vars/main.yaml': 'v: outer\n',
@@ -187,7 +190,7 @@ describe('variables of roles', () => {
   })
 })
 
-describe('roles of a play', () => {
+describe('the roles of a play', () => {
   const files = {
     'roles/c/tasks/main.yaml': '- debug: { msg: "c<%= vars.cv ?? 0 %>" }\n',
     'roles/twice/tasks/main.yaml': '- debug: { msg: twice }\n',
@@ -198,13 +201,13 @@ describe('roles of a play', () => {
     'roles/b/meta/main.yaml': 'dependencies: [{ role: c, cv: 1 }, { role: c, cv: 2 }]\n',
   }
 
-  it('run once for the same parameters, and again for others or where the role allows it', async () => {
+  it('run once per set of parameters, unless allow_duplicates is set', async () => {
     expect(await said('  roles: [a, b, c, c, { role: c, cv: 2 }, twice, twice]\n', files)).toBe(
       'c1 a c2 b c0 twice twice',
     )
   })
 
-  it('run where they are asked for again on hosts that left them out at first', async () => {
+  it('run at a later reference on hosts that skipped the first one', async () => {
     const first = "{ role: a, when: inventory_hostname === 'h1' }"
     expect(await said(`  roles: [${first}, { role: c, cv: 1 }, b]\n`, files, 2)).toBe(
       'c1 a h2: c1 c2 h2: c2 b h2: b',
@@ -214,7 +217,7 @@ describe('roles of a play', () => {
 })
 
 describe('handlers', () => {
-  it('may be an include', async () => {
+  it('can be an include_tasks', async () => {
     const playbook = `  tasks: [{ command: 'true', notify: more }]
   handlers: [{ name: more, include_tasks: more.yaml, loop: [1, 2] }]
 `
@@ -223,7 +226,7 @@ describe('handlers', () => {
     )
   })
 
-  it('are called by a block for its tasks that name none', async () => {
+  it('are notified by a block for tasks that have no notify', async () => {
     const playbook = `  tasks: [{ notify: h, block: [{ command: 'true' }, { command: 'true', notify: g }] }]
   handlers: [{ name: g, debug: { msg: g } }, { name: h, debug: { msg: h } }]
 `
@@ -231,13 +234,13 @@ describe('handlers', () => {
     expect(await said(playbook.replace("{ command: 'true' }, ", ''), {})).toBe('g')
   })
 
-  it('that are nowhere fail the task that calls them', async () => {
+  it('fail the notifying task if no handler has that name', async () => {
     const ran = await play(`${head}  tasks: [{ command: 'true', notify: <%= 'no' + 'body' %> }]\n`)
     expect(ran.stdout).toContain("no handler of this play is named 'nobody'")
     expect(ran.exitCode).toBe(2)
   })
 
-  it('are called by the name that their template comes to, on each host its own', async () => {
+  it('can have templated names, which are resolved for each host', async () => {
     const role = (vars: string) => ({
       'roles/r/tasks/main.yaml': "- { command: 'true', notify: 'r : restart web' }\n",
       'roles/r/handlers/main.yaml': '- { name: restart <%= svc %>, debug: { msg: role } }\n',
@@ -257,7 +260,7 @@ describe('handlers', () => {
     expect(ran.stdout).toContain("no handler of this play is named 'start 1'")
   })
 
-  it('are called by the role that they are of', async () => {
+  it('can be notified with a role prefix', async () => {
     const files = {
       'roles/r/tasks/main.yaml': "- { command: 'true', notify: 'r : h' }\n",
       'roles/r/handlers/main.yaml': '- { name: h, debug: { msg: of r } }\n',

@@ -39,27 +39,27 @@ async function happened(...tasks: string[]): Promise<string> {
 
 const writing = (...names: string[]) => names.map((name) => `write: { path: /nowhere/${name} }`)
 
-it('what was read of a file holds while other files are written', async () => {
+it('keeps a prefetched probe when other files are written', async () => {
   expect(await happened(...writing('a', 'b', 'c', 'd'))).toBe('a b c d +a +b +c +d')
 })
 
-it('what was read of a file is read again after that was written', async () => {
+it('probes a file again after it was written', async () => {
   expect(await happened(...writing('a', 'b', 'a', 'A'))).toBe('a b a A +a +b a +a A +A')
 })
 
-it('what may depend on more than a file is read again after any change', async () => {
+it('probes again after a write if the files read or written are not known exactly', async () => {
   expect(await happened(...writing('a', 'link', 'b'))).toBe('a link b +a link +link +b')
   expect(await happened(...writing('more', 'a'))).toBe('more a +more a +a')
   expect(await happened(...writing('passwd', 'a'))).toBe('passwd a +passwd a +a')
   expect(await happened('write: { path: /etc/passwd }', ...writing('a'))).toBe('passwd a +passwd a +a')
 })
 
-it('what was read is read again after a file was written that is on the controller, too', async () => {
+it('probes again after writing a file that also exists on the controller', async () => {
   const here = 'write: { path: "<%= playbook_dir %>/here" }'
   expect(await happened(here, ...writing('a'))).toBe('here a +here a +a')
 })
 
-it('what was read for the items of a loop holds while other files are written', async () => {
+it('keeps the prefetched probes of loop items when other files are written', async () => {
   const loop = (items: string) => `write: { path: "/nowhere/<%= item %>" }\n      loop: ${items}`
   expect(await happened(loop('[a, b, c]'))).toBe('a b c +a +b +c')
   expect(await happened(loop('[a, b, a, c]'))).toBe('a b a c +a +b a +a c +c')

@@ -41,8 +41,8 @@ async function happened(tasks: readonly string[], more: Readonly<Record<string, 
 
 const named = (...names: string[]) => names.map((name) => `note: { name: ${name} }`)
 
-describe('tasks to come are asked about before their turn', () => {
-  it('and what was read is read again after a change', async () => {
+describe('prefetching', () => {
+  it('probes upcoming tasks early, and probes them again after a change', async () => {
     const { log, stats } = await happened([
       'note: { name: a }',
       'note: { name: b, change: true }',
@@ -53,7 +53,7 @@ describe('tasks to come are asked about before their turn', () => {
     expect(stats.h1).toMatchObject({ ok: 5, changed: 1 })
   })
 
-  it('also for a custom module that uses the former name of the field, readsAhead', async () => {
+  it('accepts readsAhead as an alias of canPrefetch in custom modules', async () => {
     const former = note.replace('canPrefetch: true', 'readsAhead: true')
     const { log } = await happened(
       ['note: { name: a }', 'note: { name: b, change: true }', 'note: { name: c }'],
@@ -62,7 +62,7 @@ describe('tasks to come are asked about before their turn', () => {
     expect(log).toBe('a b c +b c')
   })
 
-  it('or after a change on another host', async () => {
+  it('probes again after a change on another host', async () => {
     const { log } = await happened(
       ["note: { name: <%= 'a' + own %>, change: <%= own === 1 %> }", "note: { name: <%= 'b' + own %> }"],
       {},
@@ -71,7 +71,7 @@ describe('tasks to come are asked about before their turn', () => {
     expect(log.split(' ').toSorted()).toEqual(['+a1', 'a1', 'a2', 'b1', 'b1', 'b2', 'b2'])
   })
 
-  it('past includes and tasks that are left out, unless another host has set by then what brings them in', async () => {
+  it('reevaluates the conditions of tasks and includes after another host sets a variable', async () => {
     const tasks = [
       'note: { name: a }',
       "set_fact: { go: <%= inventory_hostname === 'h2' %> }",
@@ -85,7 +85,7 @@ describe('tasks to come are asked about before their turn', () => {
     expect(stats.h1).toMatchObject({ ok: 5, skipped: 2 })
   })
 
-  it('past those that only look at variables', async () => {
+  it('looks past tasks that only read variables', async () => {
     const { log } = await happened([
       'note: { name: a }',
       'assert: { that: inventory_hostname.length > 0 }',
@@ -97,7 +97,7 @@ describe('tasks to come are asked about before their turn', () => {
     expect(log).toBe('a b c +b c')
   })
 
-  it('but what was read before one of them failed is read again', async () => {
+  it('probes again after a task fails', async () => {
     const { log } = await happened([
       'note: { name: a }',
       'assert: { that: inventory_hostname.length === 0 }\n      ignore_errors: true',
@@ -108,7 +108,7 @@ describe('tasks to come are asked about before their turn', () => {
     expect(log).toBe('a b c b c')
   })
 
-  it('past those that set variables, but for those that ask for them', async () => {
+  it('looks past tasks that set variables, but defers the tasks that read them', async () => {
     const { log, trace } = await happened([
       'note: { name: a }\n      register: one',
       'set_fact: { x: <%= one.name %>x }',
@@ -122,7 +122,7 @@ describe('tasks to come are asked about before their turn', () => {
     expect(trace.every((line) => line.endsWith('ok'))).toBe(true)
   })
 
-  it('past one that would set a variable and is left out', async () => {
+  it('looks past a skipped set_fact', async () => {
     const { log } = await happened([
       'set_fact: { x: 1 }',
       'note: { name: a }',
@@ -133,7 +133,7 @@ describe('tasks to come are asked about before their turn', () => {
     expect(log).toBe('a b1 c +b1 c')
   })
 
-  it('also past one that fails to read, where that is no failure', async () => {
+  it('looks past a failed probe when failed_when is false', async () => {
     const { log } = await happened([
       'note: { name: a }',
       'note: { name: b, fail: true }\n      failed_when: false',
@@ -142,7 +142,7 @@ describe('tasks to come are asked about before their turn', () => {
     expect(log).toBe('a b c b')
   })
 
-  it('and a variable that another host sets meanwhile counts', async () => {
+  it('uses a variable that another host set after the prefetch', async () => {
     const { log } = await happened(
       [
         'note: { name: <%= inventory_hostname %>a }\n      when: own === 2',
@@ -161,7 +161,7 @@ describe('tasks to come are asked about before their turn', () => {
     ).toEqual(['0', 'b', 'b'])
   })
 
-  it('past what is left out, into includes, and with all items of a loop', async () => {
+  it('looks past skipped tasks, into includes, and through all loop items', async () => {
     const { log, trace } = await happened(
       [
         'note: { name: a }',
@@ -178,7 +178,7 @@ describe('tasks to come are asked about before their turn', () => {
     expect(trace.filter((line) => line.endsWith('skipped'))).toHaveLength(3)
   })
 
-  it('but not past a variable whose name is a template', async () => {
+  it('stops at a set_fact with a templated variable name', async () => {
     const { log, trace } = await happened(
       ['note: { name: a }', 'include_tasks: j.yml', 'note: { name: <%= vars.seen_x %> }'],
       {
@@ -189,7 +189,7 @@ describe('tasks to come are asked about before their turn', () => {
     expect(trace.filter((line) => line.endsWith('failed'))).toEqual([])
   })
 
-  it('also in check mode, where conditions depend on what was only predicted', async () => {
+  it('works in check mode when conditions depend on predicted results', async () => {
     const dir = temporaryFolder({ 'i.yaml': '- ping:\n' })
     const { trace, exitCode, stderr } = await play(
       `- hosts: web
@@ -214,7 +214,7 @@ describe('tasks to come are asked about before their turn', () => {
     expect(exitCode).toBe(0)
   })
 
-  it('where a condition is not known yet, as if it did not hold', async () => {
+  it('looks past a task whose condition cannot be evaluated yet', async () => {
     const { log } = await happened([
       'note: { name: a }\n      register: one',
       'note: { name: x, change: true }\n      when: one.name === one.name + ""',
@@ -223,7 +223,7 @@ describe('tasks to come are asked about before their turn', () => {
     expect(log).toBe('a b x +x b')
   })
 
-  it('of roles and blocks, too', async () => {
+  it('looks into roles and blocks', async () => {
     const { log, trace } = await happened(
       [
         'import_role: { name: r }',
@@ -236,7 +236,7 @@ describe('tasks to come are asked about before their turn', () => {
     expect(trace.map((line) => line.split(' ').at(-1))).toEqual(['ok', 'ok', 'changed', 'ok'])
   })
 
-  it('and not told before it', async () => {
+  it('does not report a prefetched task that never runs', async () => {
     const { log, trace, messages } = await happened([
       'block: [{ note: { name: a, fail: true } }, { note: { name: b } }]\n      rescue: [{ debug: { msg: saved } }]',
       'note: { name: c }',
@@ -246,7 +246,7 @@ describe('tasks to come are asked about before their turn', () => {
     expect(messages).toEqual(['h1: saved'])
   })
 
-  it('while what they are asked can be told', async () => {
+  it('defers tasks whose arguments depend on earlier results', async () => {
     const { log, messages, exitCode } = await happened([
       'note: { name: a }\n      register: one',
       'note: { name: <%= one.name %>b }\n      register: two',
@@ -258,7 +258,7 @@ describe('tasks to come are asked about before their turn', () => {
     expect(exitCode).toBe(0)
   })
 
-  it('and an error in them is met in their turn', async () => {
+  it('reports a template error only when its task runs', async () => {
     const { trace, exitCode } = await happened([
       'note: { name: a }',
       'note: { name: "<%= [].a.b %>" }\n      ignore_errors: true',
@@ -268,7 +268,7 @@ describe('tasks to come are asked about before their turn', () => {
     expect(exitCode).toBe(0)
   })
 
-  it('and what fails before its turn is tried again in its turn', async () => {
+  it('repeats a failed probe when its task runs', async () => {
     const { log, trace } = await happened([
       'note: { name: a }',
       'note: { name: b, fail: true }\n      ignore_errors: true',
@@ -278,7 +278,7 @@ describe('tasks to come are asked about before their turn', () => {
     expect(trace).toEqual(['note h1: ok', 'note h1: failed', 'note h1: ok'])
   })
 
-  it('but not past a task that does more than read', async () => {
+  it('stops at tasks that are not plain probes', async () => {
     for (const between of [
       'shell: echo s >><%= log %>\n      changed_when: false\n      vars: { log: <%= playbook_dir %>/log }',
       'note: { name: s }\n      delegate_to: h1',
@@ -298,7 +298,7 @@ describe('tasks to come are asked about before their turn', () => {
     }
   })
 
-  it('nor those after a flush from its handlers', async () => {
+  it('does not probe the tasks after a flush while its handlers are running', async () => {
     const dir = temporaryFolder({ 'library/note.js': note })
     const log = join(dir, 'log')
     await play(
@@ -319,7 +319,7 @@ describe('tasks to come are asked about before their turn', () => {
     expect(readFileSync(log, 'utf8').trim().split('\n').join(' ')).toBe('a +a one two +two b')
   })
 
-  it('each round of an include with its own variables', async () => {
+  it('uses the variables of each iteration of a looped include', async () => {
     const { log } = await happened(['include_tasks: { file: i.yaml }\n      loop: [1, 2]'], {
       'i.yaml': '- note: { name: "<%= item %>a" }\n- note: { name: "<%= item %>b" }\n',
     })
@@ -327,7 +327,7 @@ describe('tasks to come are asked about before their turn', () => {
   })
 })
 
-describe('what was read', () => {
+describe('createPrefetcher', () => {
   const task = (id: number, register?: string): Task => ({
     kind: 'task',
     id,
@@ -380,7 +380,7 @@ describe('what was read', () => {
     return { prefetcher, nodes, read, take, clock, stepAt }
   }
 
-  it('is taken once, in its own round, and not when it is old', () => {
+  it('returns a result only once, only for the same iteration, and not after it expires', () => {
     const { read, take, clock, stepAt } = setUp()
     expect(read(0)).toEqual([1, 2, 3])
     expect(take(1, { ...stepAt(1), layers: [{ name: 'loop-vars', vars: new Map() }] })).toBe(false)
@@ -390,7 +390,7 @@ describe('what was read', () => {
     expect(take(2)).toBe(false)
   })
 
-  it('grows while nothing changes, to a bound, and starts anew after a change', () => {
+  it('grows the window up to a limit, and resets it after a change', () => {
     const { prefetcher, nodes, read, take } = setUp()
     expect(read(0)).toHaveLength(3)
     expect(read(4)).toHaveLength(7)
@@ -405,21 +405,21 @@ describe('what was read', () => {
     expect(read(23)).toEqual([24])
   })
 
-  it('is less the more hosts there are, as it waits in memory for each', () => {
+  it('uses a smaller window for more hosts, to limit memory', () => {
     const many = setUp(500)
     expect(many.read(0)).toHaveLength(3)
     expect(many.read(4)).toHaveLength(3)
     expect(setUp(5000).read(0)).toEqual([])
   })
 
-  it('is void after what was done between', () => {
+  it('discards all results on invalidate', () => {
     const { prefetcher, read, take } = setUp()
     expect(read(0)).toHaveLength(3)
     prefetcher.invalidate()
     expect(take(1)).toBe(false)
   })
 
-  it('is void once a variable is set that it asked for', () => {
+  it('discards a result when a variable that it read is set', () => {
     const { prefetcher, nodes, read, take } = setUp()
     nodes[0] = task(0, 'asked2')
     // Task 2 depends on a variable that is not set yet, so one more task is prefetched.

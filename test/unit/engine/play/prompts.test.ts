@@ -10,7 +10,7 @@ const playbook = (more: string) => `- hosts: web
 `
 
 describe('vars_prompt', () => {
-  it('confirm asks twice, and again where the answers differ', async () => {
+  it('asks twice with confirm, and starts over if the answers differ', async () => {
     const once = await play(playbook(''), { answers: ['a', 'b'] })
     expect(once.messages).toEqual(['h1: a'])
     const twice = await play(playbook(', confirm: true'), { answers: ['a', 'b', 'c', 'c'] })
@@ -18,19 +18,19 @@ describe('vars_prompt', () => {
     expect(twice.stdout).toContain("the two answers for 'word' differ")
   })
 
-  it('takes the default where nothing is answered, and where nobody is there to answer', async () => {
+  it('uses the default for an empty answer or without a terminal', async () => {
     const withDefault = playbook(', default: <%= "x" + 1 %>')
     expect((await play(withDefault, { answers: [''] })).messages).toEqual(['h1: x1'])
     expect((await play(withDefault, { answers: ['a'] })).messages).toEqual(['h1: a'])
     expect((await play(withDefault)).messages).toEqual(['h1: x1'])
   })
 
-  it('is left by Ctrl-C, a default notwithstanding', async () => {
+  it('is interrupted by Ctrl-C even if it has a default', async () => {
     const ran = await play(playbook(', default: x'), { answers: [new Interrupted()] })
     expect(ran).toMatchObject({ exitCode: exitCodes.interrupted, messages: [], stderr: 'interrupted' })
   })
 
-  it('confirm gives up in the end, a default notwithstanding', async () => {
+  it('fails after five mismatched confirmations even if it has a default', async () => {
     const answers = Array.from({ length: 20 }, (_, index) => `${index}`)
     const ran = await play(playbook(', confirm: true, default: x'), { answers })
     expect(ran.exitCode).toBe(1)
@@ -41,7 +41,7 @@ describe('vars_prompt', () => {
     ['encrypt: bcrypt', /cannot encrypt with bcrypt[\s\S]*sha512_crypt/],
     ['encrypt: sha512_crypt, salt: a b', /a salt can have/],
     ['confrim: true', /unknown key 'confrim' in a prompt[\s\S]*did you mean 'confirm'/],
-  ])('refuses %s', async (more, message) => {
+  ])('rejects %s', async (more, message) => {
     const ran = await play(playbook(`, ${more}`), { answers: ['a'] })
     expect(ran.exitCode).toBe(1)
     expect(ran.stderr).toMatch(message)
@@ -56,12 +56,12 @@ describe('pause', () => {
     - { debug: { msg: "<%= rest.stdout.startsWith('Paused for') %> <%= rest.user_input %>" } }
 `
 
-  it('asks once for all hosts, and hands them the answer', async () => {
+  it('prompts once and registers the answer on all hosts', async () => {
     const ran = await play(pausing('{ prompt: Go on }'), { answers: ['yes'], hosts: 2 })
     expect(ran.messages).toEqual(['h1: true yes', 'h2: true yes'])
   })
 
-  it('with a time, says its prompt and waits; Enter goes on at once', async () => {
+  it('with a duration, shows the prompt and waits, unless Enter is pressed', async () => {
     const unseen = await play(pausing('{ prompt: Waiting for the load balancer, seconds: 0.01 }'))
     expect(unseen.messages).toEqual(['h1: true '])
     const said = unseen.events.flatMap((event) => (event.type === 'message' ? [event.text] : []))
@@ -70,7 +70,7 @@ describe('pause', () => {
     expect(answered.exitCode).toBe(exitCodes.ok)
   })
 
-  it('with a time, ends by itself at the terminal, or by Ctrl-C', async () => {
+  it('with a duration on a terminal, ends after the timeout or on Ctrl-C', async () => {
     const ran = await play(pausing('{ prompt: Wait, seconds: 0.01 }'), { answers: [null] })
     expect(ran.exitCode).toBe(exitCodes.ok)
     const left = await play(pausing('{ prompt: Wait, minutes: 60 }'), { answers: [new Interrupted()] })
@@ -80,11 +80,11 @@ describe('pause', () => {
   it.each([
     ['{ seconds: 1, minutes: 1 }', 'set either seconds or minutes'],
     ['{ seconds: soon }', 'must be a number of seconds'],
-  ])('refuses %s', async (args, message) => {
+  ])('rejects %s', async (args, message) => {
     expect((await play(pausing(args))).stderr).toContain(message)
   })
 
-  it('is refused where hosts do not wait for each other', async () => {
+  it('is rejected with strategy: free', async () => {
     const free = pausing('{ seconds: 1 }').replace('gather_facts', 'strategy: free\n  gather_facts')
     expect((await play(free)).stderr).toContain("'pause' cannot be used with 'strategy: free'")
   })

@@ -49,7 +49,7 @@ function playbook(tasks: readonly string[], more = ''): string {
 const handlers = `  handlers: [${note('restart')}]\n`
 
 describe('--resume', () => {
-  it('reports the task that needs a secret of the earlier run', async () => {
+  it('reports the task that needs a secret from the earlier run', async () => {
     const ground = playground()
     const site = playbook([
       '{ command: echo example-secret, no_log: true, register: made }',
@@ -65,7 +65,7 @@ describe('--resume', () => {
     expect(stdout).toContain("the value of 'made' is not in the journal")
   })
 
-  it('continues at the task that failed, with results, variables and handlers', async () => {
+  it('continues at the failed task, restoring results, variables and notified handlers', async () => {
     const ground = playground()
     const site = playbook(
       [
@@ -88,7 +88,7 @@ describe('--resume', () => {
     expect((await ground.resume(site)).stderr).toContain('nothing is left to do')
   })
 
-  it('runs a task again that was under way, and follows up a change that it may have made', async () => {
+  it('reruns an interrupted task and reports it as changed if it may have made a change', async () => {
     const ground = playground()
     const write =
       '{ name: write, copy: { content: x, dest: "conf-<%= inventory_hostname %>" }, register: conf, notify: restart }'
@@ -108,7 +108,7 @@ describe('--resume', () => {
     expect(again).toMatchObject({ exitCode: 0, stats: { h1: { changed: 0 }, h2: { changed: 0 } } })
   })
 
-  it('begins a block again whose rescue failed, or whose always section ran at the end', async () => {
+  it('restarts a failed block after its rescue failed or its always section ran', async () => {
     const ground = playground()
     const block = (more: string): string =>
       playbook([
@@ -127,7 +127,7 @@ describe('--resume', () => {
     expect(ground.ran()).toBe('after-h2 always-h2 first-h2 last-h2')
   })
 
-  it('does not begin a block again that was rescued', async () => {
+  it('does not restart a block that was rescued', async () => {
     const ground = playground()
     const block = `{ block: [${note('first')}, { name: bad, command: "false" }], rescue: [${note('rescue')}] }`
     const site = playbook([block, '{ debug: { msg: <%= ansible_failed_task.name %> } }', gate, note('after')])
@@ -139,7 +139,7 @@ describe('--resume', () => {
     expect(ground.ran()).toBe('after-h1 after-h2')
   })
 
-  it('asks again for what is secret where that changes nothing, else says what it needs', async () => {
+  it('reruns unchanged tasks to recover secrets, and reports secrets that it cannot recover', async () => {
     const ground = playground()
     const site = playbook([
       '{ name: read, command: echo sesame-1, changed_when: false, register: read, no_log: true }',
@@ -176,7 +176,7 @@ export const always = defineModule({
     expect((await ground.resume(site)).trace).not.toContain('once h1: changed')
   })
 
-  it('keeps to batches, run_once, includes, loops, and variables and groups of the run', async () => {
+  it('restores batches, run_once results, includes, loops, variables and groups', async () => {
     const ground = playground({
       'more.yaml': `- ${note('more', ', loop: [a, b]')}\n- ${note('each')}\n`,
       'vars/h1.yaml': 'own: one\n',
@@ -203,7 +203,7 @@ export const always = defineModule({
     expect(ground.ran()).toBe('')
   })
 
-  it('continues after Ctrl-C in a loop with all of its items, on hosts that go their own ways', async () => {
+  it('reruns all items of a loop interrupted by Ctrl-C, with strategy: free', async () => {
     const ground = playground()
     const loop =
       '{ name: loop, shell: "echo <%= item %>-<%= inventory_hostname %> >> ran; sleep 0.3", loop: [a, b, c] }'
@@ -216,7 +216,7 @@ export const always = defineModule({
     expect(ground.ran()).toBe('a-h1 a-h2 b-h1 b-h2 c-h1 c-h2 two-h1 two-h2')
   })
 
-  it('continues at the first task that was edited, and from the beginning after other changes', async () => {
+  it('continues at the first edited task, and restarts from the beginning after other changes', async () => {
     const ground = playground({ 'text.ejs': 'one\n' })
     const site = (more: string): string =>
       playbook(
@@ -240,7 +240,7 @@ export const always = defineModule({
     expect(ground.ran()).toBe('one-h1 one-h2 restart-h1 restart-h2')
   })
 
-  it('is refused where it would not continue what was run, with the reason', async () => {
+  it('explains why a run cannot be resumed', async () => {
     const ground = playground()
     const site = playbook([note('one'), gate])
     const refused = async (text: string, ...args: string[]): Promise<void> => {
@@ -263,7 +263,7 @@ export const always = defineModule({
   })
 })
 
-describe('the result of run_once', () => {
+describe('a run_once result in the journal', () => {
   const site = `- hosts: web
   gather_facts: false
   tasks:
@@ -285,13 +285,13 @@ describe('the result of run_once', () => {
     return { ground, expectResumed }
   }
 
-  it('is not stored for each host, and all get it back', async () => {
+  it('is not stored once per host, but is restored on all hosts', async () => {
     const { ground, expectResumed } = await fail()
     expect(ground.record().match(/"stdout":"shared-2"/g)).toHaveLength(2)
     await expectResumed()
   })
 
-  it('is read from format 1, which has it for each host', async () => {
+  it('can be read from format 1, which stores it once per host', async () => {
     const { ground, expectResumed } = await fail()
     const lines = ground
       .record()

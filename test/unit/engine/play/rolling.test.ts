@@ -27,8 +27,8 @@ const meet = `- name: Meet
       exit 1
 `
 
-describe('a play in batches', () => {
-  it('asks all hosts at once where nothing is to change, and reports them in their order', async () => {
+describe('a play with serial', () => {
+  it('probes all hosts concurrently if nothing changes, and reports them in order', async () => {
     const { exitCode, trace, events, stats } = await roll(
       `${meet}- name: Look\n  file: { path: <%= dir %>, state: directory }\n`,
     )
@@ -42,7 +42,7 @@ describe('a play in batches', () => {
     expect(stats.h3).toMatchObject({ ok: 2, changed: 0 })
   })
 
-  it('changes its hosts one after the other, and each once', async () => {
+  it('applies changes to one host at a time, once each', async () => {
     const { log, trace } = await roll(
       `- name: Restart
   shell: echo begin <%= own %> >>"$log"; sleep 0.1; echo end <%= own %> >>"$log"
@@ -53,7 +53,7 @@ describe('a play in batches', () => {
     expect(trace).toEqual(['Restart h1: changed', 'Restart h2: changed', 'Restart h3: changed'])
   })
 
-  it('changes in their turn only those that need it', async () => {
+  it('changes only the hosts that need it, in batch order', async () => {
     const { trace, log, stats } = await roll(
       `- name: Write
   copy: { content: new, dest: <%= dir %>/two }
@@ -75,7 +75,7 @@ describe('a play in batches', () => {
     expect(stats.h2).toMatchObject({ changed: 2 })
   })
 
-  it('gives a batch the variables that earlier ones have set', async () => {
+  it('exposes variables set by earlier batches', async () => {
     const { messages } = await roll(
       `- set_fact: { sum: "<%= own + (hostvars['h' + (own - 1)]?.sum ?? 0) %>" }
 - debug: { msg: <%= sum %> }
@@ -84,7 +84,7 @@ describe('a play in batches', () => {
     expect(messages).toEqual(['h1: 1', 'h2: 3', 'h3: 6'])
   })
 
-  it('tells a batch which variables earlier ones have set', async () => {
+  it('lets a batch test whether an earlier batch set a variable', async () => {
     const { messages } = await roll(
       `- set_fact: { seen: true }
   when: own === 1
@@ -94,7 +94,7 @@ describe('a play in batches', () => {
     expect(messages).toEqual(['h1: true', 'h2: true', 'h3: true'])
   })
 
-  it('does once what is for the whole run', async () => {
+  it('runs set_stats and add_host exactly once per host', async () => {
     const { events, stats } = await roll(
       `- set_stats: { data: { count: 1 }, aggregate: true }
 - add_host: { name: new-<%= own %>, groups: more }
@@ -104,7 +104,7 @@ describe('a play in batches', () => {
     expect(stats.h1).toMatchObject({ failed: 0 })
   })
 
-  it('ends with the batch whose hosts all fail', async () => {
+  it('stops after a batch in which all hosts fail', async () => {
     const { exitCode, trace } = await roll(
       `- name: Check
   assert: { that: own !== 2 }
@@ -114,7 +114,7 @@ describe('a play in batches', () => {
     expect(trace).toEqual(['Check h1: ok', 'Check h2: failed'])
   })
 
-  it('predicts in check mode what it would change, batch by batch', async () => {
+  it('predicts the changes of each batch in check mode', async () => {
     const { trace, dir } = await roll(
       `- name: Write\n  copy: { content: text, dest: <%= dir %>/new-<%= own %> }\n`,
       {

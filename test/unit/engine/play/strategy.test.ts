@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
 describe('linear strategy', () => {
-  it('keeps hosts in step', async () => {
+  it('runs hosts in lockstep', async () => {
     const ran = await play(
       `- hosts: web
   gather_facts: false
@@ -22,7 +22,7 @@ describe('linear strategy', () => {
     expect(ran.exitCode).toBe(0)
   })
 
-  it('goes on without a host that failed, and exits 2', async () => {
+  it('continues without a failed host and exits with 2', async () => {
     const ran = await play(
       `- hosts: web
   gather_facts: false
@@ -40,7 +40,7 @@ describe('linear strategy', () => {
     expect(ran.stats.h2).toMatchObject({ failed: 1, ok: 0 })
   })
 
-  it('stops everybody after any_errors_fatal, and counts only the one that failed', async () => {
+  it('stops all hosts with any_errors_fatal, but counts only the failed one', async () => {
     const ran = await play(
       `- hosts: web
   gather_facts: false
@@ -79,7 +79,7 @@ describe('linear strategy', () => {
     expect((await play(playbook(50), { hosts: 2 })).messages).toEqual(['h2: going on'])
   })
 
-  it('runs batches of serial one after another', async () => {
+  it('runs serial batches sequentially', async () => {
     const ran = await play(
       `- hosts: web
   gather_facts: false
@@ -100,7 +100,7 @@ describe('linear strategy', () => {
     expect(ran.messages.slice(0, 2)).toEqual(['h1: h1', 'h1: second'])
   })
 
-  it('lets serial look at the hosts of the play', async () => {
+  it('lets serial use ansible_play_hosts', async () => {
     const ran = await play(
       `- hosts: web
   gather_facts: false
@@ -113,7 +113,7 @@ describe('linear strategy', () => {
     expect(ran.messages).toEqual(['h1: h1+h2', 'h2: h1+h2', 'h3: h3', 'h4: h4'])
   })
 
-  it('evaluates run_once and any_errors_fatal with the variables of the include around', async () => {
+  it('evaluates run_once and any_errors_fatal with the variables of the enclosing include', async () => {
     const files = {
       'a.yaml': `- { debug: { msg: a<%= item %> }, run_once: <%= item === 1 %> }
 - { command: 'false', when: own === item, any_errors_fatal: <%= item === 2 && nope %>, vars: { nope: true } }
@@ -127,7 +127,7 @@ describe('linear strategy', () => {
     expect(ran.exitCode).toBe(2)
   })
 
-  it('fails a task whose run_once comes to no boolean', async () => {
+  it('fails a task whose run_once is not a boolean', async () => {
     const ran = await play(
       `- hosts: web\n  gather_facts: false\n  tasks: [{ debug: { msg: a }, run_once: <%= 'may' + 'be' %> }]\n`,
       { hosts: 2 },
@@ -137,7 +137,7 @@ describe('linear strategy', () => {
     expect(ran.exitCode).toBe(2)
   })
 
-  it('runs run_once on the first host and gives its result to all', async () => {
+  it('runs a run_once task on the first host and shares its result with all hosts', async () => {
     const ran = await play(
       `- hosts: web
   gather_facts: false
@@ -155,25 +155,28 @@ describe('linear strategy', () => {
 })
 
 describe('free strategy', () => {
-  it.each(['free', 'host_pinned'])('%s takes nothing that hosts do together', async (strategy) => {
-    const free = (rest: string) =>
-      play(`- hosts: web\n  gather_facts: false\n  strategy: ${strategy}\n${rest}`, {
-        hosts: 2,
-        files: { 'a.yaml': '- { debug: { msg: a }, run_once: true }\n' },
-      })
-    const ran = await free(`  max_fail_percentage: 30
+  it.each(['free', 'host_pinned'])(
+    '%s rejects keywords that need hosts to run in lockstep',
+    async (strategy) => {
+      const free = (rest: string) =>
+        play(`- hosts: web\n  gather_facts: false\n  strategy: ${strategy}\n${rest}`, {
+          hosts: 2,
+          files: { 'a.yaml': '- { debug: { msg: a }, run_once: true }\n' },
+        })
+      const ran = await free(`  max_fail_percentage: 30
   tasks: [{ debug: { msg: a }, run_once: true }, { debug: { msg: b }, run_once: false }]
 `)
-    expect(ran.stderr).toMatch(
-      /play\.yaml:4:24: error: 'max_fail_percentage' cannot be used with 'strategy: \w+'/,
-    )
-    expect(ran.stderr).toMatch(/play\.yaml:5:42: error: 'run_once' cannot be used[\s\S]*strategy: linear/)
-    expect(ran.stderr.match(/: error:/g)).toHaveLength(2)
-    expect(ran.exitCode).toBe(1)
-    const late = await free("  tasks: [{ include_tasks: <%= 'a' %>.yaml }]\n")
-    expect(late.stdout).toContain("a.yaml:1:34: 'run_once' cannot be used")
-    expect(late.exitCode).toBe(2)
-  })
+      expect(ran.stderr).toMatch(
+        /play\.yaml:4:24: error: 'max_fail_percentage' cannot be used with 'strategy: \w+'/,
+      )
+      expect(ran.stderr).toMatch(/play\.yaml:5:42: error: 'run_once' cannot be used[\s\S]*strategy: linear/)
+      expect(ran.stderr.match(/: error:/g)).toHaveLength(2)
+      expect(ran.exitCode).toBe(1)
+      const late = await free("  tasks: [{ include_tasks: <%= 'a' %>.yaml }]\n")
+      expect(late.stdout).toContain("a.yaml:1:34: 'run_once' cannot be used")
+      expect(late.exitCode).toBe(2)
+    },
+  )
 
   it('lets every host finish', async () => {
     const ran = await play(
@@ -192,7 +195,7 @@ describe('free strategy', () => {
 
 describe('an interrupt', () => {
   it.each(['linear', 'free', 'host_pinned'])(
-    'begins no host that waits for a place (%s)',
+    'does not start hosts that are waiting for a free fork (%s)',
     async (strategy) => {
       const dir = temporaryFolder()
       const ran = await play(

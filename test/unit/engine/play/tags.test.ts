@@ -42,14 +42,14 @@ describe('tags', () => {
   it.each([
     ['--tags', 'alway', /--tags: nothing in the playbooks has the tag 'alway'[\s\S]*did you mean 'always'/],
     ['--skip-tags', 'zzzz', /--skip-tags: nothing in the playbooks has the tag 'zzzz'[\s\S]*--list-tags/],
-  ])('refuses %s %s', async (option, tag, message) => {
+  ])('rejects the unknown tag in %s %s', async (option, tag, message) => {
     const ran = await play(`${tasks}# tsplay: javascript\n`, { args: [option, tag] })
     expect(ran.exitCode).toBe(1)
     expect(ran.events).toEqual([])
     expect(ran.stderr).toMatch(message)
   })
 
-  it('are inherited from plays, blocks, roles and imports, and not from includes', async () => {
+  it('are inherited from plays, blocks, roles and imports, but not from includes', async () => {
     const files = {
       'inner.yaml': '- { debug: { msg: inner } }\n- { debug: { msg: own }, tags: own }\n',
       'roles/r/tasks/main.yaml': '- { debug: { msg: role } }\n',
@@ -77,7 +77,7 @@ describe('tags', () => {
     expect(await run('in_play')).toBe('play')
   })
 
-  it('leave handlers alone, and the implicit flush unless the play is left out', async () => {
+  it('do not filter handlers or the implicit flush, but do filter meta: flush_handlers', async () => {
     const playbook = `- hosts: web
   gather_facts: false
   pre_tasks: [{ command: 'true', tags: a, notify: h }]
@@ -99,7 +99,7 @@ describe('tags', () => {
     ).toBe('task handler')
   })
 
-  it('gather facts whatever is chosen, unless a play with tags is left out', async () => {
+  it("do not filter fact gathering, unless always or the play's tags are excluded", async () => {
     const gathered = async (args: string[], tags = '') => {
       const ran = await play(
         `- hosts: web\n${tags}  tasks: [{ debug: { msg: x }, tags: a }, { debug: { msg: y }, tags: b }]\n`,
@@ -113,7 +113,7 @@ describe('tags', () => {
     expect(await gathered(['--tags', 'p'], '  tags: p\n')).toBe(true)
   })
 
-  it('of an import_playbook hold for its plays, as do its when and vars', async () => {
+  it('on import_playbook apply to its plays, as do when and vars', async () => {
     const files = {
       'more.yaml':
         '- hosts: web\n  gather_facts: false\n  vars: { v: own }\n  tasks: [{ debug: { msg: "more <%= v %>" } }]\n',
@@ -126,7 +126,7 @@ describe('tags', () => {
     expect((await play(playbook, { files, args: ['--tags', 'more'] })).messages).toEqual(['h1: more given'])
   })
 
-  it('can be asked for by tasks', async () => {
+  it('are exposed as ansible_run_tags and ansible_skip_tags', async () => {
     const playbook =
       '- hosts: web\n  gather_facts: false\n  tasks: [{ debug: { msg: "<%= ansible_run_tags.join() %>/<%= ansible_skip_tags.join() %>" }, tags: [a, b] }]\n'
     expect(await chosen('--tags a,b', playbook)).toBe('a,b/')
@@ -152,12 +152,12 @@ describe('--start-at-task', () => {
     ['three', 'rescued four'],
     ['t*', 'two rescued four'],
     ['f?ur', 'four'],
-  ])('%s begins there, with the rescue around it', async (name, expected) => {
+  ])('%s starts at the matching task and keeps its enclosing rescue', async (name, expected) => {
     const ran = await play(playbook, { args: ['--start-at-task', name] })
     expect(ran.messages.join(' ').replaceAll('h1: ', '')).toBe(expected)
   })
 
-  it('finds the task of a role by both names', async () => {
+  it("finds a role's task with or without the role prefix", async () => {
     const files = {
       'roles/r/tasks/main.yaml': '- { name: a, debug: { msg: a } }\n- { name: b, debug: { msg: b } }\n',
     }
@@ -166,7 +166,7 @@ describe('--start-at-task', () => {
       expect((await play(role, { files, args: ['--start-at-task', name] })).messages).toEqual(['h1: b'])
   })
 
-  it('is an error where no task has the name', async () => {
+  it('fails if no task has that name', async () => {
     const ran = await play(playbook, { args: ['--start-at-task', 'thre'] })
     expect(ran.exitCode).toBe(1)
     expect(ran.stderr).toMatch(/no task is named 'thre'[\s\S]*did you mean 'three'/)
@@ -178,19 +178,19 @@ describe('--step', () => {
   gather_facts: false
   tasks: [${['a', 'b', 'c', 'd'].map((name) => `{ name: ${name}, debug: { msg: ${name} } }`).join(', ')}]
 `
-  it('asks before each task until it is told to continue', async () => {
+  it('prompts before each task until the user chooses continue', async () => {
     const ran = await play(playbook, { args: ['--step'], answers: ['y', 'n', 'c'] })
     expect(ran.messages).toEqual(['h1: a', 'h1: c', 'h1: d'])
   })
 
-  it('is an error without a terminal', async () => {
+  it('fails without a terminal', async () => {
     const ran = await play(playbook, { args: ['--step'] })
     expect(ran.exitCode).toBe(1)
     expect(ran.messages).toEqual([])
   })
 })
 
-describe('lists', () => {
+describe('--list-tasks and --list-tags', () => {
   const playbook = `- name: first
   hosts: web
   tags: p
@@ -204,7 +204,7 @@ describe('lists', () => {
     'inner.yaml': '- { name: inside, debug: { msg: x }, tags: inner }\n',
   }
 
-  it('tasks with their tags', async () => {
+  it('list tasks with their tags', async () => {
     const ran = await runText(['--list-tasks'])
     expect(ran).toBe(`
 playbook: play.yaml
@@ -218,13 +218,13 @@ playbook: play.yaml
 `)
   })
 
-  it('tags of each play', async () => {
+  it('list the tags of each play', async () => {
     expect(await runText(['--list-tags'])).toBe(
       '\nplaybook: play.yaml\n\n  play #1 (web): first\tTAGS: [p]\n      TASK TAGS: [a, b, inner, p]\n',
     )
   })
 
-  it('only what is chosen', async () => {
+  it('list only the tasks selected by --tags', async () => {
     expect(await runText(['--list-tasks', '--tags', 'a'])).toBe(
       '\nplaybook: play.yaml\n\n  play #1 (web): first\tTAGS: [p]\n    tasks:\n      say <%= own %>\tTAGS: [a, b, p]\n',
     )
