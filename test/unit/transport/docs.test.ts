@@ -18,7 +18,7 @@ const namedIn = (page: string): { file: string; name: string }[] =>
 
 it.each([
   ['test/lab/transport/README.md', 50],
-  ['docs/faults.md', 3],
+  ['test/lab/engine/faults/README.md', 3],
 ])('the tests that %s names are there', (page, least) => {
   const named = namedIn(page)
   expect(named.length).toBeGreaterThanOrEqual(least)
@@ -28,8 +28,8 @@ it.each([
   expect(missing).toEqual([])
 })
 
-it('docs/faults.md has a row for each fault that is tested', () => {
-  const rows = readFileSync(resolve(root, 'docs/faults.md'), 'utf8').split('\n')
+it('the README of the fault tests has a row for each fault that is tested', () => {
+  const rows = readFileSync(resolve(root, 'test/lab/engine/faults/README.md'), 'utf8').split('\n')
   const cells = rows.filter((line) => line.startsWith('|')).map((line) => line.split('|').at(-2)!)
   const kinds = cells
     .filter((cell) => !cell.includes('.test.ts'))
