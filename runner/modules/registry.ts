@@ -180,7 +180,7 @@ export const modules: Readonly<Record<string, AnyModule>> = {
   postgresql_user: postgresqlUser,
 }
 
-/** Other names that Ansible has for them. */
+/** Maps Ansible's alternative module names to the canonical ones. */
 export const moduleAliases: Readonly<Record<string, string>> = {
   raw: 'shell',
   gather_facts: 'setup',
@@ -192,13 +192,13 @@ export const moduleAliases: Readonly<Record<string, string>> = {
 const collections =
   /^(ansible\.(builtin|legacy|posix)|community\.(general|crypto|mysql|postgresql)|ansible\.mysql|kubernetes\.core|community\.kubernetes)\./
 
-/** The name of a module without its collection, and for an alias: `ansible.builtin.yum` is `dnf`. */
+/** Strips the collection prefix and resolves aliases, so that `ansible.builtin.yum` becomes `dnf`. */
 export function canonicalName(name: string): string {
   const short = name.replace(collections, '')
   return Object.hasOwn(moduleAliases, short) ? moduleAliases[short]! : short
 }
 
-/** The built-in module of a name, in any of its forms. */
+/** Finds a built-in module by its name, alias or fully qualified name. */
 export function findModule(name: string): AnyModule | undefined {
   const known = canonicalName(name)
   return Object.hasOwn(modules, known) ? modules[known] : undefined

@@ -102,7 +102,7 @@ run_pip() { if [ -n "$pip" ]; then "$pip" "$@"; else python3 -m pip "$@"; fi; }
 
 const pipVars = ['chdir', 'venv', 'executable', 'breaks'] as const
 
-// What only pip can tell, it is asked without doing it. Versions before 22.2 do not know how.
+// Uses a dry run if only pip can determine what would change. pip supports --dry-run since version 22.2.
 const probeScript = shellScript(
   'probe-pip',
   'probe',
@@ -116,7 +116,7 @@ said=$(run_pip install --dry-run "$@" 2>&1) || { printf '%s\\n' "$said" >&2; exi
 printf '%s\\n' "$said" | sed -n 's/^Would install /would install /p'`,
 )
 
-// A virtual environment that is not there yet has no pip: the host's own asks the same index.
+// If the virtual environment does not exist yet, the system pip is used, because it queries the same index.
 const missingScript = shellScript(
   'missing-pip',
   'probe',
@@ -159,7 +159,7 @@ const valuesOf = ({ chdir = '', virtualenv = '', executable = '', break_system_p
   breaks: break_system_packages ? 'yes' : '',
 })
 
-/** What is installed, as words for pip. */
+/** Returns the pip arguments that name the packages to install. */
 function subjectsOf(args: Args): string[] {
   if (args.requirements !== undefined) return ['-r', args.requirements]
   const names = requirementsOf(args.name!).map(({ text }) => text)
@@ -171,13 +171,13 @@ function subjectsOf(args: Args): string[] {
 const optionsOf = ({ state, extra_args }: Args): string[] => [
   ...(state === 'latest' || state === 'forcereinstall' ? ['-U'] : []),
   ...(state === 'forcereinstall' ? ['--force-reinstall'] : []),
-  // The output of pip shows what changes, so it must not be quiet.
+  // Drop the quiet options, because changes are detected from pip's output.
   ...splitShellWords(extra_args)
     .map((word) => (/^-[qvUI]+$/.test(word) ? word.replaceAll('q', '') : word))
     .filter((word) => word !== '-' && word !== '--quiet'),
 ]
 
-/** Packages of Python. */
+/** Manages Python packages. */
 export const pip = defineModule({
   name: 'pip',
   doc: {
@@ -222,7 +222,7 @@ export const pip = defineModule({
     }
   },
   async findMissing(host, args, { data, requires }) {
-    // What pip was asked already, it would have refused.
+    // If the probe did a dry run, it has already reported any missing package.
     const isAsked = needOf({ ...args, names: subjectsOf(args) }) === 'ask'
     if (requires?.length || data[0] !== 'install' || isAsked) return []
     const words = joinWords([...splitShellWords(args.extra_args), ...subjectsOf(args)])
@@ -260,7 +260,7 @@ export const pip = defineModule({
   }),
 })
 
-/** Tasks often have the same `extra_args` for both states, but `pip uninstall` refuses the options of `pip install`. */
+/** Returns the options that `pip uninstall` accepts. Tasks often use the same `extra_args` for installing and removing. */
 const uninstallOptions = (args: Args): string[] =>
   optionsOf(args).filter((word) =>
     /^--(break-system-packages|isolated|require-virtualenv|root-user-action=.*)$/.test(word),

@@ -35,7 +35,7 @@ const args = z
 
 type Args = z.output<typeof args>
 
-/** A key that rpm has: the package that stands for it. */
+/** A key imported into rpm, and the gpg-pubkey package that represents it. */
 interface Imported {
   readonly package: string
   readonly fingerprint: string
@@ -43,12 +43,12 @@ interface Imported {
 
 interface State {
   readonly imported: readonly Imported[]
-  /** Of the file or URL, and what it said; undefined where it was not asked, or the file is not there. */
+  /** The parsed keys and the text of the file or URL. Undefined if it was not read or the file is missing. */
   readonly wanted?: { readonly keys: readonly OpenPgpKey[]; readonly text: string }
   readonly missing?: boolean
 }
 
-// Without any key rpm -q ends with 1 and says so; a database that cannot be read says something else.
+// `rpm -q` also exits with 1 if no key is installed, so its message is needed to detect an unreadable database.
 const probeScript = shellScript(
   'probe-rpm-key',
   'probe',
@@ -90,7 +90,7 @@ printf '%s\\n' "$remove" | while IFS= read -r name; do
 done`,
 )
 
-/** Keys of rpm. */
+/** Manages rpm signing keys. */
 export const rpmKey = defineModule({
   name: 'rpm_key',
   doc: {
@@ -115,7 +115,7 @@ export const rpmKey = defineModule({
 
 async function probe(host: ProbeHost, args: Args): Promise<State> {
   const fingerprints = args.fingerprint?.map(plainId)
-  // Where the fingerprints tell all, no server is asked.
+  // Skip the download if all fingerprints are already installed.
   if (isUrl(args.key) && fingerprints && fingerprints.length > 0) {
     const state = await ask(host, args, false)
     const there = state.imported.map(({ fingerprint }) => fingerprint)
@@ -140,7 +140,7 @@ async function ask(host: ProbeHost, { key, validate_certs }: Args, wanted: boole
   return { imported, ...(text === undefined ? {} : { wanted: { text, keys: readKeys(text, key) } }) }
 }
 
-/** The text to be imported, or '', and the packages to be removed. */
+/** The key text to import, or '' for none, and the key packages to remove. */
 interface Changes {
   readonly key: string
   readonly remove: readonly string[]

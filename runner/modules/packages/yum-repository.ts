@@ -91,7 +91,7 @@ type Args = z.output<typeof args>
 
 const own = new Set(['name', 'description', 'state', 'file', 'reposdir', ...Object.keys(attributes)])
 
-/** The options of the section, in the order of their names. Lists that are addresses take a line each. */
+/** Returns the section's options, sorted by name. URL lists have one URL per line. */
 function optionsOf(args: Args): readonly (readonly [string, string])[] {
   const given = Object.entries(args).filter(([key, value]) => !own.has(key) && value !== undefined)
   return [
@@ -107,7 +107,7 @@ function textOf(key: string, value: unknown): string {
   return typeof value === 'boolean' ? (value ? '1' : '0') : `${reveal(value as string | Secret)}`
 }
 
-/** A repository of dnf and yum. */
+/** Manages a dnf or yum repository. */
 export const yumRepository = defineModule({
   name: 'yum_repository',
   doc: {

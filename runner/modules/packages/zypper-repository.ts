@@ -52,7 +52,7 @@ fi`,
 
 const applyScript = shellScript('apply-zypper-repository', 'apply', ['commands'], `eval "$commands" >&2`)
 
-/** A repository, as its section in a .repo file has it. */
+/** A repository as defined by a section of a .repo file. */
 export interface ZypperRepo {
   readonly alias: string
   readonly url: string
@@ -63,7 +63,7 @@ export interface ZypperRepo {
   readonly priority: number
 }
 
-/** Without an entry, zypper enables a repository, does not refresh it by itself, and verifies signatures. */
+/** Parses .repo files with zypper's defaults: enabled, no autorefresh, and signatures verified. */
 export function readRepos(text: string): ZypperRepo[] {
   return readSections(text).map(({ id, options }) => ({
     alias: id,
@@ -78,11 +78,11 @@ export function readRepos(text: string): ZypperRepo[] {
 
 interface State {
   readonly known: readonly ZypperRepo[]
-  /** Of a .repo file. */
+  /** The repository defined by `repo`, if that is a .repo file. */
   readonly told: ZypperRepo | undefined
 }
 
-/** Repositories of zypper. */
+/** Manages zypper repositories. */
 export const zypperRepository = defineModule({
   name: 'zypper_repository',
   doc: {
@@ -137,7 +137,7 @@ export const zypperRepository = defineModule({
   result: ({ name = null, repo = null, state }) => ({ name, repo, state }),
 })
 
-/** The repository of a `.repo` file, with the arguments that differ from their defaults. */
+/** Overrides the settings of a `.repo` file with the arguments that differ from their defaults. */
 const overridden = (repo: ZypperRepo, args: Args): ZypperRepo => ({
   ...repo,
   name: args.description ?? repo.name,
@@ -157,7 +157,7 @@ const wantedOf = (args: Args): ZypperRepo => ({
   priority: args.priority ?? 99,
 })
 
-/** What was not asked for may be as it is. */
+/** Compares two repositories. The description and the priority are compared only if the task sets them. */
 const isSame = (now: ZypperRepo, wanted: ZypperRepo, { description, priority }: Args) =>
   now.alias === wanted.alias &&
   now.url === wanted.url &&

@@ -40,7 +40,7 @@ const args = z
       context.addIssue({ code: 'custom', message: 'name is required' })
   })
 
-/** Packages of openSUSE and SLES. */
+/** Manages packages on openSUSE and SLES. */
 export const zypper = packageModuleOf({
   name: 'zypper',
   doc: {

@@ -2,19 +2,19 @@ import { type ApplyHost, type Change, ModuleFailure, type ResultFields } from '.
 import { outputFields } from '../kit/outcome.js'
 import { shellScript } from '../kit/script.js'
 
-/** What is asked of a service of OpenRC. */
+/** The desired state of an OpenRC service. */
 export interface OpenrcSpec {
   readonly name: string
   readonly state?: 'started' | 'stopped' | 'restarted' | 'reloaded' | undefined
   readonly enabled?: boolean | undefined
   readonly runlevel: string
-  /** Seconds between stopping and starting again. */
+  /** The delay between stop and start in a restart, in seconds. */
   readonly sleep: number
-  /** Seconds that all of it may take. */
+  /** The timeout for the whole operation, in seconds. */
   readonly timeout: number
 }
 
-/** What OpenRC says of it. */
+/** The probed state of an OpenRC service. */
 export interface OpenrcState {
   readonly there: boolean
   readonly status: 'started' | 'stopped' | 'crashed' | 'starting' | 'stopping' | 'inactive'
@@ -22,8 +22,8 @@ export interface OpenrcState {
 }
 
 /**
- * `show_openrc`: whether there is such a service, the exit code of its status, and the runlevels that it is in. The exit codes
- * are those of openrc-run: 0 started, 3 stopped, 4 stopping, 8 starting, 16 inactive, 32 crashed; any other is a failure.
+ * `show_openrc` prints whether the service exists, its status code and its runlevels. The codes are those of openrc-run:
+ * 0 started, 3 stopped, 4 stopping, 8 starting, 16 inactive and 32 crashed. Any other code is an error.
  */
 export const showOpenrc = `show_openrc() {
   if [ ! -e "/etc/init.d/$name" ]; then echo absent; return 0; fi
@@ -52,7 +52,7 @@ const statuses: Readonly<Record<string, OpenrcState['status']>> = {
   32: 'crashed',
 }
 
-/** Reads what `show_openrc` prints. */
+/** Parses the output of `show_openrc`. */
 export function readOpenrc(lines: readonly string[]): OpenrcState {
   const value = (key: string) =>
     lines.filter((line) => line.startsWith(`${key} `)).map((line) => line.slice(key.length + 1))
@@ -63,7 +63,7 @@ export function readOpenrc(lines: readonly string[]): OpenrcState {
   }
 }
 
-/** What applying does, in this order. */
+/** The changes, in the order in which they are applied. */
 export interface OpenrcChanges {
   readonly enable: 'add' | 'del' | ''
   readonly verb: 'start' | 'stop' | 'restart' | 'reload' | 'zap-start' | ''
@@ -107,7 +107,7 @@ export function planOpenrc(spec: OpenrcSpec, state: OpenrcState): Change<OpenrcC
   }
 }
 
-/** What has crashed is forgotten first: OpenRC would call it started already. */
+/** Chooses the action. A crashed service is zapped before it is started, because OpenRC would consider it already started. */
 function verbFor({ state: wanted }: OpenrcSpec, { there, status }: OpenrcState): OpenrcChanges['verb'] {
   const up = status === 'started' || status === 'starting' || status === 'inactive'
   switch (wanted) {
@@ -150,7 +150,7 @@ case $verb in
 esac`,
 )
 
-/** @throws ModuleFailure with what rc-service said */
+/** @throws ModuleFailure with the error output of rc-service */
 export async function applyOpenrc(
   host: ApplyHost,
   spec: OpenrcSpec,

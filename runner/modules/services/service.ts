@@ -42,7 +42,7 @@ const args = z
     use: z
       .union([
         z.enum(['auto', 'systemd', 'openrc']),
-        // Ansible's modules that ask the host themselves.
+        // These Ansible module names fall back to auto-detection.
         z.enum(['service', 'sysvinit']).transform(() => 'auto' as const),
       ])
       .default('auto')
@@ -57,7 +57,7 @@ const args = z
 
 type Args = z.output<typeof args>
 
-/** OpenRC has nothing to reload without a service: the probe has refused that. */
+/** Fills in `name` for the OpenRC functions. The probe has already rejected a missing name on OpenRC hosts. */
 const named = (args: Args) => ({ ...args, name: args.name ?? '' })
 
 type State =
@@ -101,7 +101,7 @@ case $use in
 esac`,
 )
 
-/** Services, whatever starts them. */
+/** Manages services with systemd or OpenRC. */
 export const service = defineModule({
   name: 'service',
   doc: {

@@ -2,9 +2,9 @@ import { type BatchedQuery, loadQuery, numbered, piecesOf } from '../kit/batched
 import { ModuleFailure, type ProbeHost } from '../kit/module.js'
 import { shellScript } from '../kit/script.js'
 
-/** What is asked of a unit. */
+/** The desired state of a unit. */
 export interface UnitSpec {
-  /** With its suffix; undefined when only `daemon_reload` is asked for. */
+  /** The unit name with its suffix, or undefined if the task only reloads or re-executes systemd. */
   readonly unit: string | undefined
   readonly state?: 'started' | 'stopped' | 'restarted' | 'reloaded' | undefined
   readonly enabled?: boolean | undefined
@@ -12,11 +12,11 @@ export interface UnitSpec {
   readonly daemon_reload: boolean
   readonly daemon_reexec: boolean
   readonly no_block: boolean
-  /** Links that stand in the way of enabling or masking are replaced. */
+  /** Whether to replace conflicting symlinks when enabling or masking. */
   readonly force: boolean
-  /** Whose units: the host's, those of the user that the task runs as, or those of every user. */
+  /** `system` for the host's units, `user` for those of the task's user, or `global` for those of all users. */
   readonly scope: 'system' | 'user' | 'global'
-  /** In seconds. */
+  /** The timeout in seconds. */
   readonly timeout: number
 }
 
@@ -27,12 +27,12 @@ export interface UnitState {
   readonly status: UnitStatus
 }
 
-/** Those that are asked for, as words of `systemctl show`. */
+/** The `systemctl show` arguments that select the properties to query. */
 export const unitProperties =
   '-p Id,LoadState,ActiveState,SubState,UnitFileState,NeedDaemonReload,FragmentPath,DropInPaths,MainPID,Result,ExecMainStatus,' +
   'ExecMainCode,Type,Description,NRestarts,ActiveEnterTimestamp'
 
-/** The lines that set what `ctl` and `journal` do, for the manager that is meant. What all users have has no manager to show it. */
+/** Defines `ctl`, which runs systemctl in `$scope`. For the user scope, exits unless the user's manager is running. */
 export const systemdTools = `ctl() {
   case $scope in
     system) systemctl "$@" ;;
@@ -49,7 +49,7 @@ if [ "$scope" = user ]; then
 fi
 `
 
-/** Ends the script where systemd is not. */
+/** Exits the script if systemctl is not installed. */
 export const needSystemd = `command -v systemctl >/dev/null 2>&1 || {
   echo 'this host does not run systemd' >&2
   exit 1
@@ -57,9 +57,9 @@ export const needSystemd = `command -v systemctl >/dev/null 2>&1 || {
 `
 
 /**
- * `unit_place`: sets $place to the unit's file, or to '' if there is none. `unit_file`: tells where that is; $also has the files
- * with `Also=`, as `find_also FILE…` sets it. systemd calls an init script `generated`, whether it starts at boot or not, and
- * a unit that only brings others (`Also=`) `indirect`: the answers of those that know come after that.
+ * `unit_place` sets $place to the path of the unit file, or to '' if there is none. `find_also FILE…` sets $also to the files
+ * that contain `Also=`. `unit_file` prints the path and, in two cases, the real enablement state: systemd reports an init script
+ * as `generated` and a unit with only `Also=` as `indirect`, whether or not they start at boot.
  */
 const unitFile = `unit_also() {
   grep -Eq '^(WantedBy|RequiredBy)=' "$1" && return 0
@@ -104,7 +104,7 @@ $place
 }
 `
 
-/** `show_unit`: the properties of the unit, and where its file stands. */
+/** `show_unit` prints the unit's properties and the path of its file. */
 export const showUnit = `${unitFile}show_unit() {
   # shellcheck disable=SC2034 # tells the two folders of a scope apart
   case $scope in system) kind=system ;; *) kind=user ;; esac
@@ -161,11 +161,11 @@ done
 exit 0`,
 )
 
-/** Units of the host: one question to systemd for all of them. */
+/** Batches the probes of system units into one `systemctl show` call. */
 const batch: BatchedQuery = {
   join(questions) {
     const { script, mark } = numbered(unitsScript, questions)
-    // What systemd tells of each unit is followed by an empty line.
+    // systemctl separates the units with empty lines.
     const answers = (stdout: Buffer): Buffer[] | undefined => {
       const [told, ...files] = piecesOf(stdout, mark, questions.length + 1) ?? []
       const units = told?.toString('utf8').split('\n\n') ?? []
@@ -176,11 +176,11 @@ const batch: BatchedQuery = {
   },
 }
 
-/** One round trip. */
+/** Probes a unit in one round trip. */
 export async function probeUnit(host: ProbeHost, spec: UnitSpec): Promise<UnitState> {
   const { unit = '', scope } = spec
   const own = probeScript({ unit, scope })
-  // A pattern stands for any number of units.
+  // A glob pattern cannot be batched, because it may match any number of units.
   const isOne = scope === 'system' && unit !== '' && !/[*?[]/.test(unit)
   const { stdout } = await host.query(isOne ? { ...own, batch } : own)
   const status = readStatus(stdout.toString('utf8'))
@@ -189,7 +189,7 @@ export async function probeUnit(host: ProbeHost, spec: UnitSpec): Promise<UnitSt
   return { status }
 }
 
-/** Reads the lines of `systemctl show`. Of a property that comes twice, the last counts. */
+/** Parses the output of `systemctl show`. If a property occurs twice, the last value wins. */
 export function readStatus(text: string): UnitStatus {
   const pairs = text.split('\n').flatMap((line) => {
     const at = line.indexOf('=')

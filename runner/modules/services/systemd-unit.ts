@@ -11,7 +11,7 @@ import {
   unitProperties,
 } from './systemd-probe.js'
 
-/** What applying does, in this order. */
+/** The changes, in the order in which they are applied. */
 export interface UnitChanges {
   readonly reexec: boolean
   readonly reload: boolean
@@ -22,7 +22,7 @@ export interface UnitChanges {
 
 const enabledStates = new Set(['enabled', 'static', 'alias', 'indirect', 'generated'])
 
-/** @throws ModuleFailure for a unit that systemd cannot load */
+/** @throws ModuleFailure if systemd cannot load the unit */
 export function planUnit(spec: UnitSpec, { status }: UnitState): Change<UnitChanges> | undefined {
   const absent = status.LoadState === 'not-found'
   if (status.LoadState === 'bad-setting' || status.LoadState === 'error')
@@ -50,7 +50,7 @@ export function planUnit(spec: UnitSpec, { status }: UnitState): Change<UnitChan
     ...(absent && wantsUnit && status.UnitFileOnDisk === undefined
       ? { requires: [`unit:${spec.unit}`] }
       : {}),
-    // What a service makes when it starts (a socket, a kubeconfig) cannot be known.
+    // A starting service may create unpredictable resources, such as a socket or a kubeconfig.
     ...(work.verb === '' || work.verb === 'stop' ? {} : { provides: ['*'] }),
     data: work,
   }
@@ -151,7 +151,7 @@ journal
 exit 0`,
 )
 
-/** @throws ModuleFailure with the end of the journal when the unit does not start or stop */
+/** @throws ModuleFailure with the last journal lines if the unit fails to start or stop */
 export async function applyUnit(host: ApplyHost, spec: UnitSpec, work: UnitChanges): Promise<ResultFields> {
   const { unit = '', scope, no_block, force, timeout } = spec
   const { mask, enable, verb } = work

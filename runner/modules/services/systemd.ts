@@ -54,7 +54,7 @@ function specOf(args: Args): UnitSpec {
   return { ...args, unit }
 }
 
-/** Units of systemd. */
+/** Manages systemd units. */
 export const systemd = defineModule({
   name: 'systemd',
   doc: {
@@ -75,7 +75,7 @@ export const systemd = defineModule({
   diff: (args, state) => planUnit(specOf(args), state),
   async apply(host, args, change) {
     const fields = await applyUnit(host, specOf(args), change.data)
-    // As it was written, which is what Ansible returns.
+    // Like Ansible, return the name as written in the task.
     return { ...fields, ...(fields.name === undefined ? {} : { name: givenName(args) }) }
   },
   result: (args, state) => ({

@@ -70,7 +70,7 @@ interface State {
   readonly known: readonly string[]
 }
 
-/** Which program a name stands for. */
+/** Manages the program that a generic name links to (update-alternatives). */
 export const alternatives = defineModule({
   name: 'alternatives',
   doc: {

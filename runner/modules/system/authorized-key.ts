@@ -84,7 +84,7 @@ stat -c '%a %u:%g' -- "$file" || exit 1
 cat -- "$file"`,
 )
 
-// The folder belongs to the user, who may swap things in it: it is entered once, and nothing in it is followed.
+// The user owns the directory and could swap its entries, so the script changes into it once and follows no symlinks.
 const applyScript = shellScript(
   'write-authorized-keys',
   'apply',
@@ -111,22 +111,22 @@ fs_take "$temp" "./$base" "$expect" no || exit $?`,
 )
 
 interface State {
-  /** The wanted keys. */
+  /** The requested keys. */
   readonly key: string
   readonly file: string
-  /** undefined: no such user. */
+  /** The lines of the file, or undefined if the user does not exist. */
   readonly lines: readonly string[] | undefined
-  /** SHA-256 of the file, or `absent`. */
+  /** The SHA-256 of the file, or `absent`. */
   readonly sum: string
 }
 
 interface Changes {
   readonly body: string
-  /** Of the file that it was made from. */
+  /** The SHA-256 of the file that `body` was derived from. */
   readonly sum: string
 }
 
-/** Keys that open an account. */
+/** Manages a user's authorized SSH keys. */
 export const authorizedKey = editsSharedFile({
   name: 'authorized_key',
   doc: {
@@ -189,7 +189,7 @@ export const authorizedKey = editsSharedFile({
   result: (args, { file }) => ({ user: args.user, keyfile: file, state: args.state }),
 })
 
-/** @throws ModuleFailure for an answer without keys: with `exclusive`, it would lock the user out */
+/** Returns the keys, downloading a URL. @throws ModuleFailure if it has none, as `exclusive` would then lock the user out */
 async function keysOf(host: ProbeHost, { key, validate_certs: validateCerts }: Args): Promise<string> {
   if (!isUrl(key)) return key
   const url = key.trim()

@@ -47,12 +47,12 @@ const applyScript = shellScript(
 if [ -n "$capabilities" ]; then setcap "$capabilities" "$path" >&2; else setcap -r "$path" >&2; fi`,
 )
 
-/** What a file has, by capability: the letters of its sets, in order. */
+/** Maps each capability of a file to the sorted letters of its sets. */
 type Capabilities = ReadonlyMap<string, string>
 
 const setsOf = (letters: string) => [...new Set(letters)].sort().join('')
 
-/** Reads ` = cap_a,cap_b+ep cap_c+i`, and the same of newer versions, ` cap_a,cap_b=ep`. */
+/** Parses getcap output in the old format ` = cap_a,cap_b+ep cap_c+i` or the new format ` cap_a,cap_b=ep`. */
 export function readCapabilities(printed: string): Capabilities {
   const groups = printed.matchAll(/(cap_[a-z_,0-9]+)[+=]([eip]+)/g)
   return new Map(
@@ -60,7 +60,7 @@ export function readCapabilities(printed: string): Capabilities {
   )
 }
 
-/** Capabilities of programs. */
+/** Manages the file capabilities of programs. */
 export const capabilities = defineModule({
   name: 'capabilities',
   doc: {

@@ -64,7 +64,7 @@ cron() {
 }
 `
 
-// crontab -l fails where there is no table, and says so; any other failure is one.
+// `crontab -l` also fails if the user has no crontab, so its message is needed to detect a real error.
 const probeScript = shellScript(
   'probe-crontab',
   'probe',
@@ -110,7 +110,7 @@ type Changes =
 const fileOf = ({ cron_file = '' }: Args) =>
   cron_file.startsWith('/') ? cron_file : `/etc/cron.d/${cron_file}`
 
-/** Jobs of cron. */
+/** Manages cron jobs. */
 export const cron = editsSharedFile({
   name: 'cron',
   doc: {
@@ -161,7 +161,7 @@ export const cron = editsSharedFile({
   },
   async apply(host, args, { data, requires }) {
     if ('file' in data) {
-      // Writing it first keeps the backup, and notices changes by others.
+      // Write the file even if it is removed next, so that the backup is made and concurrent changes are detected.
       const fields = await applyFile(host, data.file)
       if (data.isEmpty) await applyTextFile(host, { remove: fileOf(args) })
       return fields

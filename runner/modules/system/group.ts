@@ -34,7 +34,7 @@ fi`
 
 const probeScript = shellScript('probe-group', 'probe', ['name', 'local'], printGroup)
 
-// groupdel removes no group that is the first of a user.
+// groupdel refuses to remove a user's primary group. This script finds such a user.
 const memberScript = shellScript(
   'members-of-group',
   'probe',
@@ -51,7 +51,7 @@ const applyScript = shellScript(
 ${printGroup}`,
 )
 
-/** Groups of users. */
+/** Manages user groups. */
 export const group = defineModule({
   name: 'group',
   doc: {

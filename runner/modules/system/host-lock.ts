@@ -16,12 +16,12 @@ interface HeldLock {
   readonly file: string
   readonly shell: string
   readonly owner: string
-  /** Seconds since its connection last gave a sign of life; undefined if that cannot be told. */
+  /** The number of seconds since the holder's connection was last active, or undefined if unknown. */
   readonly silence: number | undefined
   readonly busy: boolean
 }
 
-/** Root sees the locks of all users. A lock that this run itself holds is left out. */
+/** Lists the held locks, except this run's own. For root, it includes the locks of all users. */
 const find = shellScript(
   'find-locks',
   'probe',
@@ -77,7 +77,7 @@ function parseLocks(text: string): HeldLock[] {
   })
 }
 
-/** @throws ModuleFailure if the run may still be there */
+/** @throws ModuleFailure if the run that holds the lock may still be connected */
 function checkGone({ owner, silence }: HeldLock): void {
   if (silence !== undefined && silence >= aliveSeconds) return
   const why = silence === undefined ? 'it may still be connected' : 'it is still connected'
@@ -88,7 +88,7 @@ function checkGone({ owner, silence }: HeldLock): void {
   )
 }
 
-/** Ends the shell that a dead run has left on a host, and so releases the host's lock. */
+/** Releases a host's lock by terminating the shell that a dead run left behind. */
 export const hostLock = defineModule({
   name: 'host_lock',
   doc: {

@@ -35,7 +35,7 @@ const probeScript = shellScript(
 fs_text "$path"`,
 )
 
-// The last line that it prints is the name with the domain, where the host has one.
+// The script prints the fully qualified name, if the host has one.
 const setScript = shellScript(
   'apply-hostname',
   'apply',
@@ -60,13 +60,13 @@ interface State {
   readonly answer: FileAnswer
 }
 interface Changes {
-  /** What is not yet the name at boot. */
+  /** The change to /etc/hostname, if it differs. */
   readonly file?: FileChanges
-  /** Whether it is not yet the name now. */
+  /** Whether the running hostname must be changed. */
   readonly set: boolean
 }
 
-/** The name of a host. */
+/** Sets the hostname. */
 export const hostname = defineModule({
   name: 'hostname',
   doc: {
@@ -107,7 +107,7 @@ export const hostname = defineModule({
     const [ansible_hostname = ''] = args.name.split('.')
     const ansible_domain = fqdn.split('.').slice(1).join('.')
     return {
-      // Later tasks see the new name.
+      // Update the facts, so that later tasks see the new name.
       facts: { hostname: args.name, fqdn },
       ansible_facts: { ansible_hostname, ansible_nodename: args.name, ansible_fqdn: fqdn, ansible_domain },
     }

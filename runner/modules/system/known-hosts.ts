@@ -42,7 +42,7 @@ const args = z
 
 type Args = z.output<typeof args>
 
-/** Keys of other hosts. */
+/** Manages SSH host keys in a known_hosts file. */
 export const knownHosts = editsSharedFile({
   name: 'known_hosts',
   doc: {
@@ -86,7 +86,7 @@ function linesAfter(args: Args, lines: readonly string[]): readonly string[] {
     )
       return true
     if (args.state === 'absent') return !entry.key.equals(wanted.key)
-    // A host may have any number of revoked keys and authorities.
+    // A host may have several revoked keys and certificate authorities, so keep the other ones.
     if ((entry.revoked || entry.authority) && !entry.key.equals(wanted.key)) return true
     const same = !found && !needsOtherForm(args, line) && entry.key.equals(wanted.key)
     found ||= same
@@ -100,13 +100,13 @@ function linesAfter(args: Args, lines: readonly string[]): readonly string[] {
 
 const namesOf = (line: string): string => /^\s*(?:@\S+\s+)?(\S*)/.exec(line)![1]!
 
-/** Whether `hash_host` asks to hash the name of a line, or to write it out. Several names cannot be hashed. */
+/** Returns whether `hash_host` requires hashing or unhashing a line's name. Name lists and patterns cannot be hashed. */
 function needsOtherForm({ hash_host, key = '' }: Args, line: string): boolean {
   if (namesOf(line).startsWith('|')) return hash_host === false && !namesOf(key).startsWith('|')
   return hash_host === true && !/[,*?]/.test(namesOf(line))
 }
 
-/** As `ssh-keygen -H` writes it. */
+/** Hashes a host name as `ssh-keygen -H` does. */
 function hashed(name: string): string {
   const salt = randomBytes(20)
   return `|1|${salt.toString('base64')}|${createHmac('sha1', salt).update(name).digest('base64')}`

@@ -46,12 +46,12 @@ locale-gen >&2`,
 
 interface State {
   readonly installed: readonly string[]
-  /** Lines of the system's list: a locale and its character set. */
+  /** The lines of the system's SUPPORTED list, each with a locale and its character set. */
   readonly supported: readonly string[]
   readonly answer: FileAnswer
 }
 
-/** Locales that the C library has. */
+/** Generates or removes locales. */
 export const localeGen = editsSharedFile({
   name: 'locale_gen',
   doc: {

@@ -37,8 +37,8 @@ const args = z.strictObject({
 type Args = z.output<typeof args>
 
 /**
- * A module that is built into the kernel cannot be loaded and need not be; some have no trace in /sys/module, and are known
- * by what they bring.
+ * `there` tests whether a module is loaded or built into the kernel. Some built-in modules do not appear in /sys/module, so they
+ * are detected by the features they provide.
  */
 const isThere = `there() {
   under=$(printf '%s' "$name" | tr - _)
@@ -99,7 +99,7 @@ const filesOf = (module: string) => ({
 
 interface State {
   readonly loaded: boolean
-  /** The files that load it at boot, and that say with what. */
+  /** The modules-load.d file that loads the module at boot, and the modprobe.d file with its options. */
   readonly loads: FileAnswer
   readonly options: FileAnswer
 }
@@ -108,7 +108,7 @@ interface Changes {
   readonly files: readonly TextFileChanges[]
 }
 
-/** Modules of the kernel. */
+/** Manages kernel modules. */
 export const modprobe = defineModule({
   name: 'modprobe',
   doc: {
@@ -159,7 +159,7 @@ export const modprobe = defineModule({
   result: (args) => ({ name: args.name, state: args.state, params: args.params }),
 })
 
-/** What the next boot lacks, or has too much of. */
+/** Plans the changes to the boot configuration files. */
 function planFiles(args: Args, { loads, options }: State): Change<TextFileChanges>[] {
   if (args.persistent === 'disabled') return []
   const present = args.persistent === 'present'

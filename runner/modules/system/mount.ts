@@ -43,7 +43,7 @@ const args = z
         context.addIssue({ code: 'custom', message: `is required with state: ${value.state}`, path: [key] })
   })
 
-/** Swap has no mount point: only its line in fstab is managed. */
+/** Validates a swap entry. Swap has no mount point, so only its fstab line is managed. */
 function checkSwap(
   {
     path,
@@ -85,7 +85,7 @@ case $step in
 esac`,
 )
 
-// The kernel may load a file system when it is asked for, or a program of mount's may do the work.
+// A file system type is also available if the kernel can load it on demand or a mount helper provides it.
 const missingScript = shellScript(
   'missing-for-mount',
   'probe',
@@ -115,7 +115,7 @@ interface Changes {
   readonly step: string
 }
 
-/** File systems, now and at boot. */
+/** Manages active mounts and fstab entries. */
 export const mount = editsSharedFile({
   name: 'mount',
   doc: {
@@ -152,7 +152,7 @@ export const mount = editsSharedFile({
   },
   async findMissing(host, args, { data }) {
     if (data.step !== 'mount') return []
-    // With nothing to mount there is nothing that could be mounted again.
+    // Without `src`, this is a remount of a path that is not mounted.
     if (args.src === undefined) throw new ModuleFailure(`nothing is mounted at ${args.path}`)
     const bind = /(^|,)r?bind(,|$)/.test(args.opts) ? 'yes' : ''
     const values = { src: args.src, fstype: args.fstype ?? '', bind }
@@ -162,7 +162,7 @@ export const mount = editsSharedFile({
   async apply(host, args, { data }) {
     const { src = '', fstype = '' } = args
     const values = { path: placeOf(args), src, fstype, opts: optsOf(args), step: data.step }
-    // First, since a line in fstab that cannot be mounted stops the next boot.
+    // Mount before writing fstab, because an entry that cannot be mounted would block the next boot.
     if (data.step !== '') await mustRun(host, applyScript(values), `${data.step} ${args.path}`)
     const saved = data.file ? await applyFile(host, data.file) : {}
     return 'backup_file' in saved ? { backup_file: saved.backup_file } : {}
@@ -214,8 +214,8 @@ function stepFor(args: Args, mounted: MountPoint | undefined, differs: boolean):
 }
 
 /**
- * A bind mount shows what lies below, and UUID=… and links are other names of a device: those count as the same. So does
- * whatever a program mounts (FUSE), which names source and kind as it likes.
+ * Returns whether the existing mount matches the requested one. Bind mounts, which report the underlying source, and FUSE mounts,
+ * which report arbitrary names, always match. Device sources such as `UUID=…` are not compared, because devices have many names.
  */
 function isSame({ src, fstype, opts }: Args, mounted: MountPoint): boolean {
   if (opts.split(',').some((opt) => opt === 'bind' || opt === 'rbind')) return true
@@ -227,5 +227,5 @@ function isSame({ src, fstype, opts }: Args, mounted: MountPoint): boolean {
 
 const withoutSlash = (source: string): string => source.replace(/(?<=.)\/+$/, '')
 
-/** The kernel names some kinds by their version. */
+/** Normalizes file system types that the kernel reports with a version, such as `nfs4`. */
 const kindOf = (fstype: string): string => ({ nfs4: 'nfs', smb3: 'cifs' })[fstype] ?? fstype

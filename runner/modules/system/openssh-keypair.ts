@@ -98,12 +98,12 @@ show_key "$path"`,
 interface State {
   readonly path: string
   readonly kind: 'there' | 'public only' | 'absent'
-  /** Mode, owner and group of both files, as `stat` prints them; '' where a file is missing. */
+  /** The mode, owner and group of both files as printed by `stat`, or '' for a missing file. */
   readonly files: readonly string[]
   readonly size: number
   readonly type: string
   readonly fingerprint: string
-  /** Out of the private key; '' where it cannot be read. */
+  /** The public key derived from the private key, or '' if that cannot be read. */
   readonly derived: string
   readonly public: string
 }
@@ -114,7 +114,7 @@ interface Changes {
   readonly public: string
 }
 
-/** Key pairs of SSH. */
+/** Manages SSH key pairs. */
 export const opensshKeypair = defineModule({
   name: 'openssh_keypair',
   doc: {
@@ -175,7 +175,7 @@ const fieldsOf = (args: Args, fingerprint: string, key: string) => ({
   comment: readPublicKey(key).comment,
 })
 
-/** @throws ModuleFailure for a key that may not be replaced */
+/** @throws ModuleFailure if the existing key is unsuitable and `regenerate` does not allow replacing it */
 function plan(args: Args, state: State): Change<Changes> | undefined {
   const change = (phrase: string, step: Changes['step'], text = ''): Change<Changes> => ({
     summary: [phrase],

@@ -55,7 +55,7 @@ if [ -n "$group" ]; then chgrp -- "$group" "$temp" || exit 1; fi
 mv -f -- "$temp" "$path"`,
 )
 
-/** Parameters for key exchanges. */
+/** Generates Diffie-Hellman parameters. */
 export const opensslDhparam = defineModule({
   name: 'openssl_dhparam',
   doc: {

@@ -40,7 +40,7 @@ type Args = z.output<typeof args>
 
 const limitOf = (args: Args): Limit => ({ ...args, type: args.limit_type, item: args.limit_item })
 
-/** Limits of users and groups. */
+/** Manages resource limits of users and groups. */
 export const pamLimits = editsSharedFile({
   name: 'pam_limits',
   doc: {

@@ -52,7 +52,7 @@ function editOf(args: Args): PamEdit {
   return { state: args.state, rule, wanted, arguments: args.module_arguments }
 }
 
-/** Rules of PAM. */
+/** Manages PAM rules. */
 export const pamd = editsSharedFile({
   name: 'pamd',
   doc: {

@@ -38,7 +38,7 @@ const testScript = shellScript(
 if [ -n "$test" ]; then ( eval "$test" ) >&2 </dev/null || exit 1; fi`,
 )
 
-// It must answer before the host goes down: the reboot is left to a process of its own, a second later.
+// The script must return before the host goes down, so a background process reboots it after at least one second.
 const rebootScript = shellScript(
   'reboot-host',
   'apply',

@@ -3,7 +3,7 @@ import type { Script } from '../../transport/transport.js'
 import { ConnectError, type ConnectErrorCode } from '../../transport/transport.js'
 import { type ApplyHost, type Completed, HostError, ModuleFailure } from '../kit/module.js'
 
-/** What does not get better by waiting. */
+/** Connection errors that retrying cannot fix. */
 const final: ReadonlySet<ConnectErrorCode> = new Set([
   'host-key-unknown',
   'host-key-changed',
@@ -13,20 +13,20 @@ const final: ReadonlySet<ConnectErrorCode> = new Set([
   'config',
 ])
 
-/** A host that boots may refuse logins for a moment; more attempts could lock an account. */
+/** The limit on failed logins. A booting host may briefly refuse them, but more attempts could lock the account. */
 const authTries = 3
 
-/** How a host that is away is waited for; all in seconds. */
+/** The options for polling an unreachable host. All values are in seconds. */
 export interface RetryOptions {
   readonly timeout: number
   readonly pause: number
-  /** For one try. */
+  /** The timeout of a single attempt. */
   readonly attempt: number
 }
 
 /**
- * Ask a host until its answer is accepted, through lost and refused connections.
- * @throws ModuleFailure when the time is over, with what was seen last; ConnectError for what waiting cannot help
+ * Runs a script until its result is accepted, retrying after lost and refused connections.
+ * @throws ModuleFailure with the last error on timeout, or ConnectError for a permanent error
  */
 export async function pollHost(
   host: ApplyHost,
@@ -57,7 +57,7 @@ export async function pollHost(
   }
 }
 
-/** Whether waiting may help against it. */
+/** Returns whether an error may go away on retry. */
 export function isTransient(error: unknown): error is ConnectError | HostError {
   if (error instanceof ConnectError) return !final.has(error.code)
   return error instanceof HostError && error.kind !== 'aborted'

@@ -16,7 +16,7 @@ const args = z.strictObject({
 
 type Args = z.output<typeof args>
 
-// The policy store has what `setsebool -P` has set; a boolean that is not there has the value that the policy gives it.
+// The policy store contains only the values set with `setsebool -P`. Other booleans have the policy's default.
 const probeScript = shellScript(
   'probe-seboolean',
   'probe',
@@ -37,11 +37,11 @@ if [ "$persistent" = yes ]; then setsebool -P "$name" "$value"; else setsebool "
 
 interface State {
   readonly now: boolean
-  /** In the policy store; undefined where it was never set there. */
+  /** The persisted value, or undefined if it was never set in the policy store. */
   readonly kept: boolean | undefined
 }
 
-/** Booleans of SELinux. */
+/** Manages SELinux booleans. */
 export const seboolean = defineModule({
   name: 'seboolean',
   doc: {

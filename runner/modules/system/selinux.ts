@@ -41,11 +41,11 @@ interface State {
 
 interface Changes {
   readonly file?: FileChanges
-  /** 1, 0, or nothing to set now. */
+  /** The argument for setenforce, or '' to leave the running mode unchanged. */
   readonly enforce: string
 }
 
-/** The lines with the setting in them, in its place or at the end. */
+/** Replaces a setting in the lines, or appends it if it is missing. */
 function withSetting(lines: readonly string[], key: string, value: string | undefined): readonly string[] {
   if (value === undefined) return lines
   const isIt = (line: string) => line.trim().startsWith(`${key}=`)
@@ -54,10 +54,10 @@ function withSetting(lines: readonly string[], key: string, value: string | unde
   return lines.flatMap((line, place) => (place === at ? [`${key}=${value}`] : isIt(line) ? [] : [line]))
 }
 
-/** Whether a boot is due: only it turns SELinux on or off altogether. */
+/** Returns whether a reboot is required, which is the only way to enable or disable SELinux. */
 const needsReboot = ({ state }: Args, now: State['now']) => (state === 'disabled') !== (now === 'disabled')
 
-/** The state of SELinux. */
+/** Manages the SELinux mode. */
 export const selinux = defineModule({
   name: 'selinux',
   doc: {

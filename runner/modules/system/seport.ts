@@ -63,11 +63,11 @@ function readPorts(printed: string): PortType[] {
 
 interface State {
   readonly all: readonly PortType[]
-  /** Those that count as present: all, or the local changes. */
+  /** The entries to compare against: all of them, or only the local changes if `local` is set. */
   readonly counted: readonly PortType[]
 }
 
-/** SELinux types of ports. */
+/** Manages the SELinux types of ports. */
 export const seport = defineModule({
   name: 'seport',
   doc: {

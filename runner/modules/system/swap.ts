@@ -42,7 +42,7 @@ const args = z
 
 type Args = z.output<typeof args>
 
-// Units that a generator made of a line in fstab go with the line; zram-generator and systemd-gpt-auto-generator have no line.
+// Skips units generated from fstab, which disappear with their line. zram and gpt-auto units have no fstab line.
 const probeScript = shellScript(
   'probe-swap',
   'probe',
@@ -91,7 +91,7 @@ command -v systemctl >/dev/null 2>&1 && [ -d /run/systemd/system ] && systemctl 
 exit 0`,
 )
 
-// Written, not only allocated: a swap file must have no holes. Btrfs needs its copies switched off before the first byte.
+// The file is filled with zeros, because swap must have no holes. On Btrfs, copy-on-write must be off before the first write.
 const onScript = shellScript(
   'apply-swap-on',
   'apply',
@@ -131,7 +131,7 @@ interface Changes {
 
 const mibOf = (size: string) => Number.parseInt(size, 10) * (size.endsWith('G') ? 1024 : 1)
 
-/** Swap: none at all, or a file. */
+/** Disables all swap, or manages a swap file. */
 export const swap = editsSharedFile({
   name: 'swap',
   doc: {

@@ -40,8 +40,8 @@ const args = z
 type Args = z.output<typeof args>
 
 /**
- * `boot_file ROOT`: prints the file for the next boot. systemd reads what is in sysctl.d, and so /etc/sysctl.conf only where a
- * link there leads to it.
+ * `boot_file ROOT` prints the configuration file that is read at boot. systemd reads only sysctl.d, so /etc/sysctl.conf applies
+ * only if a symlink there points to it.
  */
 export const bootFile = `boot_file() {
   if [ ! -d "$1/run/systemd/system" ]; then
@@ -80,11 +80,11 @@ type Changes = { readonly file?: FileChanges; readonly set: boolean }
 
 const normal = (value: string) => value.trim().replace(/\s+/g, ' ')
 
-// A dot divides the parts; a slash is a dot within one (an interface such as eth0.100).
+// Dots separate the path components, and a slash represents a dot within one, as in the interface name eth0.100.
 const kernelFile = (setting: string) =>
   `/proc/sys/${setting.includes('/') && !setting.includes('.') ? setting : setting.replaceAll(/[./]/g, (c) => (c === '.' ? '/' : '.'))}`
 
-/** Settings of the kernel. */
+/** Manages kernel settings. */
 export const sysctl = editsSharedFile({
   name: 'sysctl',
   doc: {

@@ -20,7 +20,7 @@ const args = z.strictObject({
 
 type Args = z.output<typeof args>
 
-/** Debian keeps the name in a file, too. */
+/** Debian also stores the zone name in this file. */
 const path = '/etc/timezone'
 const folder = '/usr/share/zoneinfo'
 
@@ -33,7 +33,7 @@ if [ -f "$zone" ]; then echo known; else echo; fi
 fs_text "$path"`,
 )
 
-// systemd-timedated keeps the old zone while it runs, unless it sets the new one itself.
+// Prefer timedatectl, because a running systemd-timedated does not notice changes made by others.
 const setScript = shellScript(
   'set-timezone',
   'apply',
@@ -43,9 +43,9 @@ exit 0`,
 )
 
 interface State {
-  /** Where /etc/localtime leads; '' where it is no link. */
+  /** The target of /etc/localtime, or '' if it is not a symlink. */
   readonly link: string
-  /** Whether the host has the zone. */
+  /** Whether the zone is installed on the host. */
   readonly known: boolean
   readonly answer: FileAnswer
 }
@@ -54,7 +54,7 @@ interface Changes {
   readonly file?: FileChanges
 }
 
-/** The time zone of a host. */
+/** Sets the time zone. */
 export const timezone = defineModule({
   name: 'timezone',
   doc: {

@@ -35,7 +35,7 @@ elif fs_find "$key_file.pub"; then
   printf '%s\\n' "$key_file"
 fi`
 
-// The hash does not leave the host: it is compared there.
+// The hash is compared on the host, so that the stored one never leaves it.
 const probeScript = shellScript(
   'probe-user',
   'probe',
@@ -54,7 +54,7 @@ fi
 ${printAccount}`,
 )
 
-// chpasswd reads the hash from its standard input: no list of processes shows it.
+// chpasswd reads the hash from stdin, which keeps it out of the process list.
 const applyScript = shellScript(
   'apply-user',
   'apply',
@@ -93,7 +93,7 @@ fi
 ${printAccount}`,
 )
 
-/** Accounts of users. */
+/** Manages user accounts. */
 export const user = defineModule({
   name: 'user',
   doc: {
@@ -175,7 +175,7 @@ function accountFields(account: Account | undefined): ResultFields {
   return fields
 }
 
-/** '' where no key is asked for. */
+/** Returns the path of the SSH key to generate, or '' if none is requested. */
 const keyFileOf = ({ state, generate_ssh_key, ssh_key_file, ssh_key_type }: UserArgs) =>
   state === 'present' && generate_ssh_key ? (ssh_key_file ?? `.ssh/id_${ssh_key_type}`) : ''
 
@@ -217,7 +217,7 @@ function readAccount(lines: readonly string[]): Account | undefined {
   }
 }
 
-/** The hash as it stands in /etc/shadow: locked, it has a mark before it. */
+/** Returns the hash as stored in /etc/shadow, with a leading `!` if the password is locked. */
 function hashOf({ password, password_lock }: UserArgs): string | Secret {
   const hash = reveal(password ?? '')
   if (password === undefined || !password_lock || hash.startsWith('!')) return password ?? ''

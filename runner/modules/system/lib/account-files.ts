@@ -1,9 +1,9 @@
 import { dropTempFiles, removeStaleTempFiles, reportDiskFull } from '../../files/lib/temp-files.js'
 
 /**
- * `useradd`, `usermod`, `userdel`, `groupadd`, `groupmod`, `groupdel`, `chage` and `chpasswd` for hosts that lack them, as
- * Alpine's do: as far as the modules user and group call them, on the files themselves, which is what busybox's `adduser` does.
- * Each file is written beside its place and renamed, with its owner and mode.
+ * Shell fallbacks for `useradd`, `usermod`, `userdel`, `groupadd`, `groupmod`, `groupdel`, `chage` and `chpasswd` on hosts that
+ * lack them, such as Alpine. They implement only the options that the user and group modules need. Like busybox's `adduser`,
+ * they edit the account files directly. Each file is replaced atomically and keeps its owner and mode.
  */
 export const accountPrograms = `${removeStaleTempFiles}${dropTempFiles}${reportDiskFull}LC_ALL=C
 PATH=$PATH:/usr/sbin:/sbin

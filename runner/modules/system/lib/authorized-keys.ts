@@ -1,6 +1,6 @@
-/** What is asked of a file of authorized keys. */
+/** The desired state of an authorized_keys file. */
 export interface KeySpec {
-  /** A key a line. */
+  /** The keys, one per line. */
   readonly key: string
   readonly state: 'present' | 'absent'
   readonly exclusive: boolean
@@ -10,7 +10,7 @@ export interface KeySpec {
 
 interface KeyLine {
   readonly options: string
-  /** Type and key. */
+  /** The key type and key data. */
   readonly id: string
   readonly comment: string
 }
@@ -18,10 +18,10 @@ interface KeyLine {
 const keyRule =
   /(?:^|\s)((?:ssh-(?:rsa|dss|ed25519)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\.com)(?:-cert-v01@openssh\.com)?)\s+([A-Za-z0-9+/]+=*)(?:\s+(.*))?$/
 
-/** The parts of a line of authorized_keys; undefined for comments and what is no key. */
+/** Parses a line of authorized_keys. Returns undefined for comments and lines without a key. */
 function readKey(line: string): KeyLine | undefined {
   if (/^\s*(#|$)/.test(line)) return undefined
-  // Options may hold spaces and even the name of a key type in quotes: those are hidden while the key is looked for.
+  // Mask quoted strings while searching for the key, because options may contain spaces or even a key type name.
   const hidden = line.replace(/"(?:[^"\\]|\\.)*"/g, (quoted) => '"'.repeat(quoted.length))
   const match = keyRule.exec(hidden)
   if (!match) return undefined
@@ -31,13 +31,13 @@ function readKey(line: string): KeyLine | undefined {
   return { options, id: `${type} ${blob}`, comment: comment.join(' ') }
 }
 
-/** What makes two keys the same. */
+/** Returns the identity of the key in a line: its type and data. */
 export const keyId = (line: string): string | undefined => readKey(line)?.id
 
 const lineOf = ({ options, id, comment }: KeyLine) =>
   [options, id, comment].filter((part) => part !== '').join(' ')
 
-/** The lines of the file with the keys in it, or without them. Comments and lines that are no keys stay. */
+/** Adds or removes the keys and returns the new lines. Comments and other lines without a key are preserved. */
 export function mergeKeys(spec: KeySpec, lines: readonly string[]): string[] {
   const wanted = spec.key.split('\n').flatMap((line) => {
     const key = readKey(line)

@@ -1,4 +1,4 @@
-/** What is asked of a table of cron. */
+/** The desired state of a crontab entry. */
 export interface CronSpec {
   readonly name: string
   readonly job?: string | undefined
@@ -11,11 +11,11 @@ export interface CronSpec {
   readonly state: 'present' | 'absent'
   readonly disabled: boolean
   readonly env: boolean
-  /** Who runs the job, in a file of /etc/cron.d; '' in a user's own table. */
+  /** The user field of a job in /etc/cron.d, or '' in a user's crontab. */
   readonly runner: string
 }
 
-/** The lines with the entry in them, or without it. An entry is known by Ansible's comment above it. */
+/** Adds, updates or removes the entry. A job is identified by the `#Ansible:` comment above it. */
 export function editCrontab(spec: CronSpec, lines: readonly string[]): readonly string[] {
   return spec.env ? editVariable(spec, lines) : editJob(spec, lines)
 }
@@ -25,7 +25,7 @@ function editJob(spec: CronSpec, lines: readonly string[]): readonly string[] {
   const at = lines.indexOf(mark)
   const entry = spec.state === 'absent' ? [] : [mark, jobLine(spec)]
   if (at < 0) return [...lines, ...entry]
-  // The job may have been deleted by hand, without its marker.
+  // The job line may have been deleted manually, leaving only its marker.
   return lines.toSpliced(at, lines[at + 1]?.startsWith('#Ansible: ') ? 1 : 2, ...entry)
 }
 
@@ -47,6 +47,6 @@ function jobLine({
 function editVariable({ name, job = '', state }: CronSpec, lines: readonly string[]): readonly string[] {
   const at = lines.findIndex((line) => line.replace(/\s*=.*$/s, '').trim() === name && line.includes('='))
   const line = state === 'absent' ? [] : [`${name}="${job}"`]
-  // Variables hold for the jobs below them.
+  // Add a new variable at the top, because it applies only to the jobs below it.
   return at < 0 ? [...line, ...lines] : lines.toSpliced(at, 1, ...line)
 }

@@ -1,4 +1,4 @@
-/** One mount, as /proc/mounts and fstab write it. */
+/** A mount as listed in /proc/mounts and fstab. */
 export interface MountPoint {
   readonly src: string
   readonly path: string
@@ -16,7 +16,7 @@ const decode = (word: string) =>
 const encode = (word: string) =>
   word.replace(/[\s\\#]/g, (char) => `\\${char.charCodeAt(0).toString(8).padStart(3, '0')}`)
 
-/** Reads /proc/mounts; of two at one place the later lies above. */
+/** Parses /proc/mounts. A later mount on the same path hides the earlier one. */
 export function readMounts(body: string): MountPoint[] {
   return body.split('\n').flatMap((line) => {
     const [src, path, fstype, opts] = line.split(' ')
@@ -25,7 +25,7 @@ export function readMounts(body: string): MountPoint[] {
   })
 }
 
-/** The lines with the entry of a path in them, or without it; the same array where nothing changes. Swap is known by its source. */
+/** Sets or removes the entry for a path, or for `src` in the case of swap. Returns the same array if nothing changes. */
 export function editFstab(
   lines: readonly string[],
   path: string,
@@ -49,12 +49,12 @@ export function editFstab(
   return at < 0 ? [...others, line] : others.toSpliced(at, 0, line)
 }
 
-/** The last two fields may be left out, and are then 0. */
+/** Compares fstab fields. The last two are optional and default to 0. */
 function same(now: readonly string[], wanted: readonly string[]): boolean {
   return wanted.every((word, at) => word === (now[at] ?? (at >= 4 ? '0' : undefined)))
 }
 
-/** Whether a mount lacks one of the options that the kernel reports for every file system, or has another size. */
+/** Returns whether a mount lacks a requested generic option, which the kernel always reports, or has a different tmpfs size. */
 export function lacksOption(opts: string, mounted: MountPoint): boolean {
   const active = mounted.opts.split(',')
   return opts.split(',').some((option) => {

@@ -5,12 +5,12 @@ export interface Limit {
   readonly item: string
   readonly value: string
   readonly comment?: string | undefined
-  /** Keep the value that is there, if it is higher, or lower. */
+  /** Whether to keep an existing value that is higher (`use_max`) or lower (`use_min`). */
   readonly use_max: boolean
   readonly use_min: boolean
 }
 
-/** The lines with the limit in them; the same array where it is there. */
+/** Sets the limit in the lines. Returns the same array if nothing changes. */
 export function setLimit(lines: readonly string[], limit: Limit): readonly string[] {
   const { domain, type, item } = limit
   const matches = (line: string) => {

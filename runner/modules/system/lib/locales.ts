@@ -1,6 +1,6 @@
 import { ModuleFailure } from '../../kit/module.js'
 
-/** `locale -a` writes character sets as the C library does: `de_DE.utf8` is de_DE.UTF-8. */
+/** Compares locale names with normalized character sets, because `locale -a` prints de_DE.UTF-8 as `de_DE.utf8`. */
 export const sameLocale = (one: string, other: string): boolean => plain(one) === plain(other)
 
 function plain(name: string): string {
@@ -11,8 +11,8 @@ function plain(name: string): string {
 }
 
 /**
- * The lines of locale.gen with these locales switched on, or off.
- * @throws ModuleFailure for a locale that the system does not support
+ * Enables or disables locales in the lines of locale.gen.
+ * @throws ModuleFailure if the system does not support a locale to enable
  */
 export function localeLines(
   lines: readonly string[],

@@ -1,7 +1,7 @@
-/** Names of modules are the same with - and _. */
+/** Normalizes a kernel module name, in which `-` and `_` are interchangeable. */
 const plain = (module: string) => module.replaceAll('-', '_')
 
-/** The lines of a file in modules-load.d with a module in them, or without it; none where nothing but comments is left. */
+/** Adds or removes a module in the lines of a modules-load.d file. Returns no lines if only comments remain. */
 export function withModule(lines: readonly string[], module: string, present: boolean): readonly string[] {
   const isIt = (line: string) => plain(line.trim()) === plain(module)
   if (present) return lines.some(isIt) ? lines : [...lines, module]
@@ -11,7 +11,7 @@ export function withModule(lines: readonly string[], module: string, present: bo
   )
 }
 
-/** The lines of a file in modprobe.d with the options of a module, one a line, in the place of those it has. */
+/** Replaces a module's options in the lines of a modprobe.d file, writing one option per line. */
 export function withOptions(
   lines: readonly string[],
   module: string,

@@ -19,7 +19,7 @@ interface Rule extends RuleName {
   readonly arguments: readonly string[]
 }
 
-/** What is asked of the rules of one type, control and module. */
+/** An edit of the rules that have a given type, control and module. */
 export interface PamEdit {
   readonly state: 'updated' | 'before' | 'after' | 'absent' | 'args_present' | 'args_absent'
   readonly rule: RuleName
@@ -27,7 +27,7 @@ export interface PamEdit {
   readonly arguments: readonly string[] | undefined
 }
 
-/** The lines of a PAM service after the edit; those of other rules are left as they are written. */
+/** Applies the edit to the lines of a PAM service. Other lines keep their formatting. */
 export function editPam(lines: readonly string[], edit: PamEdit): readonly string[] {
   const { state, rule } = edit
   const isMeant = (line: string | undefined, name: RuleName = rule) => {
@@ -66,7 +66,7 @@ function changed(line: string, now: Rule, { state, wanted, arguments: given }: P
   return isKept ? line : writeRule(after)
 }
 
-/** `key=value` takes the place of another value of the key. */
+/** Adds module arguments. `key=value` replaces an existing value of the same key. */
 function withArguments(now: readonly string[], words: readonly string[]): string[] {
   const keyOf = (word: string) => word.replace(/=.*/s, '=')
   const result = [...now]
@@ -85,7 +85,7 @@ function readRule(line: string): Rule | undefined {
   return { type, control: control!, module: module!, arguments: wordsOf([rest!]) }
 }
 
-/** Words; one in brackets may have spaces. */
+/** Splits texts into words. A word in brackets may contain spaces. */
 const wordsOf = (texts: readonly string[]) => texts.flatMap((text) => text.match(/\[[^\]]*\]|\S+/g) ?? [])
 
 const plain = (control: string) =>

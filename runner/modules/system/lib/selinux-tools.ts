@@ -1,4 +1,4 @@
-/** sh: ends the script where SELinux is disabled, unless `$ignore` is yes. */
+/** Shell code that exits if SELinux is disabled, unless `$ignore` is `yes`. */
 export const needSelinux = `LC_ALL=C
 PATH=$PATH:/usr/sbin:/sbin
 export LC_ALL PATH

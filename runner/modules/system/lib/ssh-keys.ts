@@ -2,8 +2,8 @@
 export const keyVars = ['key_type', 'key_bits', 'key_comment', 'key_passphrase'] as const
 
 /**
- * `with_passphrase ssh-keygen …`: gives it `$key_passphrase` by its standard input, which it reads where it has no terminal. No
- * list of processes shows it.
+ * `with_passphrase ssh-keygen …` passes `$key_passphrase` on stdin, which ssh-keygen reads if it has no terminal. This keeps the
+ * passphrase out of the process list.
  */
 const withPassphrase = `with_passphrase() {
   if command -v setsid >/dev/null 2>&1; then set -- setsid "$@"; fi
@@ -11,7 +11,7 @@ const withPassphrase = `with_passphrase() {
 }
 `
 
-/** `make_key FILE`: a new pair of SSH keys in FILE and FILE.pub. */
+/** `make_key FILE` generates an SSH key pair in FILE and FILE.pub. */
 export const makeKey = `${withPassphrase}make_key() {
   key_path=$1
   set -- -q -t "$key_type" -C "$key_comment" -f "$key_path"
@@ -22,11 +22,11 @@ export const makeKey = `${withPassphrase}make_key() {
 }
 `
 
-/** `read_public FILE`: prints the public key out of a private key; fails where `$key_passphrase` does not open it. */
+/** `read_public FILE` prints the public key of a private key. It fails if `$key_passphrase` is wrong. */
 export const readPublic = `${withPassphrase}read_public() { with_passphrase ssh-keygen -y -f "$1" 2>/dev/null; }
 `
 
-/** `show_key FILE`: what `ssh-keygen -l` says of its public key, and the key itself; two lines, empty where there is none. */
+/** `show_key FILE` prints two lines: the `ssh-keygen -l` fingerprint and the public key. Both are empty if there is no key. */
 export const showKey = `show_key() {
   if [ -e "$1.pub" ]; then
     ssh-keygen -l -f "$1.pub" 2>/dev/null || echo
@@ -38,7 +38,7 @@ export const showKey = `show_key() {
 }
 `
 
-/** The key of a line of a `.pub` file, and its comment. */
+/** Splits a line of a `.pub` file into the key and its comment. */
 export function readPublicKey(line: string): { readonly key: string; readonly comment: string } {
   const [type = '', body = '', ...comment] = line.trim().split(' ')
   return { key: `${type} ${body}`.trim(), comment: comment.join(' ') }

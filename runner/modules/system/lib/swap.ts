@@ -1,16 +1,16 @@
-/** What the host swaps to, and what would bring more. */
+/** The host's active swap areas and the units that enable swap. */
 export interface SwapState {
   readonly active: readonly { readonly path: string; readonly kind: string; readonly size_kb: number }[]
-  /** Units that are no line of fstab. */
+  /** The swap units that are not generated from fstab. */
   readonly units: readonly string[]
-  /** Size of the swap file; undefined: not there. */
+  /** The size of the swap file, or undefined if it does not exist. */
   readonly fileBytes?: number
 }
 
 const decode = (word: string) =>
   word.replace(/\\([0-7]{3})/g, (_all, code) => String.fromCharCode(Number.parseInt(code, 8)))
 
-/** Reads /proc/swaps, then `file SIZE` and `unit NAME`. */
+/** Parses the probe's output: /proc/swaps, followed by `file SIZE` and `unit NAME` lines. */
 export function readSwapState(text: string): SwapState {
   const lines = text.split('\n')
   const active = lines.flatMap((line) => {
@@ -25,13 +25,13 @@ export function readSwapState(text: string): SwapState {
 const fields = (line: string) => (line.trim().startsWith('#') ? [] : line.trim().split(/\s+/))
 const isSwap = (line: string) => fields(line)[2] === 'swap'
 
-/** The lines of fstab without swap: commented out, or gone. The same array where there is none. */
+/** Comments out or removes the swap lines of fstab. Returns the same array if there are none. */
 export function stopSwapLines(lines: readonly string[], remove: boolean): readonly string[] {
   if (!lines.some(isSwap)) return lines
   return lines.flatMap((line) => (!isSwap(line) ? [line] : remove ? [] : [`# ${line}`]))
 }
 
-/** The lines of fstab with the swap file in them. */
+/** Adds the swap file to the lines of fstab, unless it is already listed. */
 export function addSwapLine(lines: readonly string[], path: string): readonly string[] {
   return lines.some((line) => isSwap(line) && fields(line)[0] === path)
     ? lines

@@ -14,7 +14,7 @@ import {
 
 const plain = name.refine((v) => !v.includes(':'), 'must have no colon')
 
-/** As crypt(3) makes it; the password itself is no hash, and would be readable in /etc/shadow. */
+/** Checks for a crypt(3) hash or a lock marker. A plaintext password must be rejected, as /etc/shadow would expose it. */
 const isHash = (value: string) => /^(!{0,2}\$[0-9a-z]+\$[^:]+|[!*]+)$/.test(value)
 
 export const userArgs = z.strictObject({

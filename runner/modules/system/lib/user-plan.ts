@@ -9,35 +9,35 @@ export interface Account {
   readonly shell: string
   readonly group: string
   readonly groups: readonly string[]
-  /** Of all its groups, by their IDs. */
+  /** The names of all the account's groups, keyed by GID. */
   readonly groupNames?: ReadonlyMap<string, string>
 }
 
-/** What /etc/shadow has of an account, beside its password. */
+/** An account's /etc/shadow fields, excluding the password hash. */
 export interface Shadow {
   readonly locked: boolean
   readonly min: string
   readonly max: string
   readonly warn: string
   readonly inactive: string
-  /** A day, counted from 1970; '' for never. */
+  /** The expiry date in days since 1970, or '' for never. */
   readonly expires: string
 }
 
 export interface UserState {
   readonly shadow: Shadow | undefined
   readonly account: Account | undefined
-  /** True where none is asked for. */
+  /** Whether the password hash matches. True if the task sets no password. */
   readonly samePassword: boolean
-  /** The home that the account has, or is to have, is there. */
+  /** Whether the account's current or requested home directory exists. */
   readonly hasHome: boolean
-  /** There is no account yet, but a group of its name. */
+  /** Whether the account does not exist yet, but a group with its name does. */
   readonly hasOwnGroup?: boolean
-  /** The key that is asked for; undefined where none is, or none is there. */
+  /** The user's SSH key, or undefined if it was not requested or does not exist. */
   readonly key?: UserKey | undefined
 }
 
-/** A key pair of a user, as it is returned. */
+/** The result fields of a user's SSH key pair. */
 export interface UserKey {
   readonly ssh_key_file: string
   readonly ssh_fingerprint: string
@@ -45,21 +45,21 @@ export interface UserKey {
 }
 
 export interface Changes {
-  /** Words of programs, none where only the password is set. */
+  /** The command lines to run. Empty if only the password changes. */
   readonly words: readonly (readonly string[])[]
   readonly setsPassword: boolean
-  /** A home to be made for an account that is there; '' for none. */
+  /** The home directory to create for an existing account, or '' for none. */
   readonly home?: string
   readonly makesKey?: boolean
 }
 
-/** Something to do, as people read it, and in the words of a program. */
+/** A change, as a summary phrase and as command-line arguments. */
 interface Step {
   readonly phrase: string
   readonly words: readonly string[]
 }
 
-/** What an account lacks of what is asked for. */
+/** Plans the changes to an account. */
 export function planUser(
   args: UserArgs,
   { account, samePassword, shadow, hasHome, hasOwnGroup, key }: UserState,
@@ -113,18 +113,18 @@ export function planUser(
   }
 }
 
-/** Options of useradd and groupadd that replace settings of /etc/login.defs. */
+/** Returns the useradd and groupadd options that override settings of /etc/login.defs. */
 export const loginDefaults = (settings: Readonly<Record<string, string | number | undefined>>): string[] =>
   Object.entries(settings).flatMap(([name, value]) => (value === undefined ? [] : ['-K', `${name}=${value}`]))
 
-/** As in Ansible, an account that is there gets the home that it lacks; but not one that is to have none. */
+/** Returns the missing home to create for an existing account, as Ansible does. Skips placeholders such as /nonexistent. */
 function missingHome(args: UserArgs, account: Account, hasHome: boolean): string {
   const home = args.home ?? account.home
   const isMoved = args.move_home && home !== account.home
   return args.create_home && !hasHome && !isMoved && /^\/(?!nonexistent$|dev\/|$)/.test(home) ? home : ''
 }
 
-/** When the account ends, and whether its password lets anybody in. */
+/** Plans the account's expiry date and password lock. */
 function limitsOf(
   { expires, name, password_lock: lock }: UserArgs,
   account: Account | undefined,
@@ -141,7 +141,7 @@ function limitsOf(
   return steps
 }
 
-/** How old a password may become, in chage's words. */
+/** Plans the password aging settings as chage options. */
 function agesOf(args: UserArgs, shadow: Shadow | undefined): Step[] {
   const ages = [
     ['-M', 'maximum password age', args.password_expire_max, shadow?.max],
