@@ -83,6 +83,13 @@ keep_manifests() {
   mkdir -p /etc/kubernetes/tsplay/manifests
   for each in $(components); do cp "/etc/kubernetes/manifests/$each.yaml" /etc/kubernetes/tsplay/manifests/; done
 }
+# upgrade apply RELEASE --yes | node. In v1.35.0, the last phase fails if it has no flag to migrate (kubernetes/kubeadm#3279).
+upgrade() {
+  if [ "$(kubeadm version -o short)" = v1.35.0 ] && ! grep -qs -e -- /var/lib/kubelet/kubeadm-flags.env; then
+    set -- "$@" --skip-phases=post-upgrade
+  fi
+  kubeadm upgrade "$@" --config /etc/kubernetes/tsplay/upgrade.yaml
+}
 # phase NAME...: a phase of kubeadm init.
 phase() {
   kubeadm init phase "$@" --config /etc/kubernetes/tsplay/init.yaml

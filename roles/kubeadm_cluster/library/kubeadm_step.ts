@@ -1,5 +1,5 @@
 import { type Controller, defineModule, ModuleFailure, z } from 'tsplay'
-import { joinWords, outputText, path, seconds, shellScript, text } from 'tsplay/kit'
+import { joinWords, outputLines, outputText, path, seconds, shellScript, text } from 'tsplay/kit'
 import { kubectl, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
 import { defaultEtcdDir } from '../lib/documents.js'
 import { stepFunctions } from '../lib/step-functions.js'
@@ -49,6 +49,7 @@ eval "set -- $words"
   [ -z "$keys_after" ] || record "$keys_after" "$after"
 ) >/run/tsplay-kubeadm/log 2>&1 </dev/null
 code=$?
+sed -nE 's/^[[:space:]]*\\[WARNING ([^]]*)\\]/\\1/p; s/^W[0-9]{4} [^]]*\\] //p' /run/tsplay-kubeadm/log | cut -c 1-500 | head -n 20
 [ "$code" = 0 ] || grep -vE '^(To see the stack trace|[[:space:]]*$)' /run/tsplay-kubeadm/log | tail -n 8 | cut -c 1-500 >&2
 exit "$code"`,
 )
@@ -64,7 +65,7 @@ export const kubeadmStep = defineModule({
     summary: 'Run a step of kubeadm on a host, and record its result',
     description:
       'Steps of a host run one at a time, and finish there if the controller is killed. The script runs with `set -e`; its output is in ' +
-      '/run/tsplay-kubeadm/log. Returns `began`, in seconds since 1970 by the clock of the host.',
+      '/run/tsplay-kubeadm/log. Returns `began`, in seconds since 1970 by the clock of the host, and the `warnings` of kubeadm.',
     examples: ['- kubeadm_step: { src: renew.sh, installation: <%= kubeadm_installation %> }'],
   },
   args: args as z.ZodType<Args>,
@@ -94,7 +95,8 @@ export const kubeadmStep = defineModule({
     const { code, stdout, stderr } = await host.run(
       script(values, { timeoutMs: installation.timeout * 10_000 }),
     )
-    if (code === 0) return { began: Number(outputText(stdout)) }
+    const [began, ...warnings] = outputLines(stdout)
+    if (code === 0) return { began: Number(began), warnings: [...new Set(warnings)] }
     throw new ModuleFailure(
       `${src ?? 'the record'} failed:\n${outputText(stderr)}`,
       { rc: code },

@@ -1,7 +1,7 @@
 #!/bin/sh
 # upgrade.sh apply RELEASE --yes | node
 forget_manifests
-kubeadm upgrade "$@" --config /etc/kubernetes/tsplay/upgrade.yaml
+upgrade "$@"
 wait_for_components
 wait_for_leader
 keep_manifests
