@@ -1,4 +1,4 @@
-# On a host of its own: runs of other tests lock this machine.
+# These cases need a dedicated host, because other tests lock the local machine.
 - name: Nothing to do where no other run holds a lock
   needs: root
   args: {}
