@@ -4,15 +4,15 @@ import { asMapping, entryOf } from '../syntax/read.js'
 
 /** The optional first entry of a playbook, which documents it and declares its options. */
 export interface PlaybookHeader {
-  /** Its first line is the summary. */
+  /** The playbook's description. The first line is the summary. */
   readonly description: string
-  /** The description of each variable that is meant for `-e`. */
+  /** The descriptions of the variables that users can set with `-e`, by name. */
   readonly options: ReadonlyMap<string, string>
 }
 
 const fields = ['description', 'options']
 
-/** Nothing if the entry is a play or an import. */
+/** Parses a playbook header. Returns undefined if the entry is a play or an import. */
 export function readHeader(mapping: MappingNode, report: Report): PlaybookHeader | undefined {
   const description = entryOf(mapping, 'description')?.value
   if (!description || !mapping.entries.every(({ key }) => fields.includes(key))) return undefined

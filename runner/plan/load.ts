@@ -23,33 +23,33 @@ import { readPlaybook } from './read/playbook.js'
 import { playbookFiles } from './read/role/find.js'
 
 export interface PlanOptions {
-  /** Paths of inventories, or `host,` lists. */
+  /** Inventory paths or inline `host,` lists. */
   readonly inventories: readonly string[]
   readonly playbooks: readonly string[]
   readonly extraVars: ReadonlyMap<string, unknown>
-  /** The names of those that come from `-e @FILE`. */
+  /** The names of the extra variables that come from `-e @FILE`. */
   readonly extraVarsOfFiles?: ReadonlySet<string> | undefined
   readonly files: Files
-  /** The folder that relative names start from. */
+  /** The base directory for relative paths. */
   readonly cwd: string
-  /** Folders of roles and of collections, from Ansible's settings. */
+  /** The search paths for roles and collections, from Ansible's settings. */
   readonly rolePaths?: readonly string[]
   readonly collectionPaths?: readonly string[]
   readonly playDefaults?: PlayDefaults | undefined
-  /** The names that are skipped in a directory of inventories, in place of the usual endings. */
+  /** Matches the files to skip in an inventory directory. Replaces the default list of extensions. */
   readonly ignoredInventories?: RegExp | undefined
   readonly precedence?: readonly string[] | undefined
-  /** Includes of playbooks that ship may be read when a host comes to them. */
+  /** Whether includes in shipped playbooks may be loaded lazily, when a host reaches them. */
   readonly defers?: boolean
-  /** For a caller that closes it. Otherwise its process, if one is needed, ends with this one. */
+  /** Pass this to control when the Python helper is closed. By default it starts on demand and exits with this process. */
   readonly python?: Python
-  /** Receives the plan before it is checked, also if parts of it could not be read. */
+  /** Receives the plan before it is checked, even if parts of it failed to load. */
   readonly onRead?: (plan: Plan) => void
 }
 
 /**
- * A file that is read again is the same one, so that what is known of it (its language) is found. Where roles and files are is
- * looked up once, until `forget`: tasks may make some that are read in the run.
+ * Caches file reads, so that each path yields the same object and keeps its detected language. Existence checks are cached
+ * only until `forget` is called, because tasks may create files that are loaded at run time.
  */
 function sameFiles(files: Files): { readonly files: Files; forget(): void } {
   const lookUps = new Map<string, boolean>()
@@ -77,7 +77,7 @@ function sameFiles(files: Files): { readonly files: Files; forget(): void } {
   }
 }
 
-/** Where a playbook is looked for: in the current folder, then in `./playbooks`, then among those that ship. */
+/** The search path for playbooks: the current directory, `./playbooks`, then the shipped playbooks. */
 export const playbookFolders = (cwd: string, files: Files): string[] => [
   cwd,
   resolve(cwd, 'playbooks'),
@@ -105,8 +105,8 @@ export interface LoadedPlan {
 }
 
 /**
- * Reads and checks everything that a run needs.
- * @throws InputError with every mistake that was found
+ * Loads and validates the playbooks, roles and inventories of a run.
+ * @throws InputError with all errors found
  */
 export function loadPlan(given: PlanOptions): LoadedPlan {
   const options = { ...given, python: given.python ?? createPython(given) }
@@ -114,7 +114,7 @@ export function loadPlan(given: PlanOptions): LoadedPlan {
   const library = { ...own, functions: { ...own.functions, plugins: options.python.jinja } }
   if (!options.defers || !areShipped(options)) return loadWhole(options, library)
   const root = `${dirname(shippedFolder('playbooks', options.files))}/`
-  // The summaries of the build do not describe roles that were edited since.
+  // The build-time summaries are stale if the shipped roles were edited after the build.
   if (shippedDigest(root) !== summarized.digest) return loadWhole(options, library)
   try {
     const loaded = loadWhole(options, library, root)
@@ -122,11 +122,11 @@ export function loadPlan(given: PlanOptions): LoadedPlan {
   } catch (error) {
     if (!(error instanceof InputError)) throw error
   }
-  // What was not read may be what is missing: only the whole tells.
+  // The problem may be caused by a deferred include, so load everything to be sure.
   return loadWhole(options, library)
 }
 
-/** Whether all playbooks are those that ship. */
+/** Whether all playbooks are shipped with tsplay. */
 function areShipped(options: PlanOptions): boolean {
   const folder = shippedFolder('playbooks', options.files)
   return options.playbooks.every((name) =>
@@ -134,7 +134,7 @@ function areShipped(options: PlanOptions): boolean {
   )
 }
 
-/** @param root the folder of the package, where its includes may be read later */
+/** @param root the package directory; if given, includes under it may be deferred */
 function loadWhole(options: PlanOptions & { python: Python }, library: Library, root?: string): LoadedPlan {
   const found: Diagnostic[] = []
   const known = new Set<string>()
@@ -197,7 +197,7 @@ function loadWhole(options: PlanOptions & { python: Python }, library: Library, 
   const plan: Plan = { plays, inventory, playbooks: options.playbooks, library }
   options.onRead?.(plan)
   const hasInventory = options.inventories.length > 0
-  // What could not be read may define what all the others need: telling that it is missing would only hide the cause.
+  // Stop here: an unreadable file may define variables, and the resulting follow-up errors would hide the real cause.
   if (found.some(isUnreadable)) throw new InputError(found)
   checkPlan(plan, { ...options, playbookOptions: reader.playbookOptions, files, hasInventory, report })
   const sources = playbooks.flatMap(({ path }) => files.read(path) ?? [])
@@ -205,7 +205,7 @@ function loadWhole(options: PlanOptions & { python: Python }, library: Library, 
   checkVariableTags(sources, layers, report)
   forget()
   const errors = found.filter((diagnostic) => diagnostic.severity !== 'warning')
-  // A pattern that names nothing has an exit code of its own.
+  // A pattern that matches no host has a dedicated exit code.
   const isPattern = errors.every((diagnostic) => diagnostic.code === 'pattern')
   if (errors.length > 0) throw new InputError(found, isPattern ? exitCodes.noHosts : exitCodes.badInput)
   const jinja = (file: SourceFile | undefined) => file !== undefined && isJinja(file)
@@ -215,11 +215,11 @@ function loadWhole(options: PlanOptions & { python: Python }, library: Library, 
   return { plan, warnings: found.filter((one) => !isHarmless(one)) }
 }
 
-/** `8.0`, which Jinja prints as it is written. */
+/** Whether the diagnostic is about a float such as `8.0`, which Jinja prints unchanged. */
 const isWholeFloat = ({ code, span }: Diagnostic): boolean =>
   code === 'yaml-trap' && span !== undefined && /^\d+\.0$/.test(span.file.text.slice(span.start, span.end))
 
-/** Whether the value of one of these variables needs that of a name. */
+/** Returns a predicate that tests whether any variable in these layers references a name. */
 function neededBy(layers: () => readonly Layer[]): Deferral['isNeeded'] {
   let names: ReadonlySet<string> | undefined
   return (name) => {
@@ -234,7 +234,7 @@ export function isUnreadable({ code, severity }: Diagnostic): boolean {
   return severity !== 'warning' && ['yaml', 'missing-role', 'cycle'].includes(code)
 }
 
-/** A role that is used twice is read twice, and its mistakes are told once. */
+/** The key for deduplicating diagnostics. A role that is used twice is read twice, but its errors are reported once. */
 function keyOf({ message, span }: Diagnostic): string {
   return JSON.stringify([message, span?.file.path, span?.start, span?.end])
 }

@@ -8,10 +8,10 @@ import type { Files } from '../syntax/files.js'
 import type { MappingEntry } from '../syntax/node.js'
 import type { Layer } from '../vars/layers.js'
 
-/** Arguments that tasks take where they give none themselves, by module. */
+/** Default arguments, by module name. */
 export type ModuleDefaults = ReadonlyMap<string, readonly MappingEntry[]>
 
-/** Keywords that a child takes over from the play, block, role or import around it; the nearest wins. */
+/** Keywords inherited from the enclosing play, block, role or import. The innermost value wins. */
 export interface Keywords {
   readonly become?: Compiled | undefined
   readonly become_user?: Compiled | undefined
@@ -30,36 +30,36 @@ export interface Keywords {
   readonly throttle?: Compiled | undefined
   readonly delegate_to?: Compiled | undefined
   readonly delegate_facts?: Compiled | undefined
-  /** Outer to inner: merged, the inner winning key by key. */
+  /** Outermost first. The mappings are merged, and inner keys win. */
   readonly environment: readonly Compiled[]
-  /** Outer to inner: all must hold. */
+  /** Outermost first. All conditions must be true. */
   readonly when: readonly Compiled[]
-  /** The union of all around. */
+  /** The union of the inherited and own tags. */
   readonly tags: readonly string[]
-  /** The inner ones win argument by argument. */
+  /** Merged per argument. Inner values win. */
   readonly module_defaults: ModuleDefaults
-  /** Handlers that a change calls: a block's hold for its tasks that name none. */
+  /** The handlers to notify on a change. A block's list applies to its tasks that have no `notify`. */
   readonly notify: readonly Compiled[]
 }
 
-/** A role as it was found: its name, and the folder that its files and templates are looked for in. */
+/** A resolved role. `path` is the directory that its files and templates are looked up in. */
 export interface RoleInfo {
   readonly name: string
   readonly path: string
   readonly isJinja?: boolean | undefined
   /** The `collections` of its meta file. */
   readonly collections?: readonly string[] | undefined
-  /** The roles whose tasks brought this one in, the nearest first. */
+  /** The roles that include this one, innermost first. */
   readonly parents: readonly RoleInfo[]
-  /** What it was asked for with; handlers have none. */
+  /** The invocation of the role. Not set for handlers. */
   readonly ask?: RoleAsk | undefined
 }
 
-/** One asking for a role: an entry of `roles`, a dependency, an include. */
+/** One invocation of a role: a `roles` entry, a dependency or an include. */
 export interface RoleAsk {
-  /** Alike for those that are the same: the same role with the same parameters, tags and conditions. */
+  /** Identifies duplicates. It is equal for the same role with the same parameters, tags and conditions. */
   readonly key: string
-  /** It runs on a host that has done the same before in the play (`allow_duplicates`). */
+  /** Whether a duplicate invocation in the same play runs again (`allow_duplicates`). */
   readonly again: boolean
 }
 
@@ -67,19 +67,19 @@ export interface LoopControl {
   readonly loopVar: string
   readonly indexVar?: string | undefined
   readonly label?: Compiled | undefined
-  /** Seconds between items. */
+  /** The pause between items, in seconds. */
   readonly pause?: Compiled | undefined
-  /** `ansible_loop` tells where the loop stands, and with all its items unless `extendedAllItems` is false. */
+  /** Whether to define `ansible_loop`. It includes `allitems` unless `extendedAllItems` is false. */
   readonly extended?: Compiled | undefined
   readonly extendedAllItems?: Compiled | undefined
-  /** The loop ends after an item for which these hold. */
+  /** The loop ends after the first item for which all these conditions are true. */
   readonly breakWhen?: readonly Compiled[] | undefined
 }
 
 export interface Task {
   readonly kind: 'task'
   readonly id: number
-  /** Position in the play, for strategies that keep hosts in step. */
+  /** The position in the play. The linear strategy uses it to keep hosts in lockstep. */
   readonly order: number
   readonly name?: Compiled | undefined
   readonly action: Action
@@ -93,32 +93,32 @@ export interface Task {
   readonly until?: readonly Compiled[] | undefined
   readonly retries?: Compiled | undefined
   readonly delay?: Compiled | undefined
-  /** Seconds that it may go on by itself on the host; nothing or 0: the task waits for its script. */
+  /** The time limit in seconds for running as a background job. If unset or 0, the task runs synchronously. */
   readonly async?: Compiled | undefined
-  /** Seconds between two looks at it; 0: nobody waits. */
+  /** The polling interval for the job, in seconds. With 0, the task does not wait. */
   readonly poll?: Compiled | undefined
-  /** It may never run: it is a handler, or part of a `rescue` or a conditional include. */
+  /** True if the task may never run, because it is a handler or is inside a `rescue` or a conditional include. */
   readonly isConditional?: boolean | undefined
-  /** Names of variables that it sets, as far as they are known before the run. */
+  /** The variables that the task sets, as far as they are known before the run. */
   readonly produces?: readonly string[]
-  /** Variables that hold for this task: its role's, those of the blocks around it, its own. */
+  /** The variables of the task's role, of its enclosing blocks, and of the task itself. */
   readonly layers: readonly Layer[]
-  /** For a handler of an included role: the variables of the includes around that role. */
+  /** For a handler of an included role, the variables of the includes that enclose the role. */
   readonly around?: readonly Layer[]
   readonly role?: RoleInfo | undefined
   readonly span: Span
-  /** The names and topics that it answers to, as a handler. */
+  /** The `listen` topics of a handler. */
   readonly listen: readonly string[]
 }
 
-/** What a task does: a module on the host, or a module of the engine's own on the controller. */
+/** A task's action: a module that runs on the host, or a control module that runs on the controller. */
 export type Action =
   | {
       readonly kind: 'module'
       readonly module: AnyModule
       readonly args: Compiled
       readonly argumentNames: readonly string[]
-      /** The arguments one by one, for messages that point at one. */
+      /** The individual arguments, so that diagnostics can point at one. */
       readonly parts: readonly Compiled[]
     }
   | {
@@ -127,7 +127,7 @@ export type Action =
       readonly args: Compiled
       readonly argumentNames: readonly string[]
       readonly parts: readonly Compiled[]
-      /** Arguments that are conditions (`that`), by name. */
+      /** The arguments that are conditions, such as `that`, by name. */
       readonly conditions: Readonly<Record<string, readonly Compiled[]>>
     }
 
@@ -138,47 +138,47 @@ export interface Block {
   readonly block: readonly PlanNode[]
   readonly rescue: readonly PlanNode[]
   readonly always: readonly PlanNode[]
-  /** The tasks of a role, all of them, stand in a block of their own. */
+  /** Set on the implicit block that wraps all tasks of a role. */
   readonly ask?: RoleAsk
 }
 
-/** What an include brings in. */
+/** The content of an include. */
 export interface Included {
   readonly children: readonly PlanNode[]
-  /** Variables of a role that hold for the rest of the play (`public: true`). */
+  /** Role variables that stay visible for the rest of the play (`public: true`). */
   readonly exposes: readonly Layer[]
-  /** The handlers of its roles in Jinja, which exist from then on. */
+  /** The handlers of the included Jinja roles. They can be notified once the include has run. */
   readonly handlers?: readonly Handler[]
-  /** Variables of a role whose values are never shown. */
+  /** The role variables whose values are masked. */
   readonly secrets: readonly string[]
 }
 
-/** What is known of an include that is not read yet. */
+/** A summary of an include that has not been loaded yet. */
 export interface IncludeSummary {
-  /** Stands for all its tasks where the names that they set and use are checked. */
+  /** A synthetic task that represents all included tasks when variable names are checked. */
   readonly task: Task
-  /** As those of `Included`. */
+  /** See `Included.secrets`. */
   readonly secrets: readonly string[]
 }
 
-/** A file of tasks or a role whose `when` and `loop` are evaluated once, where it is included. */
+/** An included task file or role. Its `when` and `loop` are evaluated once, for the include as a whole. */
 export interface Include extends Included {
   readonly kind: 'include'
   readonly task: Task
   readonly order: number
-  /** Where what is included is only known in the run, or read later. */
+  /** Set if the content is loaded at run time, because its name is computed or loading was deferred. */
   readonly load?: {
     readonly names: readonly (readonly [string, Compiled])[]
-    /** Of what is only read later. */
+    /** Set only if loading was deferred. */
     readonly summary?: IncludeSummary
-    /** @throws InputError with the mistakes of what it reads */
+    /** Loads the content. @throws InputError with the errors in the loaded files */
     readonly read: (names: Readonly<Record<string, string>>) => Included
   }
 }
 
 export type Handler = Task | Include
 
-/** A handler's name, topics and role are those of its task. */
+/** Returns the task that has a handler's name, topics and role. */
 export function taskOfHandler(handler: Handler): Task {
   return handler.kind === 'task' ? handler : handler.task
 }
@@ -197,7 +197,7 @@ export const metaActions = [
 ] as const
 export type MetaAction = (typeof metaActions)[number]
 
-/** `meta`: what the engine does between tasks. */
+/** A `meta` action, which controls the engine instead of running a module. */
 export interface Meta {
   readonly kind: 'meta'
   readonly name?: Compiled | undefined
@@ -206,9 +206,9 @@ export interface Meta {
   readonly keywords: Pick<Keywords, 'any_errors_fatal'>
   readonly when: readonly Compiled[]
   readonly tags: readonly string[]
-  /** Its topics, as a handler. */
+  /** The `listen` topics, if this is a handler. */
   readonly listen?: readonly string[]
-  /** Put there by the planner: no tag leaves it out but the play's own. */
+  /** True if the planner inserted it. Only the play's own tags can deselect it. */
   readonly implicit?: boolean
   readonly layers: readonly Layer[]
   readonly role?: RoleInfo | undefined
@@ -217,7 +217,7 @@ export interface Meta {
 
 export type PlanNode = Task | Block | Include | Meta
 
-/** These nodes and all that they hold, as far as it is read. */
+/** Flattens nodes into their tasks, includes and meta actions. Includes that are not loaded yet are not expanded. */
 export const allNodes = (nodes: readonly PlanNode[]): PlanNode[] =>
   nodes.flatMap((node) => {
     if (node.kind === 'include') return [node, ...allNodes([...node.children, ...(node.handlers ?? [])])]
@@ -227,50 +227,50 @@ export const allNodes = (nodes: readonly PlanNode[]): PlanNode[] =>
 export const includesIn = (nodes: readonly PlanNode[]): Include[] =>
   allNodes(nodes).filter((node) => node.kind === 'include')
 
-/** `vars_prompt`: asked before any host is touched, unless `-e` gives it. */
+/** A `vars_prompt` entry. It is asked before any host is contacted, unless `-e` sets the variable. */
 export interface Prompt {
   readonly name: string
   readonly prompt: Compiled
   readonly default?: Compiled | undefined
   readonly private: boolean
-  /** Asked twice, until both answers are the same. */
+  /** Whether the answer must be entered twice. */
   readonly confirm: boolean
-  /** `encrypt`: the variable gets the hash of the answer. */
+  /** The `encrypt` settings. If set, the variable receives the hash of the answer. */
   readonly hashing?:
     | { readonly kind: string; readonly salt?: string | undefined; readonly saltSize?: number | undefined }
     | undefined
-  /** Asked only where these hold (tsplay's own addition). */
+  /** The prompt is shown only if all conditions are true. This is a tsplay extension. */
   readonly when: readonly Compiled[]
   readonly span: Span
 }
 
-/** How hosts go through a play: in step, each on its own, or each on its own while it keeps its place among the forks. */
+/** `linear` runs hosts in lockstep and `free` independently. With `host_pinned`, a host also keeps its fork until done. */
 export const strategies = ['linear', 'free', 'host_pinned'] as const
 export type Strategy = (typeof strategies)[number]
 
-/** In which order the hosts of a play are taken. */
+/** The values of a play's `order` keyword. */
 export const hostOrders = ['inventory', 'reverse_inventory', 'sorted', 'reverse_sorted', 'shuffle'] as const
 export type HostOrder = (typeof hostOrders)[number]
 
-/** A file of `vars_files` that each host has its own of: `vars/<%= facts.os.family %>.yaml`. */
+/** A `vars_files` entry whose name depends on the host, such as `vars/<%= facts.os.family %>.yaml`. */
 export interface HostVarsFile {
-  /** Stands for its variables among the layers of the play. */
+  /** The placeholder for the file's variables in the play's layers. */
   readonly place: Layer
-  /** The first of these that is there is meant. */
+  /** The candidate names. The first file that exists is used. */
   readonly names: readonly Compiled[]
-  /** Every file that it can be. */
+  /** The variables of every file that the names could match. */
   readonly possible: readonly Layer[]
   /**
-   * The variables of the first that is there.
-   * @param files as they are now; by default, as they were when the plan was read
-   * @throws EvaluationError if none is
+   * Loads the variables of the first file that exists.
+   * @param files the current file system; defaults to the files as they were when the plan was loaded
+   * @throws EvaluationError if none of the files exists
    */
   read(names: readonly string[], files?: Files): Layer
 }
 
-/** What ansible.cfg sets for the plays that Ansible could run. Plays in tsplay's own language are the same everywhere. */
+/** Settings from ansible.cfg. They apply only to Ansible-compatible plays, so native tsplay plays never depend on them. */
 export interface PlayDefaults {
-  /** Keywords as plain data; those of a play win. */
+  /** Default keywords, as plain data. A play's own keywords override them. */
   readonly keywords: Readonly<Record<string, unknown>>
   /** `hash_behaviour = merge`. */
   readonly mergesMappings: boolean
@@ -279,40 +279,40 @@ export interface PlayDefaults {
 }
 
 export interface Play {
-  /** The playbook of the command line that it stands in, or that imports it. */
+  /** The playbook from the command line that defines or imports this play. */
   readonly playbook: string
   readonly name?: Compiled | undefined
   readonly hosts: Compiled
   readonly gatherFacts: boolean | 'smart'
   readonly serial: readonly Compiled[]
   readonly gatherTimeout?: Compiled | undefined
-  /** `setup`, with what the play and its `module_defaults` say of it. */
+  /** The `setup` action, with its arguments from the play's keywords and `module_defaults`. */
   readonly gathering: Action
   readonly strategy: Strategy
   readonly order: HostOrder
   readonly maxFailPercentage?: Compiled | undefined
   readonly forceHandlers?: Compiled | undefined
   readonly keywords: Keywords
-  /** Play variables, and the defaults and variables of the roles that it names. */
+  /** The play's variables, and the defaults and variables of its roles. */
   readonly layers: readonly Layer[]
-  /** A variable that is a mapping is merged into the weaker ones of its name. */
+  /** Whether mapping variables are merged with lower-precedence definitions instead of replacing them. */
   readonly mergesMappings?: boolean | undefined
-  /** Of `roles`: those that stand there, and those that they depend on. */
+  /** The roles listed in `roles`, and their dependencies. */
   readonly roleNames: { readonly named: readonly string[]; readonly dependencies: readonly string[] }
-  /** Files of variables whose names each host gives; their places are among the layers. */
+  /** The `vars_files` entries whose names depend on the host. Each has a placeholder in `layers`. */
   readonly varsFilesOfHosts: readonly HostVarsFile[]
   readonly prompts: readonly Prompt[]
-  /** Everything in the order it runs, the implicit flushes included. */
+  /** All nodes in execution order, including the implicit handler flushes. */
   readonly nodes: readonly PlanNode[]
-  /** In the order of definition: roles' first, then the play's own. */
+  /** The handlers in definition order: first those of roles, then the play's. */
   readonly handlers: readonly Handler[]
-  /** Names of variables whose values are never shown (`no_log: true` in a role's argument specs). */
+  /** The variables whose values are masked (`no_log: true` in a role's argument spec). */
   readonly secrets: ReadonlySet<string>
   readonly playbookDir: string
   readonly span: Span
 }
 
-/** Everything that the files say, checked: what a run would do on which hosts. */
+/** The loaded and validated input of a run: its plays and their inventory. */
 export interface Plan {
   readonly plays: readonly Play[]
   readonly inventory: LoadedInventory

@@ -1,17 +1,17 @@
 import { type Compiled, constant } from '../expression/compiled.js'
 import type { Layer } from './layers.js'
 
-/** An extra variable that is evaluated when it is used: a vaulted value or a template. All others are plain data. */
+/** An extra variable that is evaluated on use: a vaulted value or a template. All other extra variables are plain data. */
 export class LazyValue {
   constructor(readonly compiled: Compiled) {}
 
-  /** `--resume` compares the value as it was written. */
+  /** Serializes the unevaluated source, which is the form that `--resume` compares. */
   toJSON(): unknown {
     return this.compiled.written
   }
 }
 
-/** `-e` as a layer. */
+/** Wraps the `-e` variables in a layer. */
 export function extraLayer(values: ReadonlyMap<string, unknown>): Layer {
   const vars = [...values].map(([name, given]) => {
     const value = given instanceof LazyValue ? given.compiled : constant(given)

@@ -5,19 +5,19 @@ import type { Files } from '../syntax/files.js'
 import type { Variable } from './layers.js'
 import { loadVariables } from './load.js'
 
-/** Which files of variables are asked for, one or those of a folder: as the arguments of `include_vars` have it. */
+/** The arguments of `include_vars` that select a variable file or a directory of them. */
 export interface VarsRequest {
   readonly file?: string | undefined
   readonly dir?: string | undefined
-  /** How many folders deep; 0: all. */
+  /** The maximum directory depth. 0 means unlimited. */
   readonly depth: number
-  /** Only files whose name this regular expression finds something in. */
+  /** A regular expression that file names must match. */
   readonly files_matching?: string | undefined
-  /** Regular expressions of endings of names. */
+  /** Regular expressions for files to skip, matched against the end of the name. */
   readonly ignore_files: readonly string[]
-  /** Without the dot. */
+  /** The allowed file extensions, without the dot. */
   readonly extensions: readonly string[]
-  /** Files with another extension are passed over, where they are an error else. */
+  /** Whether files with other extensions are skipped instead of being an error. */
   readonly ignore_unknown_extensions: boolean
 }
 
@@ -26,7 +26,7 @@ export interface IncludedVars {
   readonly vars: ReadonlyMap<string, Variable>
 }
 
-/** Reads what is asked for, searched in `folders` one after another; of one name, the later file wins. */
+/** Loads the requested files, searching `folders` in order. If files define the same variable, the later one wins. */
 export function readIncludedVars(
   request: VarsRequest,
   folders: readonly string[],
@@ -63,7 +63,7 @@ function candidates(name: string, folders: readonly string[]): string[] {
   return isAbsolute(name) ? [name] : folders.map((dir) => resolve(dir, name))
 }
 
-/** The files of a folder and of those in it, by name, as deep as is asked for. */
+/** Lists the matching files in a directory and its subdirectories, sorted by name, down to the requested depth. */
 function filesOf(
   dir: string,
   request: VarsRequest,

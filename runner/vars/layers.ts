@@ -2,7 +2,7 @@ import type { Compiled } from '../expression/compiled.js'
 import type { Span } from '../source.js'
 import type { ValueType } from './typed.js'
 
-/** Ansible's 22 levels of precedence, lowest first, by what each one is; and the loop's own variables on top. */
+/** Descriptions of Ansible's 22 precedence levels, lowest first, followed by a level for loop variables. */
 export const layerDocs = {
   'command-line':
     'options such as -u, and keywords such as become_user: variables such as ansible_user override them',
@@ -34,31 +34,31 @@ export type LayerName = keyof typeof layerDocs
 
 const ranks: ReadonlyMap<string, number> = new Map(Object.keys(layerDocs).map((name, index) => [name, index]))
 
-/** The place of a layer in the order of precedence: the higher one wins. */
+/** Returns the precedence of a layer. The higher rank wins. */
 export function rankOf(name: LayerName): number {
   return ranks.get(name)!
 }
 
-/** A variable as it was written, and where: what `tsplay explain` shows. */
+/** A variable's definition and its origin, as shown by `tsplay explain`. */
 export interface Variable {
   readonly value: Compiled
   readonly origin: {
     readonly layer: LayerName
     readonly span?: Span | undefined
-    /** Which group, host, role or file. */
+    /** The group, host, role or file that defines the variable. */
     readonly note?: string | undefined
   }
 }
 
-/** Variables of one origin. Of two layers with the same name, the later one wins. */
+/** Variables with the same origin. If two layers have the same name, the later one wins. */
 export interface Layer {
   readonly name: LayerName
   readonly vars: ReadonlyMap<string, Variable>
-  /** With a role's defaults: what its argument spec says of its variables, wherever their values come from. */
+  /** Set on role defaults: the types from the role's argument spec, which apply whichever layer provides the value. */
   readonly types?: ReadonlyMap<string, ValueType>
 }
 
-/** The same things in the same order, such as the layers of two scopes. */
+/** Whether two lists have identical elements in the same order. */
 export function isSameList<T>(a: readonly T[], b: readonly T[]): boolean {
   return a === b || (a.length === b.length && a.every((each, index) => each === b[index]))
 }

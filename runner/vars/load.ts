@@ -8,8 +8,7 @@ import type { LayerName, Variable } from './layers.js'
 import { variablesFromNode } from './variables.js'
 
 /**
- * Reads any source of variables: an inventory, a file of variables, `-e @file`. Checks size and encoding, and decrypts
- * ansible-vault and sops.
+ * Reads an inventory, a variable file or an `-e @file`. Checks the size and encoding, and decrypts ansible-vault and sops files.
  * @returns `undefined` if the file does not exist
  * @throws InputError if it cannot be read or decrypted
  */
@@ -20,17 +19,17 @@ export function readVariableSource(path: string, files: Files): SourceFile | und
   throw new InputError([{ code: 'missing-file', message: `${path} is encrypted with sops` }])
 }
 
-/** For files that a run may never use: sops leaves the names of variables readable, so no key is needed to list them. */
+/** Disables sops decryption, for files that a run may never use. sops keeps names readable, so listing them needs no key. */
 export const namesOnly = (files: Files): Files => ({ ...files, openSops: (file) => file })
 
-/** The variables of a YAML or JSON file; `undefined` if it is absent or empty, or after an error was reported. */
+/** Loads the variables of a YAML or JSON file. Returns undefined if it is missing or empty, or after reporting an error. */
 export function loadVariables(
   path: string,
   layer: LayerName,
   files: Files,
   report: Report,
 ): Map<string, Variable> | undefined {
-  // The files of a role are code in the role's language. All others may contain passwords, and either language.
+  // Role files are code in the role's language. All other files may contain passwords and may use either language.
   const isRole = layer === 'role-defaults' || layer === 'role-vars'
   try {
     const file = readVariableSource(path, files)

@@ -1,4 +1,4 @@
-/** Variables that the engine sets itself; they override all others (Ansible's magic variables), with their meaning. */
+/** Ansible's magic variables, with their descriptions. The engine sets them, and they override all other variables. */
 export const magicVariables = {
   inventory_hostname: "the host's name in the inventory",
   inventory_hostname_short: 'that name up to the first dot',
@@ -41,16 +41,16 @@ export const magicVariables = {
   vars: 'all variables by name; those that do not exist are undefined',
 } as const
 
-/** The mappings of the keyword `environment`, outer to inner, where no variable of that name is defined. */
+/** The variable that lists the `environment` mappings, outermost first. Any other definition of the name overrides it. */
 export const environmentName = 'environment'
 
-/** The collection that a folder is in, by its path. */
+/** Returns the `namespace.name` of the collection that contains a path, if any. */
 export function collectionOf(path: string): string | undefined {
   const [, namespace, name] = /\/ansible_collections\/(\w+)\/(\w+)\//.exec(`${path}/`) ?? []
   return name && `${namespace}.${name}`
 }
 
-/** The host's facts, which files in JavaScript see under this name; in Jinja it is free. */
+/** The variable with the host's facts in JavaScript files. The name is not reserved in Jinja files. */
 export const factsName = 'facts' satisfies MagicName
 
 export type MagicName = keyof typeof magicVariables

@@ -15,60 +15,60 @@ import { factsName } from './magic.js'
 import { type Definition, newStack, type Stack, stackOf } from './stack.js'
 import { typedValue, type ValueType } from './typed.js'
 
-/** Which definition of a variable wins, and which ones it hides, the strongest first. */
+/** The winning definition of a variable, and the definitions that it overrides, highest precedence first. */
 interface Explanation {
   readonly winner: Variable
   readonly hidden: readonly Variable[]
 }
 
-/** The variables of one host at one place in a play. */
+/** The variables of one host at one point in a play. */
 export interface HostScope extends Scope {
-  /** Where a variable comes from; `undefined` for magic variables and for names that nothing defines. */
+  /** Returns the definitions of a variable, or undefined for a magic or undefined variable. */
   explain(name: string): Explanation | undefined
   /**
-   * This scope with more layers, each in its place of the order: extra vars still win over a task's. Cheap: a loop
-   * makes one for each item.
+   * Returns a scope with additional layers. Precedence still applies, so extra variables override a task's variables.
+   * This is cheap enough to call for each loop item.
    */
   extend(layers: readonly Layer[]): HostScope
 }
 
-/** The magic variables that there are, and how each is computed. */
+/** The available magic variables, each with a function that computes it. */
 export type Magic = Pick<ReadonlyMap<string, () => unknown>, 'get' | 'has'> & {
   keys(): Iterable<string>
 }
 
-/** Told each variable that is asked for; `allNames` where it was asked which there are. It may refuse by an EvaluationError. */
+/** Called with each variable that is read, or with `allNames` when names are listed. May throw an `EvaluationError`. */
 export type OnVariable = (name: string) => void
 
 export const allNames = '*'
 
 /**
- * The variables of `layers` by Ansible's precedence, and the magic ones above all. A variable is evaluated when it is
- * first looked up, and sees all others as they are in this scope; text becomes what an argument spec in sight says that
- * the variable is. The layers are taken as they are: after `set_fact`, make a new scope.
+ * Creates a scope that resolves `layers` by Ansible's precedence, with magic variables on top. Each variable is evaluated in this
+ * scope on first use, and strings are converted to the type that a role's argument spec declares.
+ * The scope assumes that its layers never change, so create a new one after `set_fact`.
  */
 export function createScope(layers: readonly Layer[], magic: Magic, calls: Calls = {}): HostScope {
   return createSharingScope({ stack: stackOf(layers), magic, ...calls })
 }
 
-/** What the expressions of a scope may call. */
+/** The functions and side effects that are available to the expressions of a scope. */
 export type Calls = Pick<Scope, 'effects' | 'functions'>
 
-/** What a scope is made of that shares values with others of its host. */
+/** The inputs of a scope that shares cached values with other scopes of its host. */
 export interface ScopeSource extends Calls {
-  /** All layers but that of `set`. */
+  /** All layers except the variables in `set`. */
   readonly stack: Stack
   readonly magic: Magic
-  /** Values that earlier scopes have computed. */
+  /** The values computed by earlier scopes. */
   readonly cache?: Cache | undefined
-  /** The cache also keeps the templates of tasks that ask for it. */
+  /** Whether `remember` also stores the results of task templates in the cache. */
   readonly cachesTemplates?: boolean | undefined
   readonly onVariable?: OnVariable | undefined
-  /** Receives the value of each variable that is a template. */
+  /** Called with the computed value of each templated variable. */
   readonly onComputed?: ((name: string, value: unknown) => void) | undefined
-  /** A variable that is a mapping is merged into the weaker ones of its name. */
+  /** Whether mapping variables are merged with lower-precedence definitions instead of replacing them. */
   readonly mergesMappings?: boolean | undefined
-  /** What tasks have set: a layer of its own, since it is another after most tasks. */
+  /** The variables set by tasks. They are kept outside `stack` because most tasks change them. */
   readonly set?: Layer['vars'] | undefined
 }
 
@@ -76,7 +76,7 @@ export function createSharingScope(source: ScopeSource): HostScope {
   return new VariableScope(source, undefined, undefined)
 }
 
-/** Mappings are merged at every depth; of other values, the stronger one counts. */
+/** Merges mappings recursively. For all other values, `strong` wins. */
 export function mergeDeeply(weak: unknown, strong: unknown): unknown {
   if (!isMapping(weak) || !isMapping(strong)) return strong
   const both = Object.entries(strong).map(([key, value]) => [
@@ -88,7 +88,7 @@ export function mergeDeeply(weak: unknown, strong: unknown): unknown {
 
 const setRank = rankOf('set-fact')
 
-/** A scope, or one that extends another: then it has the layers that were added, and the source of the first one. */
+/** A root scope or an extension of one. An extension has the `added` layers and shares the root's `source`. */
 class VariableScope implements HostScope {
   private readonly values = new Map<string, Known | undefined>()
   private active: string[] | undefined
@@ -116,7 +116,7 @@ class VariableScope implements HostScope {
       if (name !== hostVarsName) looked(this, name, known)
       return known
     } catch (error) {
-      // An expression may get over it.
+      // The expression may catch the error, so its result must not be cached.
       markVolatile()
       throw error
     }
@@ -139,7 +139,7 @@ class VariableScope implements HostScope {
     return {
       winner,
       get hidden() {
-        // One definition may be in sight by two ways: a role's, in its play and in its own tasks.
+        // Deduplicate, because a role's definition can be visible both through the play and through the role's tasks.
         return [...new Set(all().map(({ variable }) => variable))].slice(1)
       },
     }
@@ -167,7 +167,7 @@ class VariableScope implements HostScope {
     return this.values.get(name)
   }
 
-  /** Magic variables are computed once for a scope and those that extend it. */
+  /** Computes a magic variable once in the root scope, which shares it with its extensions. */
   private magicOf(name: string): Known | undefined {
     const { magic } = this.source
     if (this.parent) return magic.has(name) ? this.parent.find(name) : undefined
@@ -186,7 +186,7 @@ class VariableScope implements HostScope {
     return type ? { value: typedValue(known.value, type) } : known
   }
 
-  /** The weaker definitions count down to the first that is no mapping. */
+  /** Merges a mapping with its lower-precedence definitions, stopping at the first one that is not a mapping. */
   private merged(name: string, own: Known): Known {
     let value = own.exact ?? own.value
     if (!isMapping(value)) return own
@@ -198,7 +198,7 @@ class VariableScope implements HostScope {
     return knownAs(value)
   }
 
-  /** Evaluates a variable; if it needs itself, tells by which way. */
+  /** Evaluates a variable. On a circular reference, throws an error that shows the cycle. */
   private guarded(name: string, variable: Variable): Known {
     this.active ??= []
     const { active } = this
@@ -228,7 +228,7 @@ class VariableScope implements HostScope {
     return variable && (!found || setRank >= found.rank) ? { variable, rank: setRank } : found
   }
 
-  /** All definitions of a name, the strongest first. */
+  /** Returns all definitions of a name, highest precedence first. */
   private definitionsOf(name: string): Definition[] {
     const own = this.ownLayers().flatMap((layer): Definition[] => {
       const variable = layer.vars.get(name)

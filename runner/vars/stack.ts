@@ -1,31 +1,31 @@
 import { type Layer, rankOf, type Variable } from './layers.js'
 import type { ValueType } from './typed.js'
 
-/** A definition of a variable, and how strong it is. */
+/** A definition of a variable, with its precedence. */
 export interface Definition {
   readonly variable: Variable
   readonly rank: number
 }
 
-/** Layers in their order, whatever scopes are made of them. */
+/** An ordered set of layers that several scopes can share. */
 export interface Stack {
-  /** The weakest first. */
+  /** The layers, lowest precedence first. */
   readonly layers: readonly Layer[]
-  /** The definition that wins among them. */
+  /** Returns the definition with the highest precedence. */
   winnerOf(name: string): Definition | undefined
   typeIn(name: string): ValueType | undefined
 }
 
 const stacks = new WeakMap<readonly Layer[], Stack>()
 
-/** Those of the same list are put in order and looked through once: nothing changes a list of layers, or what is in them. */
+/** Returns the cached stack for a list of layers. Caching is safe because neither the list nor its layers ever change. */
 export function stackOf(layers: readonly Layer[]): Stack {
   const stack = stacks.get(layers) ?? newStack(layers)
   stacks.set(layers, stack)
   return stack
 }
 
-/** For layers that are used once: nothing of them is kept. */
+/** Creates an uncached stack, for layers that are used only once. */
 export function newStack(layers: readonly Layer[]): Stack {
   return new SortedStack(layers)
 }
@@ -66,7 +66,7 @@ class SortedStack implements Stack {
   }
 }
 
-/** Two stacks as one, where no layer of one has the same place in the order as one of the other. */
+/** Combines two stacks. They must not have any precedence level in common. */
 export class JoinedStack implements Stack {
   constructor(
     private readonly first: Stack,

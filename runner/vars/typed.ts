@@ -1,9 +1,9 @@
 import { booleanOf } from '../expression/booleans.js'
 
-/** What a role's argument spec says that a variable is, as far as text can be turned into it. */
+/** The type that a role's argument spec declares for a variable. It is used to convert strings. */
 export interface ValueType {
   readonly type?: string | undefined
-  /** Of a list: what its elements are. */
+  /** The element type of a list. */
   readonly elements?: string | undefined
 }
 
@@ -15,20 +15,20 @@ const conversions: Readonly<Record<string, (text: string, type: ValueType) => un
     text === '' ? [] : text.split(',').map((item) => typedValue(item.trim(), { type: elements })),
 }
 
-/** A number that has more digits than a number can hold stays text. */
+/** Returns undefined for an integer that is too large to represent exactly, so that it stays a string. */
 function safeInteger(text: string): number | undefined {
   const value = Number(text)
   return Number.isSafeInteger(value) ? value : undefined
 }
 
-/** Does its type turn text into something else? */
+/** Whether strings are converted for this type. */
 export function isConverted({ type }: ValueType): boolean {
   return Object.hasOwn(conversions, type ?? 'str')
 }
 
 /**
- * Text that stands for a value of that type, as that value; everything else as it is. What is typed on the command line
- * or at a question, or written in an INI inventory, has no type of its own: the role that takes it says which it is.
+ * Converts a string to the declared type if possible, and returns any other value unchanged. Values from the command line,
+ * prompts and INI inventories are untyped, so the role that uses them determines their type.
  */
 export function typedValue(value: unknown, type: ValueType): unknown {
   if (typeof value !== 'string' || !isConverted(type)) return value

@@ -4,8 +4,8 @@ import type { RoleFunctions } from '../../expression/functions.js'
 import type { Layer } from '../../vars/layers.js'
 
 /**
- * Names that are known in a play or in the layers of a task. Nothing is copied for each task, and a name that is
- * misspelt in many places is guessed once: what a check costs grows with the tasks, not with their square.
+ * Extends the known names with the variables of a task's layers. It copies nothing per task, and play-level suggestions are
+ * cached, so the cost of the check stays linear in the number of tasks.
  */
 export function extendNames(known: Known, layers: readonly Layer[]): Known {
   const own = (): string[] => layers.flatMap((layer) => [...layer.vars.keys()])
@@ -16,7 +16,7 @@ export function extendNames(known: Known, layers: readonly Layer[]): Known {
   }
 }
 
-/** Names that are known in all of a play; `used` gathers those that are asked for. */
+/** Wraps the names that are defined throughout a play. `used` collects the names that the checks look up. */
 export function namesOfPlay(names: ReadonlySet<string>, functions: RoleFunctions): Known {
   const guesses = new Map<string, string | undefined>()
   return {
@@ -32,11 +32,11 @@ export function namesOfPlay(names: ReadonlySet<string>, functions: RoleFunctions
 export interface Known {
   readonly used: Set<string>
   has(name: string): boolean
-  /** The name that was probably meant. */
+  /** Suggests a known name for a misspelled one. */
   guess(name: string): string | undefined
 }
 
-/** Reports each name that nothing defines, at its place. */
+/** Reports each undefined variable at its source location. */
 export function checkNames(compiled: readonly (Compiled | undefined)[], known: Known, report: Report): void {
   for (const value of compiled) {
     if (!value || value.names.size === 0) continue
@@ -56,7 +56,7 @@ export function checkNames(compiled: readonly (Compiled | undefined)[], known: K
   }
 }
 
-/** The same for the variables of layers, whose values name others. */
+/** Reports undefined variables in the values of these layers. */
 export function checkLayers(layers: readonly Layer[], known: Known, report: Report): void {
   for (const layer of layers)
     checkNames(

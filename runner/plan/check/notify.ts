@@ -4,10 +4,10 @@ import { isJinja } from '../../expression/language.js'
 import { type Handler, type Task, taskOfHandler } from '../plays.js'
 import { tagPattern } from '../read/tag-pattern.js'
 
-/** What the handlers of a play answer to: their names, `role : name`, their topics. */
+/** The strings that notify the handlers of a play: their names, `role : name`, and their topics. */
 export interface Answers {
   readonly names: ReadonlySet<string>
-  /** Of handlers whose names are only known in the run. */
+  /** Patterns for handler names that contain templates. */
   readonly patterns: readonly RegExp[]
 }
 
@@ -29,7 +29,7 @@ export function answersOf(handlers: readonly Handler[]): Answers {
   }
 }
 
-/** Names of handlers that are nowhere, as far as they are known before the run. */
+/** Reports each constant `notify` name that matches no handler. */
 export function checkNotify(task: Task, { names, patterns }: Answers, report: Report): void {
   for (const name of task.notify) {
     const text = constantText(name)
@@ -40,7 +40,7 @@ export function checkNotify(task: Task, { names, patterns }: Answers, report: Re
       message: `no handler '${text}' is defined in this play`,
       span: name.span,
       hint: guess && `did you mean '${guess}'?`,
-      // Ansible's roles call handlers of others; a task that changes something fails where there is none.
+      // Only a warning, because Ansible roles may notify other roles' handlers. The task still fails if it makes a change.
       ...(name.span && isJinja(name.span.file) && { severity: 'warning' }),
     })
   }

@@ -11,21 +11,21 @@ import { typedValue } from '../../vars/typed.js'
 import type { PlanNode, Task } from '../plays.js'
 import { staticScopes } from '../read/static-scope.js'
 
-/** What a role's argument spec is held against before the run. */
+/** The inputs for checking role argument specs before the run. */
 export interface SpecChecks {
   readonly inventory: Inventory
   /** The hosts of the play. */
   readonly hosts: readonly string[]
-  /** The play's own layers, and `-e`. */
+  /** The play's layers and the extra variables. */
   readonly layers: readonly Layer[]
-  /** Names that tasks or questions set: their values are only known in the run. */
+  /** Variables set by tasks or prompts, whose values are only known at run time. */
   readonly late: ReadonlySet<string>
   readonly report: Report
 }
 
 /**
- * Values that stand in an inventory, a playbook or a role as they are, against the argument specs of the roles: a wrong
- * type, a value that is no choice, and a required variable that nothing defines. What is computed, is checked in the run.
+ * Checks constant variables against the argument specs of the roles. Reports wrong types, invalid choices and missing required
+ * variables. Computed values are checked at run time.
  */
 export function checkSpecs(nodes: readonly PlanNode[], checks: SpecChecks): void {
   const checked = new Set<Variable>()
@@ -44,7 +44,7 @@ export function checkSpecs(nodes: readonly PlanNode[], checks: SpecChecks): void
   }
 }
 
-/** The tasks that run whatever a run finds: no condition, no loop and no failure decides on them. */
+/** Returns the tasks that run unconditionally: those that do not depend on a condition, a loop or a failure. */
 function certain(node: PlanNode): Task[] {
   if (node.kind === 'task') return node.keywords.when.length === 0 ? [node] : []
   if (node.kind === 'block') return [...node.block, ...node.always].flatMap(certain)
@@ -93,7 +93,7 @@ function checkVariable(name: string, option: ArgumentOption, at: At, report: Rep
   })
 }
 
-/** `1.30` and `1:30`, which are not what they look like. */
+/** Whether YAML parsed a scalar such as `1.30` or `1:30` into a number that differs from its source text. */
 export function losesDigits(value: unknown, raw: string): boolean {
   return typeof value === 'number' && /^[-+]?[\d_]+[.:]/.test(raw) && String(value) !== raw
 }

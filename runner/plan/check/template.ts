@@ -7,7 +7,7 @@ import type { Files } from '../../syntax/files.js'
 import type { Task } from '../plays.js'
 import { searchFolders } from '../read/search.js'
 
-/** The template that a task renders, where its name is known and it is there; its mistakes are reported. */
+/** Compiles a task's template and reports its errors. Returns undefined unless `src` is constant and the file exists. */
 export function templateOf(
   task: Task,
   playbookDir: string,
@@ -17,7 +17,7 @@ export function templateOf(
   const { module, argumentNames, parts } = task.action
   const src = module.name === 'template' ? parts[argumentNames.indexOf('src')]?.constant?.value : undefined
   if (typeof src !== 'string' || src.startsWith('~')) return undefined
-  // With other delimiters, it is read when the task runs.
+  // A template with custom delimiters is compiled when the task runs.
   if (argumentNames.some((name) => name.endsWith('_string'))) return undefined
   const path = searchFolders('templates', task, playbookDir)
     .map((dir) => resolve(dir, src))

@@ -5,7 +5,7 @@ import { becomeMethods } from '../../inventory/target.js'
 import type { Span } from '../../source.js'
 import type { Keywords, Play, Task } from '../plays.js'
 
-/** Why a value cannot be that of a keyword; nothing if it can. */
+/** Validates a keyword's value. Returns a description of the expected value, or undefined if it is valid. */
 type Rule = (value: unknown) => { readonly wanted: string; readonly hint?: string | undefined } | undefined
 
 const flag: Rule = (value) => (booleanOf(value) === undefined ? { wanted: 'true or false' } : undefined)
@@ -72,7 +72,7 @@ const keywordRules = {
 
 const keywordNames = Object.keys(keywordRules) as (keyof typeof keywordRules)[]
 
-/** Values that stand in the file as they are, and that no run could use. `seen` are keywords that other tasks have, too. */
+/** Reports invalid constant values in a task's keywords. `seen` avoids checking shared keywords twice. */
 export function checkTaskValues(task: Task, seen: Set<Keywords>, report: Report): void {
   const { keywords, loopControl } = task
   if (!seen.has(keywords))
@@ -93,7 +93,7 @@ export function checkPlayValues(play: Play, report: Report): void {
   check('force_handlers', play.forceHandlers, flag, report)
 }
 
-/** Where hosts do not wait for each other, nothing can be done once for all, and no share of them be counted. */
+/** Rejects `run_once` and `max_fail_percentage` outside the linear strategy, since both need hosts to run in lockstep. */
 export function checkStrategy(play: Play, tasks: readonly Task[], report: Report): void {
   if (play.strategy === 'linear') return
   const refuse = (name: string, { span }: { readonly span?: Span | undefined }): void =>

@@ -3,7 +3,7 @@ import { type Compiled, EvaluationError } from '../../expression/compiled.js'
 import type { HostScope } from '../../vars/scope.js'
 import type { HostVarsFile } from '../plays.js'
 
-/** Files of variables that are not there, for hosts whose names of them are known before the run. */
+/** Reports missing host-specific `vars_files`, if their names can be evaluated before the run. */
 export function checkVarsFiles(
   files: readonly HostVarsFile[],
   hosts: readonly string[],
@@ -26,7 +26,7 @@ export function checkVarsFiles(
   }
 }
 
-/** Nothing where only a run can tell. */
+/** Evaluates a file name. Returns undefined if it is only known at run time. */
 function textOf(name: Compiled, scope: HostScope): string | undefined {
   try {
     return String(name.evaluate(scope))

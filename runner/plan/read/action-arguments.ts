@@ -12,7 +12,7 @@ import { losesDigits } from '../check/role-specs.js'
 import type { FoundModule } from './action-names.js'
 import type { Reader } from './context.js'
 
-/** The arguments of a module; `undefined` where any key is taken. Found once: a playbook uses few modules often. */
+/** Returns a module's argument names, or undefined if it accepts any key. The result is cached per module. */
 export function argumentNames(found: FoundModule): ReadonlySet<string> | undefined {
   const { module } = found
   if (namesByModule.has(module)) return namesByModule.get(module)
@@ -29,7 +29,7 @@ function specialArguments(module: ControlModule): string[] {
   return [...(module.conditions ?? []), ...(module.expressions ?? [])]
 }
 
-/** The fields of an object schema, through refinements and transforms; undefined where any key is taken. */
+/** Returns the fields of an object schema, unwrapping transforms. Returns undefined if the schema accepts any key. */
 function shapeOf(schema: z.ZodType): Record<string, z.ZodType> | undefined {
   if (schema instanceof z.ZodObject)
     return schema.def.catchall instanceof z.ZodNever ? (schema.shape as Record<string, z.ZodType>) : undefined
@@ -37,7 +37,7 @@ function shapeOf(schema: z.ZodType): Record<string, z.ZodType> | undefined {
   return undefined
 }
 
-/** Reports arguments that the module has not, and those whose value is known and wrong. Without `values`, only names are checked. */
+/** Reports unknown arguments and invalid constant values. Without `values`, it checks only the names. */
 export function checkArguments(
   found: FoundModule,
   entry: MappingEntry,
@@ -67,7 +67,7 @@ function unknownArgument(module: string, key: string, known: ReadonlySet<string>
   return { message: `'${module}' has no argument '${key}'`, hint }
 }
 
-/** Validates what is known before the run: constants by their value, the rest by being there. */
+/** Validates the values of constant arguments. Templated arguments only count as present. */
 function checkConstants(
   found: FoundModule,
   entry: MappingEntry,
@@ -93,7 +93,7 @@ function checkConstants(
   const shape = shapeOf(found.module.args)
   for (const issue of verdict.issues) {
     const name = String(issue.path[0] ?? '')
-    // A rule over several arguments may be met by one whose value is not known yet.
+    // A constraint across several arguments may be satisfied by one whose value is not known yet.
     const value = constants.find(([key]) => key === name)?.[1].constant?.value
     const isRule = dynamic.size > 0 && shape?.[name]?.safeParse(value).success
     if (isRule || dynamic.has(name) || (name === '' && dynamic.size > 0)) continue
@@ -110,7 +110,7 @@ function checkConstants(
   }
 }
 
-/** What a schema says of arguments: what it makes of them, or what is wrong with them. */
+/** The result of validating arguments: the parsed data or the problems. */
 interface Verdict {
   readonly data?: unknown
   readonly issues?: readonly Problem[]
@@ -118,14 +118,14 @@ interface Verdict {
 
 const verdicts = new WeakMap<z.ZodType, Map<string, Verdict>>()
 
-/** Verdicts that are remembered of a module: where more tasks than that differ, all of them do. */
+/** The cache size per module. With more distinct argument sets than this, repeats are unlikely. */
 const mostVerdicts = 200
 
-/** Arguments that are alike, as most are but for what templates in them make, are validated once. */
+/** Validates arguments, with caching. Many tasks have identical constant arguments and differ only in their templates. */
 function judge(schema: z.ZodType, args: Readonly<Record<string, unknown>>): Verdict {
   const known = verdicts.get(schema) ?? new Map<string, Verdict>()
   verdicts.set(schema, known)
-  // JSON makes null of what is no number; and what is long is not repeated.
+  // Do not cache NaN, which JSON turns into null, or long arguments, which rarely repeat.
   const key = Object.values(args).some(Number.isNaN) ? '' : JSON.stringify(args)
   const verdict = known.get(key) ?? validate(schema, args)
   if (key !== '' && key.length < 500 && known.size < mostVerdicts) known.set(key, verdict)
@@ -137,7 +137,7 @@ function validate(schema: z.ZodType, args: unknown): Verdict {
   return parsed.success ? { data: parsed.data } : { issues: problemsOf(parsed.error) }
 }
 
-/** Text that YAML has made a number of, and that lost digits on the way. */
+/** Reports a string argument that YAML parsed as a number and that lost digits as a result. */
 function checkDigits(
   found: FoundModule,
   args: readonly MappingEntry[],

@@ -4,26 +4,26 @@ import type { AnyModule } from '../../modules/kit/module.js'
 import { findInLibrary, isControl, type Library, moduleNames } from '../../modules/library.js'
 import { directiveDocs } from './directives.js'
 
-/** Words that stand in a module's place and that the planner itself understands. */
+/** Keys that are written like modules but are handled by the planner. */
 export const directives: ReadonlySet<string> = new Set(
   directiveDocs.map(({ name }) => name).filter((name) => name !== 'import_playbook'),
 )
 
 const prefixes = ['ansible.builtin.', 'ansible.legacy.', 'community.general.', 'ansible.posix.']
 
-/** `ansible.builtin.copy` means `copy`: names as collections write them are aliases. */
+/** Strips a known collection prefix, so that `ansible.builtin.copy` becomes `copy`. */
 export function plainName(key: string): string {
   if (!key.includes('.')) return key
   const prefix = prefixes.find((candidate) => key.startsWith(candidate))
   return prefix ? key.slice(prefix.length) : key
 }
 
-/** What a task's module is: it works on hosts, or on the run's own variables. */
+/** A resolved module: either one that runs on hosts, or a control module that runs on the controller. */
 export type FoundModule =
   | { readonly kind: 'module'; readonly module: AnyModule }
   | { readonly kind: 'control'; readonly module: ControlModule }
 
-/** The module that a task's key names. */
+/** Resolves a task's key to a module. */
 export function lookUpModule(key: string, library: Library): FoundModule | undefined {
   const module = library.replaced?.has(key)
     ? library.replaced.get(key)

@@ -5,12 +5,12 @@ import { actionNames } from './action-names.js'
 import type { Reader } from './context.js'
 import { isTemplate, nodeOf } from './structure.js'
 
-/** Ansible's older spellings of a task's module: `action: copy src=a dest=/b`, `local_action: { module: copy, … }`. */
+/** Whether the key is Ansible's older syntax, as in `action: copy src=a dest=/b` or `local_action: { module: copy }`. */
 export function isAction(key: string): boolean {
   return key === 'action' || key === 'local_action'
 }
 
-/** The module's entry as it is usually spelled, and the task with what `local_action` means. */
+/** Rewrites `action` or `local_action` into a regular module entry. `local_action` also adds `delegate_to: localhost`. */
 export function spelledOut(
   entry: MappingEntry,
   mapping: MappingNode,
@@ -37,10 +37,10 @@ export function spelledOut(
   return { action, mapping: { ...mapping, entries: [...mapping.entries, localhost] } }
 }
 
-/** A template with blanks in it is one word. */
+/** Splits off the first word. A template counts as one word even if it contains spaces. */
 const firstWord = /^\s*((?:\{\{.*?\}\}|<%.*?%>|\S)+)\s*(.*)$/s
 
-/** The name of the module where it is a template, `action: "{{ manager }} name=git"`, and the same entry with a given name. */
+/** Parses a templated module name, as in `action: "{{ manager }} name=git"`. `named` substitutes the evaluated name. */
 export function computedModule(
   entry: MappingEntry,
 ): { readonly name: Node; named(name: string): MappingEntry } | undefined {
@@ -66,7 +66,7 @@ export function moduleEntry(entry: MappingEntry, reader: Reader): MappingEntry |
       .filter(({ key }) => key !== 'module')
       .flatMap((each) => (each.key === 'args' && each.value.kind === 'mapping' ? each.value.entries : [each]))
     if (module?.kind === 'scalar' && typeof module.value === 'string') {
-      // `module: command uptime`
+      // The arguments may be part of the string, as in `module: command uptime`.
       if (entries.length === 0) return moduleEntry({ ...entry, value: module }, reader)
       return { key: module.value, keySpan: module.span, value: { ...value, entries } }
     }

@@ -14,8 +14,8 @@ import { type Reader, readConditions, readExpression, readValue, recordErrors } 
 import { argumentWords, freeFormArguments } from './free-form.js'
 
 /**
- * The module of a task with its arguments, checked against the module's schema as far as they are known. There always is an action:
- * if the arguments cannot be read, it fails with that error. So a caller may lower errors to warnings without losing the task.
+ * Parses a task's module arguments and validates those that are known. It always returns an action: if the arguments are
+ * unreadable, the action fails at run time. A caller can therefore downgrade errors to warnings without losing the task.
  */
 export function readAction(
   found: FoundModule,
@@ -25,7 +25,7 @@ export function readAction(
   outer: Reader,
 ): Action {
   const { reader, errors } = recordErrors(outer)
-  // From the weakest to the strongest; each is a list of entries, or an expression.
+  // The argument sources, lowest precedence first. Each is a list of entries or an expression.
   const sources = [
     ...(isPythonModule(found.module) ? found.module.python.groups : []).map(
       (group) => defaults.get(`group/${group}`) ?? [],
@@ -60,7 +60,7 @@ export function readAction(
         message: `'${control?.name}' needs the argument '${name}'`,
         span: entry.keySpan,
       })
-  // Not recorded: the schema checks the arguments again when the task runs.
+  // These errors need not be recorded, because the schema validates the arguments again when the task runs.
   checkArguments(found, entry, args, computed.length + errors.length > 0 ? undefined : values, outer)
   const written = (entries: readonly MappingEntry[]): Compiled =>
     combine(
@@ -80,7 +80,7 @@ export function readAction(
     : { kind: 'module', module: found.module, args: compiled, argumentNames, parts }
 }
 
-/** What Ansible only shows, fails nothing: where it cannot be evaluated, the reason takes its place. */
+/** Returns the error message as the value if evaluation fails, as Ansible does for expressions that it only prints. */
 function forgiving(compiled: Compiled): Compiled {
   if (compiled.constant) return compiled
   const evaluate = (scope: Scope): unknown => {
@@ -102,7 +102,7 @@ const failing = ({ message, span, hint }: Diagnostic): Compiled => ({
   },
 })
 
-/** The keyword `args`. */
+/** Parses the `args` keyword. */
 function extraArguments(task: MappingNode, reader: Reader): readonly MappingEntry[] | Node {
   const extra = entryOf(task, 'args')?.value
   if (!extra || isNull(extra)) return []
@@ -112,7 +112,7 @@ function extraArguments(task: MappingNode, reader: Reader): readonly MappingEntr
   return []
 }
 
-/** Arguments, and more of them that they do not name. */
+/** Merges two argument lists. Entries in `own` take precedence. */
 function besides(own: readonly MappingEntry[], more: readonly MappingEntry[]): MappingEntry[] {
   return [...own, ...more.filter(({ key }) => !own.some((each) => each.key === key))]
 }
@@ -126,7 +126,7 @@ function ownArguments(
   if (value.kind === 'scalar' && value.value === null) return []
   const { freeForm } = found.module
   const words = freeForm !== 'cmd' && value.kind === 'scalar' ? argumentWords(value) : undefined
-  // `include_vars: file=a.yml name=a`
+  // Accept the key=value form, as in `include_vars: file=a.yml name=a`.
   if (words && (!freeForm || words.every(({ key }) => argumentNames(found)?.has(key)))) return words
   if (freeForm === 'cmd' && value.kind === 'scalar')
     return freeFormArguments(freeForm, value, found.module.name !== 'command')
@@ -162,7 +162,7 @@ function plainArguments(
   })
 }
 
-/** In Jinja, the name of a fact that `set_fact` sets may be a template. */
+/** In Jinja files, the name of a `set_fact` variable can be a template. */
 const isTemplate = (key: string): boolean => key.includes('{{')
 
 function combine(values: readonly [string, Compiled][], entry: MappingEntry, reader: Reader): Compiled {

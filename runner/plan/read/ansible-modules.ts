@@ -1,6 +1,6 @@
 /**
- * Modules of Ansible and its collections that tsplay lacks, and whose names look like a misspelt one of its own. Others need no
- * list: what resembles nothing is no typing mistake.
+ * Ansible modules that tsplay does not have and whose names resemble a tsplay module. They are listed so that they are not
+ * reported as typos. Other missing modules need no entry, because they never get a suggestion.
  */
 const otherModules: ReadonlySet<string> = new Set(
   (

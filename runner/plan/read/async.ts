@@ -3,7 +3,7 @@ import type { MappingNode } from '../../syntax/node.js'
 import type { Task } from '../plays.js'
 import type { Reader } from './context.js'
 
-/** Only what a host does by one script can go on by itself. Of Ansible's tasks, others are waited for, where `poll` allows it. */
+/** Validates `async` and `poll`. Only single-script modules can detach. In Ansible tasks, others may run synchronously. */
 export function checkAsync(task: Task, mapping: MappingNode, reader: Reader): void {
   const { action } = task
   const entry = (name: string) => mapping.entries.find(({ key }) => key === name)

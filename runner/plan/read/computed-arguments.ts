@@ -5,16 +5,16 @@ import type { Node } from '../../syntax/node.js'
 import type { FoundModule } from './action-names.js'
 import { isTemplate } from './structure.js'
 
-/** Stands in `argumentNames` for names that only the run knows. */
+/** The placeholder in `argumentNames` for names that are only known at run time. */
 export const computedName = '{{ arguments }}'
 
-/** `file: "{{ usual | combine(item) }}"`: one template for all arguments. */
+/** Whether a single template produces all arguments, as in `file: "{{ usual | combine(item) }}"`. */
 export const isComputed = (node: Node): boolean =>
   node.kind === 'scalar' &&
   isTemplate(node) &&
   /^(?:\{[{%]|<%).*(?:[}%]\}|%>)$/s.test(String(node.value).trim())
 
-/** Merges mappings of arguments when the task runs; a later one wins. Their values are data, never templates. */
+/** Merges argument mappings at run time, with later ones winning. Their values are never evaluated as templates. */
 export function mergeArguments(sources: readonly Compiled[]): Compiled {
   return {
     names: namesOf(sources),
@@ -24,7 +24,7 @@ export function mergeArguments(sources: readonly Compiled[]): Compiled {
   }
 }
 
-/** The arguments that an expression gives, with aliases resolved. */
+/** Wraps an expression that evaluates to a module's arguments, and resolves argument aliases. */
 export function computedArguments(found: FoundModule, value: Compiled): Compiled {
   const { module } = found
   const aliases = new Map(Object.entries(('aliases' in module && module.aliases) || {}))

@@ -11,36 +11,36 @@ import type { Handler, Keywords, PlanNode, PlayDefaults, RoleInfo } from '../pla
 import type { RoleUse } from './role/layers.js'
 import type { SharedParts } from './role/types.js'
 
-/** Lets includes that ship wait until a host comes to them. */
+/** Settings for deferring shipped includes until a host reaches them. */
 export interface Deferral {
-  /** The folder of the package, with a slash at its end. */
+  /** The package directory, with a trailing slash. */
   readonly root: string
-  /** Whether a variable of the user's needs this one. */
+  /** Whether one of the user's variables references this name. */
   isNeeded(name: string): boolean
 }
 
-/** What is the same for everything that is read in one run. */
+/** The state and services shared while a plan is loaded. */
 export interface Reader {
   readonly files: Files
   readonly report: Report
-  /** `-e`. */
+  /** The variables from `-e`. */
   readonly extraVars: Layer
   readonly library: Library
   readonly python: Python
-  /** Folders that roles are looked for in, after those beside the playbook. */
+  /** The search path for roles, after the `roles` directory next to the playbook. */
   readonly rolePaths: readonly string[]
-  /** The folders of the shipped roles and playbooks, which are in JavaScript. */
+  /** The directories of the shipped roles and playbooks, which use JavaScript expressions. */
   readonly shipped: readonly string[]
-  /** Folders that hold collections, after the one beside the playbook. */
+  /** The search path for collections, after the `collections` directory next to the playbook. */
   readonly collectionPaths: readonly string[]
-  /** Roles that were read without a mistake, by their folder and their files of variables. */
+  /** The cache of roles that loaded without errors, keyed by directory and variable files. */
   readonly roles: Map<string, SharedParts>
   /** Collects the options that playbooks declare. */
   readonly playbookOptions: Set<string>
   readonly playDefaults?: PlayDefaults | undefined
-  /** Absent where everything is read at once. */
+  /** Undefined if everything is loaded eagerly. */
   readonly deferral?: Deferral | undefined
-  /** Reads `import_…`, `include_…` and a computed `action`: tasks and what they bring in hold each other. */
+  /** Parses `import_…`, `include_…` and a computed `action`. It is injected because tasks and includes parse each other. */
   readonly readDirective: (
     name: string,
     entry: MappingEntry,
@@ -48,30 +48,30 @@ export interface Reader {
     context: ParseContext,
     reader: Reader,
   ) => PlanNode[]
-  /** A fresh number for each task, and for each place in a play. */
+  /** Returns a unique, increasing number, used for task IDs and positions in a play. */
   nextId(): number
 }
 
-/** What surrounds the tasks that are read: inherited keywords, variables, the role, and where files are looked for. */
+/** The context in which tasks are parsed: inherited keywords, variables, the role and the search directories. */
 export interface ParseContext {
   readonly keywords: Keywords
   readonly layers: readonly Layer[]
   readonly role?: RoleInfo | undefined
-  /** The folder of the file that is read: what `import_tasks` is relative to. */
+  /** The directory of the current file. `import_tasks` paths are relative to it. */
   readonly dir: string
   readonly playbookDir: string
-  /** Collections that roles are looked for in by their short names. */
+  /** The collections in which short role names are resolved. */
   readonly collections?: readonly string[]
-  /** Files that are being read, outermost first: an import of one of them is a cycle. */
+  /** The files being parsed, outermost first. Importing one of them again is a cycle. */
   readonly chain: readonly string[]
   readonly handler: boolean
-  /** Inside of what may not run: an include with a condition, `rescue`. */
+  /** True inside a section that may never run, such as a conditional include or a `rescue`. */
   readonly isConditional?: boolean
-  /** The roles around, the outermost first. */
+  /** The enclosing roles, outermost first. */
   readonly roles?: readonly RoleUse[]
-  /** Collects from roles in Jinja: for the nearest include, or for the play. */
+  /** Collects the exports of Jinja roles for the nearest include or, if there is none, for the play. */
   readonly exports: RoleExports
-  /** What the play gets from roles that its tasks bring in. */
+  /** Collects the variables, secrets and handlers that imported and included roles add to the play. */
   readonly play: PlayParts
 }
 
@@ -81,31 +81,31 @@ export interface RoleExports {
   readonly handlers: Handler[]
 }
 
-/** What can be named before the run, where no host is in sight: variables of the play, the role and the task. */
+/** The variables that are available before the run and without a host: those of the play, the role and the task. */
 export interface StaticContext {
   readonly layers: readonly Layer[]
   readonly playbookDir: string
   readonly role?: RoleInfo | undefined
 }
 
-/** Filled while a play's tasks are read, and by includes that are read in the run. */
+/** Play-level data, filled in while the play's tasks are parsed and when includes are loaded at run time. */
 export interface PlayParts {
-  /** The play's own surroundings, which handlers of roles have. */
+  /** Returns the play-level context, in which role handlers are parsed. */
   readonly context: () => ParseContext
-  /** Variables of the play's own, which what it imports can be named by. */
+  /** The play's own variables, which the names of imports can use. */
   readonly known: readonly Layer[]
-  /** Variables that hold in the whole play (`import_role`). */
+  /** The variables that `import_role` makes visible in the whole play. */
   readonly layers: Layer[]
   readonly secrets: Set<string>
-  /** Handlers of roles, then the play's own: a later source wins. */
+  /** The handlers of roles, followed by the play's. The later source wins if names collide. */
   readonly handlers: Handler[]
-  /** How many of them are the roles'. */
+  /** The number of leading entries in `handlers` that come from roles. */
   roleHandlers: number
-  /** Files of handlers that were read. */
+  /** The handler files that were already loaded. */
   readonly handlerFiles: Set<string>
 }
 
-/** A reader that also lists the errors that it reports. */
+/** Wraps a reader so that the errors it reports are also collected in `errors`. */
 export function recordErrors(outer: Reader): {
   readonly reader: Reader
   readonly errors: readonly Diagnostic[]
@@ -118,14 +118,14 @@ export function recordErrors(outer: Reader): {
   return { reader: { ...outer, report }, errors }
 }
 
-/** What the names of imports may be templates over. */
+/** Returns the variables that templates in import names can use. */
 export function staticContext({ play, layers, playbookDir, role }: ParseContext): StaticContext {
   return { layers: [...play.known, ...layers], playbookDir, role }
 }
 
-/** A condition, or a list of them that must all hold; YAML booleans are conditions too. */
+/** Parses a condition or a list of conditions. YAML booleans are accepted too. */
 export function readConditions(node: Node, reader: Reader): Compiled[] {
-  // `when:` and nothing behind it is no condition in Ansible.
+  // In Ansible, an empty `when:` means that there is no condition.
   if (isJinja(node.span.file) && isNull(node)) return []
   const nodes = node.kind === 'sequence' ? node.items : [node]
   return nodes.flatMap((item) => {
@@ -135,7 +135,7 @@ export function readConditions(node: Node, reader: Reader): Compiled[] {
   })
 }
 
-/** A bare expression, without tags around it. */
+/** Parses a bare expression, which has no template tags. */
 export function readExpression(node: Node, reader: Reader, isCondition = false): Compiled | undefined {
   if (node.kind !== 'scalar' || node.value === null) {
     reader.report({ code: 'structure', message: 'expected an expression', span: node.span })
@@ -156,17 +156,17 @@ export function readExpression(node: Node, reader: Reader, isCondition = false):
   return compileExpression(text, node.span, reader.report)
 }
 
-/** One name or a list of names (`notify`, `listen`). */
+/** Parses a name or a list of names, as used by `notify`. */
 export function readNames(node: Node, reader: Reader): Compiled[] {
   return (node.kind === 'sequence' ? node.items : [node]).map((item) => readValue(item, reader))
 }
 
-/** A value with templates in it, as playbooks and roles write it. */
+/** Compiles a value that may contain templates. */
 export function readValue(node: Node, reader: Reader): Compiled {
   return compileNode(node, reader.report)
 }
 
-/** Reports errors as warnings. */
+/** Returns a reader that downgrades errors to warnings. */
 export const onlyWarning = (reader: Reader): Reader => ({
   ...reader,
   report: deferred(reader.report),

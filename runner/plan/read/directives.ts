@@ -30,7 +30,7 @@ const later =
 const now =
   'Imported before the run, so the name must be fixed. `when` and `tags` apply to each imported task.'
 
-/** What `tsplay doc` and docs/modules.md tell of words in a module's place that the planner itself understands. */
+/** The documentation of a directive, for `tsplay doc` and docs/modules.md. The planner handles directives itself. */
 export interface Directive {
   readonly name: string
   readonly doc: {
@@ -55,7 +55,7 @@ const metaDocs: Readonly<Record<(typeof metaActions)[number], string>> = {
   reset_connection: 'close the connection; the next task opens a new one',
 }
 
-/** In the order of docs/modules.md. */
+/** All directives, in the order of docs/modules.md. */
 export const directiveDocs: readonly Directive[] = [
   {
     name: 'import_playbook',

@@ -2,18 +2,18 @@ import { isJinja } from '../../expression/index.js'
 import type { MappingEntry, ScalarNode } from '../../syntax/node.js'
 import { resolvePlain } from '../../syntax/scalars.js'
 
-/** Words of a command line that are arguments of the module, as Ansible takes them out of it (`parse_kv`). */
+/** Matches the `key=value` words that Ansible extracts from a command line as module arguments (`parse_kv`). */
 const options = /^(creates|removes|chdir|executable|stdin|stdin_add_newline|strip_empty_ends|warn)=([\s\S]+)$/
 
-/** A word: quotes and template tags keep what is in them together. */
+/** Matches one word. Quoted strings and template tags may contain spaces. */
 const word = /(?:"(?:\\.|[^"\\])*"|'[^']*'|<%[\s\S]*?%>|\{\{[\s\S]*?\}\}|[^\s"'])+/g
 
-/** A backslash that is a word of its own, or a part of the text in which there can be none. */
+/** Captures a lone backslash. The other alternatives skip escapes, quoted strings and template tags. */
 const continuation = /(?<=^|[ \n])(\\(?: *\n| +|$))|\\.|"(?:\\.|[^"\\])*"|'[^']*'|<%.*?%>|\{\{.*?\}\}/gs
 
 /**
- * Ansible removes a lone backslash, so that a line continuation still works after YAML has folded the lines. Outside of Jinja, the
- * shell keeps what it understands: a real continuation, and an escaped blank as in `cut -d \  -f1`.
+ * Removes lone backslashes, as Ansible does, so that line continuations still work after YAML has folded the lines. Outside Jinja
+ * files, valid shell syntax is kept: a real continuation, and an escaped space as in `cut -d \  -f1`.
  */
 function withoutContinuations({ value, span }: ScalarNode, isShell = false): string {
   return String(value ?? '').replace(continuation, (part, lone: string | undefined) =>
@@ -23,7 +23,7 @@ function withoutContinuations({ value, span }: ScalarNode, isShell = false): str
   )
 }
 
-/** `touch /a creates=/a`: the command line without its options, and the options. */
+/** Splits a free-form command such as `touch /a creates=/a` into the command line and its options. */
 export function freeFormArguments(name: string, node: ScalarNode, isShell: boolean): MappingEntry[] {
   const text = withoutContinuations(node, isShell)
   const found: MappingEntry[] = []
@@ -46,7 +46,7 @@ const pair = new RegExp(
   'gys',
 )
 
-/** `src=a dest='b c'`: Ansible's short form of all arguments. */
+/** Parses Ansible's short argument form, `src=a dest='b c'`. Returns undefined if the text has another form. */
 export function argumentWords(node: ScalarNode): MappingEntry[] | undefined {
   const text = withoutContinuations(node)
   const words = [...text.matchAll(pair)]
@@ -55,7 +55,7 @@ export function argumentWords(node: ScalarNode): MappingEntry[] | undefined {
   return words.map(([, key, raw]) => ({ key: key!, keySpan: node.span, value: wordNode(raw!, node) }))
 }
 
-/** Values are read as YAML reads them; in Jinja they are text, which `mode=0644` relies on. */
+/** Types an unquoted value by the YAML rules. In Jinja files it stays a string, which `mode=0644` relies on. */
 function wordNode(raw: string, node: ScalarNode): ScalarNode {
   const text = wordText(raw, node)
   return { ...node, value: text === raw && !isJinja(node.span.file) ? resolvePlain(raw).value : text, raw }
@@ -71,7 +71,7 @@ const escapes: Readonly<Record<string, string>> = {
   v: '\v',
 }
 
-/** In Jinja, `content="a\n"` ends with a line break, as in Ansible. */
+/** Unquotes a value. In Jinja files it also expands escapes, so `content="a\n"` ends with a newline, as in Ansible. */
 function wordText(raw: string, { span }: ScalarNode): string {
   const text = unquoted(raw)
   return isJinja(span.file)

@@ -18,14 +18,14 @@ import { staticText } from './static-text.js'
 import { checkKeys, nodeOf } from './structure.js'
 import { ownLayers, readTaskFile } from './tasks.js'
 
-/** A role that a task brings in: its name and the names of its files. */
+/** A role that a task imports or includes. `names` has the role's name and its `…_from` files. */
 export interface RoleImport {
   readonly names: Readonly<Record<string, string>>
   readonly span: Span
-  /** Its variables hold in the play: from here on, or if it is imported, in all of it. */
+  /** Whether the role's variables are visible in the play: after the include, or throughout the play for an import. */
   readonly isPublic: boolean
   readonly isImport: boolean
-  /** Its argument spec is checked before its first task (`rolespec_validate`). */
+  /** Whether the argument spec is validated before the first task (`rolespec_validate`). */
   readonly isValidated: boolean
   readonly ask: RoleAsk
   readonly vars: Layer | undefined
@@ -33,7 +33,7 @@ export interface RoleImport {
 
 const nothing: Included = { children: [], exposes: [], secrets: [] }
 
-/** `import_role` and `include_role`: the role's tasks; its handlers join those of the play. */
+/** Loads a role for `import_role` or `include_role`. Returns its tasks and registers its handlers. */
 export function importRole(wanted: RoleImport, context: ParseContext, reader: Reader): Included {
   const { names, span, isPublic, isImport, isValidated, ask, vars } = wanted
   const role = readRole(names.name!, span, context, reader, names)
@@ -54,15 +54,15 @@ export function importRole(wanted: RoleImport, context: ParseContext, reader: Re
 
 export interface ReadRole {
   readonly nodes: PlanNode[]
-  /** The role and its dependencies, in the order they run. */
+  /** The role and its dependencies, in execution order. */
   readonly roles: readonly Role[]
-  /** For each of them in Jinja, its handlers with the variables and keywords of this use. */
+  /** The handlers of each entry in `roles`, with this invocation's variables and keywords. Empty for JavaScript roles. */
   readonly handlers: readonly (readonly Handler[])[]
 }
 
 const noRole: ReadRole = { nodes: [], roles: [], handlers: [] }
 
-/** An entry of a play's `roles:` or of a role's dependencies: a name, or a mapping with `role` and its variables. */
+/** Loads an entry of a play's `roles` or a role's `dependencies`: a name, or a mapping with `role` and variables. */
 export function readRoleEntry(
   node: Node,
   context: ParseContext,
@@ -89,7 +89,7 @@ export function readRoleEntry(
   return readRoleTasks({ role, vars, parameters: params }, ask, node.span, inner, reader, true, dependents)
 }
 
-/** Asks are the same with the same parameters, tags and conditions (Ansible's rule), and other keywords (tsplay's). */
+/** Returns the key for detecting duplicates. Ansible compares parameters, tags and conditions; tsplay, all keywords too. */
 function entryKey(node: Node): string {
   if (node.kind !== 'mapping') return '[]'
   const entries = node.entries
@@ -98,7 +98,7 @@ function entryKey(node: Node): string {
   return JSON.stringify(entries.toSorted(([a], [b]) => (a < b ? -1 : 1)))
 }
 
-/** Keys of a role entry that are no keywords are its parameters. For a role in JavaScript, its `vars` are, too. */
+/** Returns a role entry's parameters: all keys that are not keywords and, for a JavaScript role, its `vars`. */
 function roleParameters(mapping: MappingNode, withVars: boolean, reader: Reader): Layer | undefined {
   const vars = withVars ? nodeOf(mapping, 'vars') : undefined
   const own = mapping.entries.filter(({ key }) => !supported.role.has(key) && key !== 'name')
@@ -110,7 +110,7 @@ function roleParameters(mapping: MappingNode, withVars: boolean, reader: Reader)
   }
 }
 
-/** @param dependents the roles that led here through `dependencies` alone */
+/** @param dependents the chain of roles that reached this one only through `dependencies`, for detecting cycles */
 function readRoleTasks(
   use: RoleUse,
   ask: RoleAsk,
@@ -162,7 +162,7 @@ function readRoleTasks(
   }
 }
 
-/** The task that checks a role's variables before its first task, tagged `always` as Ansible does. */
+/** Returns the task that validates a role's variables before its first task. As in Ansible, it is tagged `always`. */
 function specCheck(role: Role, span: Span, inner: ParseContext, reader: Reader): Task[] {
   if (!role.spec || Object.keys(role.spec.options).length === 0) return []
   const id = reader.nextId()
@@ -198,8 +198,8 @@ function readHandlers({ handlers }: Role, span: Span, context: ParseContext, rea
 }
 
 /**
- * Handlers of a role in JavaScript, in the surroundings that the play's are in; each file is read once a play. They see the variables
- * of the roles that came in before it with it: its dependencies.
+ * Adds the handlers of a JavaScript role to the play, loading each file only once. They are parsed in the play-level context,
+ * and can also use the variables of the role's dependencies (`before`).
  */
 export function addRoleHandlers(
   role: Role,
@@ -218,7 +218,7 @@ export function addRoleHandlers(
   insertHandlers(play, readHandlers(role, span, inner, reader))
 }
 
-/** The handlers of roles come before the play's own. */
+/** Inserts role handlers before the play's own handlers. */
 export function insertHandlers(play: PlayParts, handlers: readonly Handler[]): void {
   play.handlers.splice(play.roleHandlers, 0, ...handlers)
   play.roleHandlers += handlers.length

@@ -23,7 +23,7 @@ const onIncludes: ReadonlySet<string> = new Set([
   'loop_control',
 ])
 
-/** What Ansible's includes take as well. Of these, `no_log` and `timeout` have no effect on what is included. */
+/** Further keywords that Ansible accepts on includes. `no_log` and `timeout` do not affect the included tasks. */
 const onIncludesInJinja: ReadonlySet<string> = new Set([
   'args',
   'ignore_errors',
@@ -34,17 +34,17 @@ const onIncludesInJinja: ReadonlySet<string> = new Set([
   'timeout',
 ])
 
-/** Ansible takes these on an import, without an effect. */
+/** Keywords that Ansible accepts on an import but ignores. */
 const ignoredOnImports: ReadonlySet<string> = new Set(
   'args async changed_when delay failed_when listen loop_control poll register retries until'.split(' '),
 )
 
-/** Does this import or include take this keyword of tasks? */
+/** Whether this import or include accepts a task keyword. */
 export function takesKeyword(directive: string, key: string, { file }: Span): boolean {
   if (directive.startsWith('import_'))
     return onImports.has(key) || (isJinja(file) && ignoredOnImports.has(key))
   return onIncludes.has(key) || isLoop(key) || (isJinja(file) && onIncludesInJinja.has(key))
 }
 
-/** Is it handed down by an import, and by the `apply` of an include? */
+/** Whether tasks can inherit the keyword from an import, or from the `apply` of an include. */
 export const isHandedDown = (key: string): boolean => onImports.has(key)

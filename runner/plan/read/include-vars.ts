@@ -8,8 +8,8 @@ import type { Reader } from './context.js'
 import { searchFolders } from './search.js'
 
 /**
- * The names of the variables that an `include_vars` sets. What is known now is read now, its mistakes are told; where the file
- * is only known in the run, any file beside it may be meant.
+ * Returns the names of the variables that an `include_vars` task sets. A constant file is loaded now and its errors are
+ * reported. If the file name is computed, the result covers every file that it could refer to.
  */
 export function includedNames(
   task: Pick<Task, 'role' | 'span'>,
@@ -33,17 +33,17 @@ export function includedNames(
   return args.name === undefined ? [...(vars?.keys() ?? [])] : [args.name]
 }
 
-/** An absolute path may be made by an earlier task. */
+/** Whether a path exists. A missing absolute path is not an error, because an earlier task may create it. */
 function exists(path: string, { files }: Reader): boolean {
   return files.isFile(path) || files.isDirectory(path)
 }
 
-/** Which names a file may set that is only known in the run: those of every file in the folder that its path begins with. */
+/** Guesses the variables of a computed file name: those of all files in the directory given by its constant prefix. */
 function guessedNames(where: Compiled | undefined, folders: readonly string[], reader: Reader): string[] {
   const written = typeof where?.written === 'string' ? where.written : ''
   const start = written.slice(0, Math.max(0, written.indexOf('<%')))
   const dir = start.includes('/') ? dirname(`${start}x`) : '.'
-  // Among them are files of tasks: those are not marked as files of variables.
+  // Read copies, so that task files in the directory are not marked as variable files.
   const read: Reader['files']['read'] = (path) => {
     const file = reader.files.read(path)
     return file && { ...file }
@@ -61,7 +61,7 @@ function guessedNames(where: Compiled | undefined, folders: readonly string[], r
   ])
 }
 
-/** A folder that is made for variables is looked through; one that holds much else is not. */
+/** A request for all variable files in a directory. Only `vars` directories are searched recursively (depth 0). */
 const anyFile = (dir: string, depth: number) => ({
   dir,
   depth,

@@ -23,15 +23,15 @@ export const noKeywords: Keywords = {
   module_defaults: new Map(),
 }
 
-/** Keywords of which a child's own replaces the one around it. */
+/** Keywords for which a child's value replaces the inherited one. */
 export const nearestWins = [...inheritable, 'delegate_to', 'delegate_facts'] as const
 
 const nearest: ReadonlySet<string> = new Set(nearestWins)
 const isNearestWins = (key: string): key is (typeof nearestWins)[number] => nearest.has(key)
 
 /**
- * The keywords of a play, block, role or task, over those of what is around it.
- * @param where what templates in tags can name
+ * Combines the keywords of a play, block, role or task with the inherited ones.
+ * @param where the variables that templates in tags can use
  */
 export function inheritKeywords(
   mapping: MappingNode,
@@ -49,11 +49,11 @@ export function inheritKeywords(
     else if (key === 'module_defaults')
       own.module_defaults = readModuleDefaults(value, own.module_defaults ?? outer.module_defaults, reader)
   }
-  // Most tasks have none of their own: they share what is around them.
+  // Most tasks set no keywords, so they share the inherited object.
   return Object.keys(own).length > 0 ? { ...outer, ...own } : outer
 }
 
-/** `tags: a, b` or a list. */
+/** Parses tags from a list or a comma-separated string. */
 function readTags(node: Node, reader: Reader, where: StaticContext | undefined): string[] {
   const nodes = node.kind === 'sequence' ? node.items : [node]
   return nodes.flatMap((item) => {
@@ -66,7 +66,7 @@ function readTags(node: Node, reader: Reader, where: StaticContext | undefined):
   })
 }
 
-/** In Jinja, a tag may name what is known before the run; where it is not, the task goes without it. */
+/** Evaluates a templated tag in a Jinja file. A tag that cannot be evaluated before the run is dropped with a warning. */
 function tagOf(node: Node, where: StaticContext, reader: Reader): string | undefined {
   if (!isJinja(node.span.file)) return expectText(node, 'a tag', reader)
   const problems: Diagnostic[] = []
@@ -76,7 +76,7 @@ function tagOf(node: Node, where: StaticContext, reader: Reader): string | undef
   return tag
 }
 
-/** What is around the children of a block, import or role. */
+/** Returns the context for the children of a block, import or role. */
 export function extendContext(context: ParseContext, changes: Partial<ParseContext>): ParseContext {
   return { ...context, ...changes }
 }

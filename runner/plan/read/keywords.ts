@@ -1,4 +1,4 @@
-/** Where a keyword may stand. */
+/** The places where keywords can appear. */
 export type Place =
   | 'play'
   | 'import_playbook'
@@ -9,7 +9,7 @@ export type Place =
   | 'role'
   | 'loop_control'
 
-/** Keywords that everything below inherits, the nearest winning (Ansible's "Base" attributes). */
+/** Keywords that all children inherit, with the innermost value winning (Ansible's "Base" attributes). */
 export const inheritable = [
   'any_errors_fatal',
   'become',
@@ -59,7 +59,7 @@ const task = [
   'with_together',
 ]
 
-/** Every keyword that is understood, by place (docs/keywords.md). */
+/** The supported keywords for each place (see docs/keywords.md). */
 export const supported: Readonly<Record<Place, ReadonlySet<string>>> = {
   play: new Set([
     ...everywhere,
@@ -100,7 +100,7 @@ export const supported: Readonly<Record<Place, ReadonlySet<string>>> = {
 
 const reading = 'read it in a task and register its output'
 
-/** Keywords of Ansible's that are refused by name, with why and what to do instead. */
+/** Unsupported Ansible keywords, each with a hint that gives the reason or an alternative. */
 export const refused: ReadonlyMap<string, string> = new Map(
   Object.entries({
     become_exe: 'not supported: put the program of the become method into the PATH of the host',
@@ -124,7 +124,7 @@ export const refused: ReadonlyMap<string, string> = new Map(
   }),
 )
 
-/** Does a task loop by this keyword? */
+/** Whether the key is a loop keyword. */
 export function isLoop(key: string): boolean {
   return key === 'loop' || key.startsWith('with_')
 }

@@ -19,16 +19,16 @@ import type { Reader } from './context.js'
 const yamlFolders = ['tasks', 'handlers', 'defaults', 'vars', 'meta']
 export const conditionKeys = new Set(['when', 'changed_when', 'failed_when', 'until', 'that'])
 
-/** Keys whose values are never text for another template engine, such as ERB or JSP. */
+/** Keys whose values are never meant for another template engine, such as ERB or JSP. */
 const nameKeys = /^(?:dest|path|src|name|url|state|owner|group|mode|hosts|loop|with_\w+|delegate_to|serial)$/
 
 const hint = `to choose the language, add the line '# tsplay: jinja' or '# tsplay: javascript' to this file`
 
 /**
- * Decides which language a role is in, and marks its files. One language holds for a whole role: many conditions are valid in both
- * and mean different things.
- * @param outer whether the file that uses the role is in Jinja, for a role without signs
- * @returns whether the role is in Jinja
+ * Detects a role's expression language and marks its files. A whole role uses one language, because many conditions are valid
+ * in both and mean different things.
+ * @param outer whether the file that uses the role is Jinja; the fallback if the role itself is ambiguous
+ * @returns whether the role uses Jinja
  */
 export function decideRole(path: string, reader: Reader, outer: boolean): boolean {
   if (isShipped(path, reader)) return false
@@ -44,7 +44,7 @@ export function decideRole(path: string, reader: Reader, outer: boolean): boolea
   return true
 }
 
-/** The same for a playbook, or for a file of tasks outside of the directories of roles. */
+/** Detects the language of a playbook, or of a task file outside a role's directories, and marks the file. */
 export function decideFile(file: SourceFile, reader: Reader, outer: boolean): void {
   if (!isShipped(file.path, reader) && !isJinja(file) && (showJinja([file], reader) ?? outer)) markJinja(file)
 }
@@ -52,7 +52,7 @@ export function decideFile(file: SourceFile, reader: Reader, outer: boolean): vo
 export const isShipped = (path: string, { shipped }: Reader): boolean =>
   shipped.some((folder) => path.startsWith(`${folder}/`))
 
-/** A marker decides, or else the strongest sign. A choice that changes the meaning of `<%` is reported. */
+/** Whether the files use Jinja, by a marker or else the strongest sign. Warns if the choice changes the meaning of `<%`. */
 function showJinja(files: readonly SourceFile[], { report }: Reader): boolean | undefined {
   const marked = files.map(markedLanguage).find(Boolean)
   if (marked) return marked === 'jinja'
@@ -97,7 +97,7 @@ function filesIn(folder: string, files: Files): string[] {
   )
 }
 
-/** A template may be anything but text: it is told when a task renders it. */
+/** Reads a file and ignores errors. A template may be binary, which is reported when a task renders it. */
 function read(path: string, files: Files): SourceFile[] {
   try {
     const file = files.read(path)
@@ -107,7 +107,7 @@ function read(path: string, files: Files): SourceFile[] {
   }
 }
 
-/** Files of variables may have both languages. Beside playbooks that are clearly Ansible's, `<%` is more likely text. */
+/** Warns about `<%` in variable files if all playbooks are clearly Ansible's, where it is more likely meant as text. */
 export function checkVariableTags(playbooks: readonly SourceFile[], layers: Layer[], report: Report): void {
   if (!playbooks.every((file) => isJinja(file) && /\{\{|ansible\.builtin\./.test(file.text))) return
   for (const [name, { value, origin }] of layers.flatMap(({ vars }) => [...vars])) {

@@ -8,7 +8,7 @@ import { type ParseContext, type Reader, readConditions, readValue } from './con
 import { isLoop, supported } from './keywords.js'
 import { checkKeys, isPluginLoop, nodeOf, variableName } from './structure.js'
 
-/** The list that a task loops over: `loop`, or one of Ansible's `with_…`. */
+/** Compiles the list that a task loops over, from `loop` or one of Ansible's `with_…` keywords. */
 export function readLoop(task: MappingNode, context: ParseContext, reader: Reader): Compiled | undefined {
   const isSource = ({ key, value }: MappingEntry) =>
     isLoop(key) && (supported.task.has(key) || isPluginLoop(key, value, reader))
@@ -36,7 +36,7 @@ export function readLoop(task: MappingNode, context: ParseContext, reader: Reade
   }
 }
 
-/** The terms of `with_first_found`. A candidate that needs an undefined variable is left out. */
+/** Compiles the terms of `with_first_found`. A candidate that uses an undefined variable is skipped. */
 function candidatesOf(node: Node, reader: Reader): Pick<Compiled, 'evaluate'> {
   if (node.kind === 'mapping') {
     const entries = node.entries.map(({ key, value }) => [key, candidatesOf(value, reader)] as const)
@@ -61,7 +61,7 @@ function candidatesOf(node: Node, reader: Reader): Pick<Compiled, 'evaluate'> {
   }
 }
 
-/** `with_first_found` begins in the directory that belongs to the task's module, as in Ansible. */
+/** Returns the subdirectories that `with_first_found` searches. As in Ansible, they depend on the task's module. */
 function subfoldersFor({ entries }: MappingNode): string[] {
   const uses = (module: string): boolean => entries.some(({ key }) => plainName(key) === module)
   if (uses('include_tasks')) return ['files', 'tasks']
@@ -69,12 +69,12 @@ function subfoldersFor({ entries }: MappingNode): string[] {
   return uses('include_vars') ? ['vars', 'files', 'templates'] : ['files', 'vars', 'templates']
 }
 
-/** What is known of a value before the run, when it is only the source of another one. */
+/** Returns the static metadata of a value, for a value that is derived from it. */
 const partsOf = ({ names, span, place }: Compiled) => ({ names, span, place })
 
 const usual: LoopControl = { loopVar: 'item' }
 
-/** `loop_control` of a task; without one, items are called `item`. */
+/** Parses a task's `loop_control`. The loop variable defaults to `item`. */
 export function readLoopControl(task: MappingNode, reader: Reader): LoopControl {
   const node = nodeOf(task, 'loop_control')
   const mapping = node && asMapping(node, "'loop_control'", reader.report)

@@ -12,7 +12,7 @@ import { takesKeyword } from './include-keywords.js'
 import { isLoop, supported } from './keywords.js'
 import { isTemplate } from './structure.js'
 
-/** Loops by the names that collections have for them. */
+/** Strips the collection prefix from `with_…` keys that name a built-in lookup. */
 export function withPlainLoops(task: MappingNode): MappingNode {
   if (!task.entries.some(({ key }) => key.startsWith('with_') && key.includes('.'))) return task
   const plain = (name: string) => [name.replace(/^.*\./, '')].find((short) => hasLookup(short)) ?? name
@@ -25,8 +25,8 @@ export function withPlainLoops(task: MappingNode): MappingNode {
 }
 
 /**
- * Ansible's roles have tasks for many systems. One that needs a module or an argument that tsplay lacks is an error before the
- * run only if every host gets there. Otherwise it is a warning, and the task fails on a host that reaches it.
+ * Replaces a conditional task that needs an unsupported module or argument with a `fail` task, and warns. Ansible roles contain
+ * tasks for many systems, so this is an error before the run only if every host would reach the task.
  */
 export function deferMissing(task: MappingNode, context: ParseContext, reader: Reader): MappingNode {
   if (!isJinja(task.span.file) || !isConditional(task, context)) return task
@@ -51,7 +51,7 @@ export function deferMissing(task: MappingNode, context: ParseContext, reader: R
   return { ...task, entries: entries.map((entry) => (entry === action ? fail : entry)) }
 }
 
-/** A mistake in a task of Ansible's that a host may never reach is a warning: the task fails where one does. */
+/** Returns a reader that downgrades errors in a conditional Ansible task to warnings. The task fails if a host reaches it. */
 export function lateReader(task: MappingNode, context: ParseContext, reader: Reader): Reader {
   if (!isJinja(task.span.file) || !isConditional(task, context)) return reader
   return onlyWarning(reader)
@@ -67,7 +67,7 @@ export function checkFunctions(node: Node, reader: Reader): void {
   }
 }
 
-/** A host may never reach the task, or the run goes on after its failure. */
+/** Whether a host may never reach the task, or the run would continue after it fails. */
 const isConditional = (task: MappingNode, context: ParseContext): boolean =>
   context.isConditional === true ||
   context.handler ||
@@ -77,7 +77,7 @@ const isConditional = (task: MappingNode, context: ParseContext): boolean =>
     ({ key, value }) => key === 'when' || key === 'ignore_errors' || (isLoop(key) && !hasItems(key, value)),
   )
 
-/** The loop is certain to run its task. */
+/** Whether the loop is guaranteed to have at least one item. */
 const hasItems = (key: string, list: Node): boolean =>
   list.kind === 'sequence' &&
   (key === 'loop' || key === 'with_items') &&
@@ -85,7 +85,7 @@ const hasItems = (key: string, list: Node): boolean =>
     (item) => key === 'loop' || item.kind === 'mapping' || (item.kind === 'scalar' && !isTemplate(item)),
   )
 
-/** What tsplay lacks for a task; nothing where it has all of it, or where the name is probably misspelt. */
+/** Describes the unsupported feature that a task needs. Returns undefined if there is none, or for a probable typo. */
 function missingIn(action: MappingEntry, task: MappingNode, reader: Reader): string | undefined {
   const name = plainName(action.key)
   if (name.startsWith('include_') && directives.has(name)) {

@@ -8,7 +8,7 @@ import type { Reader } from './context.js'
 
 const isGroup = ({ key }: MappingEntry): boolean => key.startsWith('group/')
 
-/** `module_defaults: { copy: { mode: '0600' } }`, over those of what is around. The defaults of a module win over its group's. */
+/** Merges `module_defaults` over the inherited defaults. The defaults of a module override those of its group. */
 export function readModuleDefaults(node: Node, outer: ModuleDefaults, reader: Reader): ModuleDefaults {
   const defaults = new Map(outer)
   const entries = asMapping(node, "'module_defaults'", reader.report)?.entries ?? []
@@ -30,7 +30,7 @@ function ofModule({ key, keySpan }: MappingEntry, args: Arguments, reader: Reade
   return name ? [[name, args]] : []
 }
 
-/** `group/community.postgresql.postgresql` has the native modules whose names begin with its last word. */
+/** Expands a group such as `group/community.postgresql.postgresql` to the native modules prefixed with its last word. */
 function ofGroup({ key, keySpan }: MappingEntry, args: Arguments, reader: Reader): [string, Arguments][] {
   const prefix = key.replace(/^.*[./]/, '')
   const members = moduleNames(reader.library)
@@ -43,12 +43,12 @@ function ofGroup({ key, keySpan }: MappingEntry, args: Arguments, reader: Reader
       span: keySpan,
       hint: 'set the defaults for each module',
     })
-  // An argument that no member takes goes to all, so that their tasks do not ignore it.
+  // An argument that no member accepts is passed to all of them, so that it is not silently ignored.
   const isForeign = (name: string): boolean => !members.some(({ known }) => known?.has(name))
   const own = members.map(({ name, known }): [string, Arguments] => [
     name,
     args.filter((arg) => known?.has(arg.key) || isForeign(arg.key)),
   ])
-  // Python modules know their groups.
+  // Keep the group entry too, because Python modules declare their own groups.
   return [...own, [`group/${prefix}`, args]]
 }

@@ -30,16 +30,16 @@ import { checkKeys, collectionsOf, expectList, expectText, nodeOf } from './stru
 import { readTasks } from './tasks.js'
 import { readVarsFiles } from './vars-files.js'
 
-/** What an `import_playbook` hands down to the plays that it brings: tags, conditions, and variables that win. */
+/** The tags, conditions and overriding variables that plays inherit from an `import_playbook`. */
 export interface Imported {
   readonly keywords: Keywords
   readonly layers: readonly Layer[]
 }
 
-/** A play, wherever it was asked for. */
+/** A parsed play, before it is associated with a playbook from the command line. */
 export type ReadPlay = Omit<Play, 'playbook'>
 
-/** One play of a playbook in `dir`, everything that it imports included. Pauses between its roles. */
+/** Parses one play of a playbook in `dir`, including everything that it imports. */
 export function readPlay(
   written: MappingNode,
   dir: string,
@@ -118,7 +118,7 @@ export function readPlay(
   }
 }
 
-/** The defaults come first: of `module_defaults`, both count. */
+/** Adds the default keywords that the play does not set. `module_defaults` is always added first, so both are merged. */
 function withDefaults(play: MappingNode, keywords: PlayDefaults['keywords'], reader: Reader): MappingNode {
   if (Object.keys(keywords).length === 0) return play
   const defaults = parseYamlData(
@@ -129,7 +129,7 @@ function withDefaults(play: MappingNode, keywords: PlayDefaults['keywords'], rea
   return { ...play, entries: [...entries, ...play.entries] }
 }
 
-/** pre_tasks, flush, roles, tasks, flush, post_tasks, flush: Ansible's order. */
+/** Parses the sections in Ansible's execution order: pre_tasks, flush, roles, tasks, flush, post_tasks, flush. */
 function readSections(mapping: MappingNode, context: ParseContext, reader: Reader) {
   const flush = (): Meta => ({
     kind: 'meta',
@@ -141,7 +141,7 @@ function readSections(mapping: MappingNode, context: ParseContext, reader: Reade
     implicit: true,
     layers: [],
   })
-  // Ansible reads the sections in this order, which decides between the roles that they import.
+  // Ansible loads the sections in this order, which determines the precedence of the roles that they import.
   const imported = new Map<string, RoleExports>([['roles', context.exports]])
   for (const key of ['pre_tasks', 'post_tasks', 'tasks']) imported.set(key, { layers: [], handlers: [] })
   const section = (key: string): PlanNode[] =>
@@ -167,13 +167,13 @@ function readSections(mapping: MappingNode, context: ParseContext, reader: Reade
   }
 }
 
-/** Facts are gathered once a run and host unless a play says `gather_facts: true` (again) or `false` (never). */
+/** Parses `gather_facts`. The default, `smart`, gathers facts once per host and run; `true` gathers them again. */
 function readGathering(mapping: MappingNode, reader: Reader): boolean | 'smart' {
   const node = nodeOf(mapping, 'gather_facts')
   return (node && asBoolean(node, "'gather_facts'", reader.report)) ?? 'smart'
 }
 
-/** Keywords of a play that are arguments of the task that gathers its facts. */
+/** The play keywords that are passed as arguments to the fact-gathering task. */
 const gatheringKeys = ['gather_subset', 'gather_timeout', 'fact_path']
 
 function readGatheringAction(mapping: MappingNode, keywords: Keywords, reader: Reader): Action {
@@ -188,7 +188,7 @@ function readSerial(node: Node | undefined, reader: Reader): Compiled[] {
   return (node.kind === 'sequence' ? node.items : [node]).map((item) => readValue(item, reader))
 }
 
-/** One word of a few that are known, the first where nothing is said. */
+/** Parses a keyword whose value must be one of `known`. The first value is the default. */
 function readWord<T extends string>(
   key: string,
   mapping: MappingNode,
@@ -210,7 +210,7 @@ function readWord<T extends string>(
   return found ?? known[0]!
 }
 
-/** The variables that a play, or an import of one, has of its own. */
+/** Parses the `vars` of a play or an `import_playbook`. */
 export function playVars(mapping: MappingNode, reader: Reader): Layer[] {
   const vars = nodeOf(mapping, 'vars')
   const node = vars && asMapping(vars, "'vars'", reader.report)

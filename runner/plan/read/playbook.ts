@@ -14,7 +14,7 @@ import { checkKeys, expectList, nodeOf } from './structure.js'
 
 const notImported: Imported = { keywords: noKeywords, layers: [] }
 
-/** A playbook's plays, those of the playbooks that it imports in their places. */
+/** Loads the plays of a playbook, and inlines the plays of imported playbooks. */
 export function readPlaybook(
   path: string,
   reader: Reader,
@@ -60,7 +60,7 @@ export function readPlaybook(
   return plays
 }
 
-/** `ansible.builtin.import_playbook`, as `import_playbook`, and `user`, the old name of `remote_user`. */
+/** Normalizes keys: `ansible.builtin.import_playbook` to `import_playbook`, and the legacy `user` to `remote_user`. */
 function withPlainNames(mapping: MappingNode): MappingNode {
   const entries = mapping.entries.map((entry) =>
     plainName(entry.key) === 'import_playbook'
@@ -80,7 +80,7 @@ function handedDown(mapping: MappingNode, outer: Imported, reader: Reader): Impo
   }
 }
 
-/** A file beside the playbook, or `namespace.collection.playbook`. */
+/** Resolves an imported playbook: either `namespace.collection.playbook` or a path relative to the importing playbook. */
 function importedPath(name: string, dir: string, { files, collectionPaths: folders }: Reader): string {
   const found = playbookFiles(name, dir, folders).find((path) => files.isFile(path))
   return found ?? resolve(dir, name)

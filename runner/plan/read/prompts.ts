@@ -19,7 +19,7 @@ const promptKeys = [
   'salt_size',
 ]
 
-/** `vars_prompt`: what a person is asked before a play. */
+/** Parses a play's `vars_prompt`. */
 export function readPrompts(node: Node | undefined, reader: Reader): Prompt[] {
   const items = node?.kind === 'mapping' ? [node] : expectList(node, "'vars_prompt'", reader)
   return items.flatMap((item) => {

@@ -15,8 +15,9 @@ import { roleFolder } from './role/find.js'
 import { collectionsOf, nodeOf } from './structure.js'
 
 /**
- * The reader for one task. If the project has its own module of that name, or tsplay lacks the module, an argument or a value that the
- * user's Ansible has, the name means the Python module. If Ansible cannot help either, the errors of the task say why.
+ * Returns a reader that resolves a task's module to a Python module if needed: when the project overrides it, or when tsplay
+ * lacks the module, an argument or a value that the user's Ansible supports. If Ansible cannot run it either, the reader adds
+ * the reason to the task's errors.
  */
 export function withPython(task: MappingNode, context: ParseContext, reader: Reader): Reader {
   const action = actionOf(task, reader)
@@ -39,7 +40,7 @@ const searchOf = (task: MappingNode, context: ParseContext, reader: Reader): Sea
   role: context.role?.path,
 })
 
-/** The project's module that hides a native one. */
+/** Finds a module in the project that shadows a native module. */
 function ownModule(action: MappingEntry, task: MappingNode, context: ParseContext, reader: Reader) {
   const { ansible, modules } = reader.python
   if (!isJinja(task.span.file) || !lookUpModule(action.key, reader.library)) return undefined
@@ -51,7 +52,7 @@ function ownModule(action: MappingEntry, task: MappingNode, context: ParseContex
   return isPythonModule(found) ? found : { reason: "the project's own module needs Ansible", ...found }
 }
 
-/** Ansible's `package` passes its arguments on: one that only apt or only dnf has decides for that module. */
+/** Picks `apt` or `dnf` for a `package` task with an argument that only one of them has, since Ansible forwards it. */
 function managerFor(action: MappingEntry, task: MappingNode, reader: Reader): string | undefined {
   if (plainName(action.key) !== 'package' || !isJinja(task.span.file)) return undefined
   const found = lookUpModule(action.key, reader.library)!
@@ -66,7 +67,7 @@ function managerFor(action: MappingEntry, task: MappingNode, reader: Reader): st
   return other === undefined ? only : undefined
 }
 
-/** `pre_tasks` are read before the roles of their play, and may use the modules and plugins of these roles. */
+/** Registers the modules and plugins of a play's roles early, because `pre_tasks` are parsed first and may use them. */
 export function addRolePlugins(play: MappingNode, context: ParseContext, reader: Reader): void {
   const roles = nodeOf(play, 'roles')
   for (const entry of roles?.kind === 'sequence' ? roles.items : []) {
@@ -76,7 +77,7 @@ export function addRolePlugins(play: MappingNode, context: ParseContext, reader:
   }
 }
 
-/** The entry that names the module: one that tsplay has, or else the first that is no keyword. */
+/** Returns the entry that names the task's module: a native module if any, otherwise the first key that is not a keyword. */
 function actionOf(task: MappingNode, reader: Reader): MappingEntry | undefined {
   const spelled = task.entries.find(({ key }) => isAction(key))
   if (spelled) return moduleEntry(spelled, { ...reader, report: () => undefined })
@@ -88,7 +89,7 @@ function actionOf(task: MappingNode, reader: Reader): MappingEntry | undefined {
     : (others.find(({ key }) => actionNames(reader.library).has(key)) ?? others[0])
 }
 
-/** Undefined if tsplay has all that the task needs. */
+/** Looks up a Python module for the task. Returns undefined if the native module supports everything that it needs. */
 function askPython(
   action: MappingEntry,
   task: MappingNode,
@@ -112,7 +113,7 @@ function askPython(
   return reader.python.modules.find(action.key, searchOf(task, context, reader), given, native)
 }
 
-/** The constant arguments of a task in Jinja whose values the native module refuses. */
+/** Returns the constant arguments of a Jinja task whose values the native module rejects. */
 function refusedValues(found: FoundModule, action: MappingEntry, task: MappingNode, reader: Reader) {
   const values = new Map<string, unknown>()
   if (!isJinja(task.span.file) || !reader.python.ansible.isInstalled) return values
@@ -124,7 +125,7 @@ function refusedValues(found: FoundModule, action: MappingEntry, task: MappingNo
   return values
 }
 
-/** A diagnostic about the missing module or argument, with what Ansible has said. */
+/** Adds the reason from Ansible to a diagnostic about a missing module or argument. */
 function explained(problem: Diagnostic, action: MappingEntry, { reason, hint }: Refusal): Diagnostic {
   const isOfModule =
     problem.span === action.keySpan && ['unknown-module', 'unsupported-key'].includes(problem.code)

@@ -4,7 +4,7 @@ import { isJinja } from '../../expression/language.js'
 import type { Files } from '../../syntax/files.js'
 import type { Task } from '../plays.js'
 
-/** Ansible's search: the role's `files/`, `templates/` or `vars/`, the role, then the same beside the playbook. */
+/** Returns Ansible's search path: the role, task file and playbook directories, each preceded by its `kind` subdirectory. */
 export function searchFolders(
   kind: 'files' | 'templates' | 'vars',
   task: Pick<Task, 'role' | 'span'>,
@@ -16,7 +16,7 @@ export function searchFolders(
   return [...new Set(roots.flatMap((dir) => [resolve(dir, kind), dir]))]
 }
 
-/** The argument of a module that names a file of the controller, and the folder of a role that such files are in. */
+/** For each module, the argument that names a controller file, and the role subdirectory for such files. */
 const sources: Readonly<Record<string, { argument: string; kind: 'files' | 'templates'; isProgram?: true }>> =
   {
     copy: { argument: 'src', kind: 'files' },
@@ -27,7 +27,7 @@ const sources: Readonly<Record<string, { argument: string; kind: 'files' | 'temp
     inspect: { argument: 'src', kind: 'files' },
   }
 
-/** The file of the controller that a task names by a relative path. An absolute one may be made by an earlier task, or be the host's. */
+/** Returns the relative controller path that a task reads. Absolute paths are skipped, as the file may not exist yet. */
 export function sourceOf(task: Task, playbookDir: string) {
   const { module, argumentNames, parts } = task.action
   const source = sources[module.name]
@@ -41,7 +41,7 @@ export function sourceOf(task: Task, playbookDir: string) {
   return { path, folders: searchFolders(source.kind, task, playbookDir), span: src!.span }
 }
 
-/** That file must be there. */
+/** Reports an error if a task's source file is missing on the controller. */
 export function checkSource(task: Task, playbookDir: string, files: Files, report: Report): void {
   const source = sourceOf(task, playbookDir)
   if (!source) return
@@ -57,12 +57,12 @@ export function checkSource(task: Task, playbookDir: string, files: Files, repor
     message: `no file '${path}' in ${folders.join(', ')}`,
     span,
     hint: guess && `did you mean '${guess}'?`,
-    // Ansible's roles download files into their own folders.
+    // Only a warning, because Ansible roles may download files into their own directories.
     ...(isJinja(task.span.file) && { severity: 'warning' as const }),
   })
 }
 
-/** The file of `script: file.sh some words`; nothing where only a shell could tell. */
+/** Returns the file name in `script: file.sh some words`, or undefined if it needs shell parsing. */
 function firstWord(text: string): string | undefined {
   return /^\s*([^\s'"\\]+)(?:\s|$)/.exec(text)?.[1]
 }

@@ -5,9 +5,9 @@ import { type Calls, createSharingScope, type HostScope } from '../../vars/scope
 import { JoinedStack, newStack, stackOf } from '../../vars/stack.js'
 
 /**
- * The variables of each host outside of any run: what only a run knows, such as facts, is missing. Nothing changes them, so the
- * hosts share `hostvars` and their computed values.
- * @param layers those that are not of the inventory
+ * Creates host scopes for use outside a run, without run-time data such as facts. The variables never change, so all hosts
+ * share `hostvars` and the cache of computed values.
+ * @param layers the layers that do not come from the inventory
  */
 export function staticScopes(
   inventory: Inventory,

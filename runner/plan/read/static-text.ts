@@ -5,7 +5,7 @@ import { createScope } from '../../vars/scope.js'
 import { type Reader, readValue, type StaticContext } from './context.js'
 import { expectText, isTemplate } from './structure.js'
 
-/** Text that the plan itself depends on: as it stands, or a template over `-e` and what is in sight (Ansible's rule). */
+/** Evaluates a string that is needed to build the plan. As in Ansible, it can use only `-e` and static variables. */
 export function staticText(
   node: Node,
   what: string,

@@ -8,19 +8,19 @@ import { isOtherModule } from './ansible-modules.js'
 import type { Reader } from './context.js'
 import { type Place, refused, supported } from './keywords.js'
 
-/** The items of a list; nothing at all counts as an empty one. */
+/** Returns the items of a list. A missing or null node is treated as an empty list. */
 export function expectList(node: Node | undefined, what: string, reader: Reader): readonly Node[] {
   if (!node || isNull(node)) return []
   return asSequence(node, what, reader.report)?.items ?? []
 }
 
-/** Text with a tag in it. */
+/** Whether the node is a string that contains a template tag. */
 export function isTemplate(node: Node): boolean {
   if (node.kind !== 'scalar' || typeof node.value !== 'string') return false
   return isJinja(node.span.file) ? /\{\{|\{%/.test(node.value) : node.value.includes('<%')
 }
 
-/** The text of a scalar; a template is refused where the text must be known before the run. */
+/** Returns the text of a scalar. Rejects templates, because the text must be known before the run. */
 export function expectText(node: Node, what: string, reader: Reader): string | undefined {
   if (node.kind !== 'scalar' || node.value === null) {
     reader.report({ code: 'structure', message: `${what} must be text`, span: node.span })
@@ -35,18 +35,18 @@ export function expectText(node: Node, what: string, reader: Reader): string | u
   return undefined
 }
 
-/** `collections` of a play or block. */
+/** Parses the `collections` of a play or block. */
 export function collectionsOf(mapping: MappingNode, reader: Reader): string[] {
   const names = expectList(nodeOf(mapping, 'collections'), "'collections'", reader)
   return names.flatMap((node) => expectText(node, 'a collection', reader) ?? [])
 }
 
-/** The value of a key, if it stands there. */
+/** Returns the value of a key, or undefined if the key is absent. */
 export function nodeOf(mapping: MappingNode, key: string): Node | undefined {
   return entryOf(mapping, key)?.value
 }
 
-/** Reports every key of a small mapping that is not one of those known. */
+/** Reports every key that is not in `known`. */
 export function checkFields(
   mapping: MappingNode,
   known: readonly string[],
@@ -65,14 +65,14 @@ export function checkFields(
   }
 }
 
-/** `with_NAME` in Jinja, where NAME is a lookup of the language. */
+/** Whether the key is `with_NAME` in a Jinja file, where NAME is an available lookup. */
 export function isPluginLoop(key: string, { span }: { readonly span: Span }, reader: Reader): boolean {
   return (
     key.startsWith('with_') && isJinja(span.file) && hasLookup(key.slice('with_'.length), reader.python.jinja)
   )
 }
 
-/** Reports every key that may not stand there. `others` are further keys that are known (modules). */
+/** Reports every key that is not allowed in this place. `others` has additional valid keys, such as module names. */
 export function checkKeys(
   mapping: MappingNode,
   place: Place,
@@ -107,7 +107,7 @@ export function checkKeys(
   }
 }
 
-/** The name of a variable that a run sets (`register`, `loop_var`). */
+/** Parses and validates the name of a variable that is set at run time, as in `register` or `loop_var`. */
 export function variableName(node: Node, what: string, reader: Reader): string | undefined {
   const name = expectText(node, what, reader)
   const problemOf = isJinja(node.span.file) ? jinjaVariableProblem : variableProblem

@@ -1,9 +1,9 @@
 import { regexEscape } from '../../expression/helpers/text.js'
 
-/** A tag of a template, as it is written. */
+/** Matches a template tag in either language. */
 export const tag = /<%[\s\S]*?%>|\{\{[\s\S]*?\}\}/
 
-/** The texts that a template can come to: what stands around its tags is fixed. */
+/** Returns a pattern for all strings that a template can produce: tags match anything, and other text matches literally. */
 export function tagPattern(written: string): RegExp {
   const fixed = written.split(new RegExp(tag, 'g')).map(regexEscape)
   return new RegExp(`^${fixed.join('.*')}$`, 's')

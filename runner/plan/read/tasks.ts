@@ -41,7 +41,7 @@ import {
   variableName,
 } from './structure.js'
 
-/** A list of tasks and blocks. */
+/** Parses a list of tasks and blocks. */
 export function readTasks(node: Node | undefined, context: ParseContext, reader: Reader): PlanNode[] {
   return expectList(node, 'tasks', reader).flatMap((item) => {
     const mapping = asMapping(item, 'a task', reader.report)
@@ -49,7 +49,7 @@ export function readTasks(node: Node | undefined, context: ParseContext, reader:
   })
 }
 
-/** A file of tasks, guarded against importing itself. */
+/** Loads a task file, and reports an error if it imports itself. */
 export function readTaskFile(path: string, span: Span, context: ParseContext, reader: Reader): PlanNode[] {
   if (context.chain.includes(path)) {
     const chain = [...context.chain.slice(context.chain.indexOf(path)), path].join(' → ')
@@ -61,7 +61,7 @@ export function readTaskFile(path: string, span: Span, context: ParseContext, re
     reader.report({ code: 'missing-file', message: `the file of tasks does not exist: ${path}`, span })
     return []
   }
-  // A role may take tasks out of another one's folder.
+  // A role may include a task file of another role, whose language can differ.
   const isOwn = ['tasks', 'handlers'].some((folder) => path.startsWith(`${context.role?.path}/${folder}/`))
   if (!isOwn) decideFile(file, reader, isJinja(span.file))
   else if (context.role!.isJinja) markJinja(file)
@@ -87,13 +87,13 @@ function readTaskOrBlock(written: MappingNode, context: ParseContext, outer: Rea
     return outer.readDirective(name, action, task, context, outer)
   const node = action && (name === 'meta' ? readMeta : readTask)(action, task, context, reader)
   if (node) return [node]
-  // A task leaves the plan only together with an error.
+  // Never drop a task from the plan without reporting an error.
   if (errors.length === 0)
     outer.report({ code: 'structure', message: 'this task has no module', span: mapping.span })
   return []
 }
 
-/** The one key that names a module. */
+/** Returns the entry that names the task's module, and reports an error if there are several. */
 function actionEntry(mapping: MappingNode, reader: Reader): MappingEntry | undefined {
   const found = mapping.entries.filter(
     ({ key }) => isAction(key) || (actionNames(reader.library).has(key) && !supported.task.has(key)),
@@ -128,14 +128,14 @@ function readBlock(mapping: MappingNode, outer: ParseContext, reader: Reader): P
 
 type VarsLayer = 'role-vars' | 'block-vars' | 'task-vars' | 'include-params'
 
-/** The `vars` that stand in a mapping, as a layer. */
+/** Parses the `vars` of a mapping into a layer. */
 export function ownLayers(mapping: MappingNode, layer: VarsLayer, reader: Reader): Layer[] {
   const vars = nodeOf(mapping, 'vars')
   const node = vars && asMapping(vars, "'vars'", reader.report)
   return node ? [{ name: layer, vars: variablesFromNode(node, layer, reader.report) }] : []
 }
 
-/** The layers around, and the mapping's own. Most tasks have none of their own: they share what is around them. */
+/** Appends the mapping's `vars` to the inherited layers. Most tasks have none, and share the inherited array. */
 function withOwnLayers(
   outer: readonly Layer[],
   mapping: MappingNode,
@@ -146,7 +146,7 @@ function withOwnLayers(
   return own.length > 0 ? [...outer, ...own] : outer
 }
 
-/** By task, as it is written: nothing around it changes its action but `module_defaults` and the search for Python modules. */
+/** Caches actions by task node. Only `module_defaults` and Python module lookup make an action depend on its context. */
 const actions = reportingMemo<MappingNode, Action>(({ span }) => span.file)
 
 const actionOf: typeof readAction = (found, entry, mapping, defaults, reader) => {
@@ -176,7 +176,7 @@ function readTask(
   return task
 }
 
-/** Everything of a task but what it does. */
+/** Parses everything in a task except its action. */
 export function taskFrame(
   mapping: MappingNode,
   context: ParseContext,
@@ -219,7 +219,7 @@ export function taskFrame(
   }
 }
 
-/** Topics are not templates (Ansible's rule). */
+/** Parses `listen`. As in Ansible, topics cannot be templates. */
 function readTopics(node: Node | undefined, reader: Reader): string[] {
   if (!node) return []
   return (node.kind === 'sequence' ? node.items : [node]).flatMap(
@@ -227,7 +227,7 @@ function readTopics(node: Node | undefined, reader: Reader): string[] {
   )
 }
 
-/** Ansible takes these on `meta`, without an effect. */
+/** Keywords that Ansible accepts on `meta` but ignores. */
 const ignoredByMeta = [
   'become',
   'become_user',

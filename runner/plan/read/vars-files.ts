@@ -18,7 +18,7 @@ export interface VarsFiles {
   readonly ofHosts: readonly HostVarsFile[]
 }
 
-/** `vars_files` of a play: names, and lists of names of which the first that is there is taken. */
+/** Loads a play's `vars_files`. Each entry is a name, or a list of names of which the first existing file is used. */
 export function readVarsFiles(node: Node | undefined, dir: string, reader: Reader): VarsFiles {
   const found = expectList(node, "'vars_files'", reader).map((item) => readItem(item, dir, reader))
   const ofHosts = found.flatMap((each) => (each && 'place' in each ? [each] : []))
@@ -43,12 +43,12 @@ function readItem(item: Node, dir: string, reader: Reader): Layer | HostVarsFile
 function readOfHosts(item: Node, nodes: readonly Node[], dir: string, reader: Reader): HostVarsFile {
   const { files } = reader
   const names = nodes.map((node) => readValue(node, reader))
-  // In Jinja, no check needs the names in advance, so only the files that hosts use must be readable.
+  // No check needs a Jinja play's variable names in advance, so only the files that hosts use must be readable.
   const isStrict = !isJinja(item.span.file)
   const possible = new Map<string, Layer>()
   const layers = new Map<string, Layer>()
   for (const path of names.flatMap((name) => possiblePaths(name, dir, files))) {
-    // The playbook's folder holds much else: what is wrong there is another's business.
+    // Ignore errors in the playbook's directory, where the pattern can also match unrelated files.
     const layer = readLayer(
       path,
       namesOnly(files),
@@ -79,12 +79,12 @@ function readOfHosts(item: Node, nodes: readonly Node[], dir: string, reader: Re
   }
 }
 
-/** Mistakes of files that fit a name are told before the run; this is one that came after. */
+/** Throws on errors found at run time. Errors in files that already existed were reported before the run. */
 const refuse: Report = ({ message, span, hint, severity }) => {
   if (severity !== 'warning') throw new EvaluationError(message, span, hint)
 }
 
-/** Ansible's search: `vars/` beside the playbook, then the playbook's folder. */
+/** Returns the candidate paths in Ansible's order: `vars/` next to the playbook, then the playbook's directory. */
 function places(name: string, dir: string): string[] {
   if (name.startsWith('~/')) return [resolve(homedir(), name.slice(2))]
   return [resolve(dir, 'vars', name), resolve(dir, name)]
@@ -96,7 +96,7 @@ function firstThere(names: readonly string[], dir: string, files: Files): string
 
 const writtenIn = ({ constant, written }: Compiled): string => String(constant?.value ?? written ?? '')
 
-/** The files whose names fit what stands around the tags of a name; a folder with a tag in its name is not looked for. */
+/** Lists the files that a templated name could match. Returns nothing if the directory part contains a template. */
 function possiblePaths(name: Compiled, dir: string, files: Files): string[] {
   return places(writtenIn(name), dir).flatMap((place) => {
     const folder = dirname(place)
@@ -108,7 +108,7 @@ function possiblePaths(name: Compiled, dir: string, files: Files): string[] {
   })
 }
 
-/** What the file of a layer held when it was read. */
+/** The source of each layer's file at the time it was loaded. */
 const sources = new WeakMap<Layer, SourceFile>()
 
 function layerOf(path: string, files: Files, report: Report): Layer {
@@ -121,14 +121,14 @@ function withSource(layer: Layer, path: string, files: Files): Layer {
   return layer
 }
 
-/** Reads the file of a layer again if it has changed. One that was deleted keeps its variables. @throws EvaluationError */
+/** Reloads a layer if its file has changed. If the file was deleted, the layer is kept. @throws EvaluationError */
 function currentLayer(layer: Layer, files: Files): Layer {
   const source = sources.get(layer)
   const now = source && files.read(source.path)
   return now && now.text !== source.text ? layerOf(source.path, files, refuse) : layer
 }
 
-/** The play with the variables that its files hold now: an earlier play may have written them. @throws EvaluationError */
+/** Returns the play with its `vars_files` reloaded, since an earlier play may have written them. @throws EvaluationError */
 export function withCurrentVars(play: Play, files: Files): Play {
   const layers = play.layers.map((layer) => currentLayer(layer, files))
   const varsFilesOfHosts = play.varsFilesOfHosts.map(
@@ -138,7 +138,7 @@ export function withCurrentVars(play: Play, files: Files): Play {
   return isSame ? play : { ...play, layers, varsFilesOfHosts }
 }
 
-/** Nothing where the file is no mapping. */
+/** Loads a variable file. Returns undefined if it does not contain a mapping. */
 function readLayer(path: string, files: Files, report: Report): Layer | undefined {
   const vars = loadVariables(path, 'vars-files', files, report)
   return vars && withSource({ name: 'vars-files', vars }, path, files)

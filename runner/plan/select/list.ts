@@ -2,12 +2,12 @@ import type { Compiled } from '../../expression/compiled.js'
 import type { Plan, PlanNode, Play, RoleInfo, Task } from '../plays.js'
 import { tagsOf } from './tags.js'
 
-/** A task's name as it is written; its module's where it has none. */
+/** Returns a task's name as written, or its module's name if it has none. */
 export function titleOf(task: Task): string {
   return task.name ? asWritten(task.name) : task.action.module.name
 }
 
-/** The value where it is known before the run, else the text that it is computed by. */
+/** Returns the value if it is constant, otherwise its source text. */
 function asWritten({ constant, span }: Compiled): string {
   if (constant) return Array.isArray(constant.value) ? constant.value.join(',') : String(constant.value)
   return span ? span.file.text.slice(span.start, span.end) : ''
@@ -18,15 +18,15 @@ function headOf(play: Play, index: number): string {
   return `  play #${index + 1} (${pattern}): ${play.name ? asWritten(play.name) : pattern}\tTAGS: [${play.keywords.tags.join(', ')}]`
 }
 
-/** What is listed of each play. */
+/** Selects the information to list for each play. */
 export interface Listing {
-  /** The hosts of a play; absent, they are not listed. */
+  /** Returns the hosts of a play. If absent, hosts are not listed. */
   readonly hosts?: ((play: Play) => readonly string[]) | undefined
   readonly tasks: boolean
   readonly tags: boolean
 }
 
-/** `--list-hosts`, `--list-tasks`, `--list-tags`: as Ansible prints them; includes with what is in them. */
+/** Formats `--list-hosts`, `--list-tasks` and `--list-tags` as Ansible does, but also lists the tasks of includes. */
 export function listPlan(plan: Plan, listing: Listing): string {
   return [...new Set(plan.playbooks)]
     .map((name) => {

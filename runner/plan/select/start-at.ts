@@ -4,10 +4,9 @@ import type { Plan, PlanNode, Play, Task } from '../plays.js'
 import { titleOf } from './list.js'
 
 /**
- * The plan from the first task of that name on: a name, `role : name`, or a glob. Facts are still gathered before it,
- * and what stands around the task (rescue, always) still holds. A task is found where the files say where it stands:
- * not in an include that loops, not among handlers, not in a rescue.
- * @throws InputError where there is no such task
+ * Trims the plan to start at the first task that matches a name, `role : name` or glob. Facts are still gathered, and enclosing
+ * `rescue` and `always` sections still apply. Tasks in looped includes, handlers and `rescue` sections cannot be selected.
+ * @throws InputError if no task matches
  */
 export function startAt(plan: Plan, wanted: string): Plan {
   const names: string[] = []
@@ -37,7 +36,7 @@ function namesOf(task: Task): string[] {
   return task.role ? [name, `${task.role.name} : ${name}`] : [name]
 }
 
-/** The nodes from the task on, or nothing where it is not among them. */
+/** Returns the nodes from the matching task on, or undefined if no task matches. */
 function fromTask(nodes: readonly PlanNode[], isIt: (task: Task) => boolean): PlanNode[] | undefined {
   for (const [index, node] of nodes.entries()) {
     const rest = nodes.slice(index + 1)

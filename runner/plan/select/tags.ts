@@ -11,7 +11,7 @@ import {
   taskOfHandler,
 } from '../plays.js'
 
-/** `--tags` and `--skip-tags`; no `only` means all (Ansible's default). */
+/** The values of `--tags` and `--skip-tags`. As in Ansible, an empty `only` means `all`. */
 export interface TagChoice {
   readonly only: readonly string[]
   readonly skip: readonly string[]
@@ -19,13 +19,13 @@ export interface TagChoice {
 
 type Warn = (warnings: readonly Diagnostic[]) => void
 
-/** Words with a meaning of their own on the command line. */
+/** Tags with a special meaning on the command line. */
 const special: ReadonlySet<string> = new Set(['all', 'always', 'never', 'tagged', 'untagged'])
 
 const untagged = ['untagged']
 const everything = ['all']
 
-/** Ansible's decision for a task with these tags, its own and inherited ones (`Taggable.evaluate_tags`). */
+/** Whether a task with these own and inherited tags runs. Mirrors Ansible's `Taggable.evaluate_tags`. */
 function isSelected(own: readonly string[], { only, skip }: TagChoice): boolean {
   const isTagged = own.length > 0
   const tags = isTagged ? own : untagged
@@ -42,7 +42,7 @@ function isSelected(own: readonly string[], { only, skip }: TagChoice): boolean 
 }
 
 /**
- * The plan without what the tags leave out. Handlers are not chosen by tags: they run where they are notified.
+ * Removes the deselected tasks from the plan. Tags do not affect handlers, which run whenever they are notified.
  * @throws InputError for a tag that no play and no task has
  */
 export function selectTags(plan: Plan, choice: TagChoice, warn?: Warn): Plan {
@@ -50,7 +50,7 @@ export function selectTags(plan: Plan, choice: TagChoice, warn?: Warn): Plan {
   return { ...plan, plays: plan.plays.map((play) => selectPlay(play, choice)) }
 }
 
-/** Facts are gathered, and handlers flushed, whatever the tags, unless the play itself has tags and is left out. */
+/** Filters a play. Fact gathering and handler flushes are kept, unless the play itself has tags and is deselected. */
 function selectPlay(play: Play, choice: TagChoice): Play {
   const { tags } = play.keywords
   const isPlaySelected = isSelected(tags.length > 0 ? tags : ['always'], choice)
@@ -62,7 +62,7 @@ function selectPlay(play: Play, choice: TagChoice): Play {
   }
 }
 
-/** What is left of these nodes; a block of which nothing is left goes with it. */
+/** Filters nodes by their tags, and drops blocks that become empty. */
 function selectNodes(nodes: readonly PlanNode[], choice: TagChoice, isFlushed = true): PlanNode[] {
   return nodes.flatMap((node) => selectNode(node, choice, isFlushed) ?? [])
 }
@@ -101,7 +101,7 @@ function selectLoaded(load: NonNullable<Include['load']>, choice: TagChoice): No
   }
 }
 
-/** Every tag of these nodes, those of plays and blocks included, since each task has the tags around it. */
+/** Returns all tags of these nodes, including those that they inherit from plays and blocks. */
 export function tagsOf(nodes: readonly PlanNode[]): Set<string> {
   return new Set(allNodes(nodes).flatMap(nodeTags))
 }
@@ -111,10 +111,10 @@ function nodeTags(node: PlanNode): readonly string[] {
   return node.kind === 'meta' ? node.tags : taskOfHandler(node).keywords.tags
 }
 
-/** Molecule skips these by itself. */
+/** Tags that Molecule passes to `--skip-tags` automatically. */
 const ofMolecule = ['molecule-notest', 'molecule-idempotence-notest', 'notest']
 
-/** In Ansible's playbooks an unknown tag is a warning, unless none of `--tags` can select a task. */
+/** Rejects unknown tags. In Ansible playbooks they are only warnings, unless no tag in `--tags` can select a task. */
 function checkTags(plan: Plan, choice: TagChoice, warn?: Warn): void {
   if (choice.only.length + choice.skip.length === 0) return
   const known = new Set(plan.plays.flatMap((play) => [...play.keywords.tags, ...tagsOf(play.nodes)]))

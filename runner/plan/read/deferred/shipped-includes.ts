@@ -1,31 +1,32 @@
-/** Variables, by their names with spaces between them. */
+/** Lists of variable names, each stored as a space-separated string. */
 export interface VariableNames {
-  /** By `vars`, or in a role's files. */
+  /** The variables defined by `vars` or in a role's files. */
   readonly defines: string
   readonly uses: string
 }
 
-/** What the checks of a plan need to know of an include that ships, so that it can be read later. */
+/** The summary of a shipped include. The plan checks use it, so that the include itself can be loaded later. */
 export interface ShippedInclude extends VariableNames {
-  /** Variables that its tasks set when they run. */
+  /** The variables that its tasks set at run time. */
   readonly sets: string
-  /** The roles that it runs: their own variables are not among the names above. */
+  /** The roles that it runs. Their variables are listed separately, in `shippedRoles`. */
   readonly roles: string
 }
 
-/** The same of the variables of a role that ships. */
+/** The summary of a shipped role's variables. */
 export interface ShippedRole extends VariableNames {
-  /** By its argument spec. */
+  /** The options in its argument spec. */
   readonly options: string
-  /** Those whose values are never shown. */
+  /** The variables whose values are masked. */
   readonly secrets: string
 }
 
 /**
- * The includes with a condition in the playbooks and roles that ship, by file and offset, and their roles by name. It is the build that
- * puts them here (scripts/bundle/built-includes.ts): most are left out in most runs, and reading them would be a good part of each start.
+ * The conditional includes in the shipped playbooks and roles, keyed by file and offset, and their roles, keyed by name.
+ * The build fills both maps (scripts/bundle/built-includes.ts). Most runs skip most of these includes, and loading them
+ * eagerly would take a large share of the startup time.
  */
 export const shippedIncludes: ReadonlyMap<string, ShippedInclude> = new Map()
 export const shippedRoles: ReadonlyMap<string, ShippedRole> = new Map()
-/** `shippedDigest` of the files that the build has summarized. */
+/** The `shippedDigest` of the files that the build summarized. */
 export const summarized = { digest: '' }

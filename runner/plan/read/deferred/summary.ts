@@ -8,8 +8,8 @@ import { roleFolder } from '../role/find.js'
 import { type ShippedRole, shippedIncludes, shippedRoles } from './shipped-includes.js'
 
 /**
- * What is known of an include, if it can be read later: it ships, all its roles are those that ship, and no variable of the user's
- * depends on its variables, which might go round in a circle.
+ * Returns the summary of an include if loading it can be deferred. That requires that the include and all its roles are shipped,
+ * and that no user variable references its variables, which could form a cycle.
  */
 export function findSummary(
   task: Omit<Task, 'action'>,
@@ -39,16 +39,16 @@ export function findSummary(
   }
 }
 
-/** Only the names count: that their values depend on none of the user's has been looked up. */
+/** Creates a layer with placeholder values. Only the names matter, since cycles with user variables are already ruled out. */
 function layerOf(names: readonly string[]): Layer {
   const unread = { value: constant(null), origin: { layer: 'role-vars' } } as const
   return { name: 'role-vars', vars: new Map(names.map((name) => [name, unread])) }
 }
 
-/** The names in a text of shipped-includes.ts. */
+/** Splits a space-separated list of names from shipped-includes.ts. */
 export const splitNames = (text: string): string[] => (text === '' ? [] : text.split(' '))
 
-/** One task that sets, uses and checks the variables of all those that were not read: the checks of the plan take it for them. */
+/** Creates a synthetic task that sets, uses and validates the same variables as the deferred tasks, for the plan checks. */
 function summaryTask(
   { id, order, layers, role, span }: Omit<Task, 'action'>,
   {

@@ -3,13 +3,13 @@ import { asMapping, isNull } from '../../../syntax/read.js'
 import type { Reader } from '../context.js'
 import { argumentWords } from '../free-form.js'
 
-/** `include_role: name=web tasks_from=x` and `include_tasks: file=x.yaml` mean the mapping. */
+/** Converts the key=value form, as in `include_role: name=web tasks_from=x`, into a mapping. */
 export function spelledAsMapping(value: Node): Node {
   const words = value.kind === 'scalar' && typeof value.value === 'string' ? argumentWords(value) : undefined
   return words ? { kind: 'mapping', entries: words, span: value.span } : value
 }
 
-/** Adds the keyword `args` to the arguments of an include. Its own arguments win. */
+/** Merges the `args` keyword into the arguments of an include. The include's own arguments win. */
 export function withArgs(value: Node, args: Node | undefined, { report }: Reader): Node {
   const extra = args && !isNull(args) && asMapping(args, "'args'", report)
   if (!extra) return value

@@ -6,7 +6,7 @@ import { type ParseContext, type Reader, readValue } from '../context.js'
 import { readTasks, taskFrame } from '../tasks.js'
 import { markerOf, readLate, remembered } from './late.js'
 
-/** A task whose module is a template is an include of that one task. The name cannot use the item of its loop. */
+/** Turns a task with a templated module name into a dynamic include of that task. The name cannot use the loop item. */
 export function readComputedAction(
   entry: MappingEntry,
   mapping: MappingNode,
@@ -16,11 +16,11 @@ export function readComputedAction(
   const module = computedModule(entry)!
   const name = readValue(module.name, reader)
   const frame = taskFrame(mapping, context, reader)
-  // The conditions of a loop are those of its items.
+  // With a loop, the task's conditions apply to each item, not to the include.
   const keywords = frame.loop ? { ...frame.keywords, when: context.keywords.when } : frame.keywords
   const task = { ...frame, keywords, loop: undefined, action: markerOf(entry.key, [name]) }
   const readAs = (word: string, late: Reader): Included => {
-    // The name may come from a host: it must not become a template, arguments or an include.
+    // The name may come from a host, so it must not be able to inject a template, arguments or an include.
     const isModule = /^[\w.]+$/.test(word) && !directives.has(plainName(word))
     if (!isModule)
       late.report({ code: 'unknown-module', message: `'${word}' is not a module`, span: name.span })

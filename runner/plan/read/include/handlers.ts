@@ -4,13 +4,13 @@ import type { Reader } from '../context.js'
 import { noKeywords } from '../inherit.js'
 import { markerOf } from './late.js'
 
-/** What can be notified. Ansible takes the tasks of a block for handlers of their own, and leaves out its `rescue` and `always`. */
+/** Converts nodes to handlers. As in Ansible, each task of a block is a handler, and `rescue` and `always` are dropped. */
 export function onlyHandlers(nodes: readonly PlanNode[], reader: Reader): Handler[] {
   return nodes.flatMap((node) => {
     if (node.kind === 'task' || node.kind === 'include') return [node]
     if (node.kind === 'meta' && node.action !== 'flush_handlers') return [metaHandler(node, reader)]
     if (node.kind === 'block' && isJinja(node.span.file)) return onlyHandlers(node.block, reader)
-    // As in Ansible, only a task that notifies it fails.
+    // Only a warning: as in Ansible, it is the task that notifies this handler that fails.
     const flush = { message: 'flush_handlers cannot be a handler', severity: 'warning' } as const
     const block = {
       message: 'a block cannot be a handler',
@@ -21,7 +21,7 @@ export function onlyHandlers(nodes: readonly PlanNode[], reader: Reader): Handle
   })
 }
 
-/** An include of the action: only tasks and includes have names and topics to answer to. */
+/** Wraps a meta action in an include, because only tasks and includes can be notified by name or topic. */
 function metaHandler(meta: Meta, reader: Reader): Include {
   const { name, order, layers, role, span, listen = [] } = meta
   const task: Task = {

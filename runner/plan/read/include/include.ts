@@ -28,27 +28,27 @@ import { spelledAsMapping, withArgs, withRoleAsName } from './arguments.js'
 import { readComputedAction } from './computed-action.js'
 import { markerOf, type Names, readLate, remembered } from './late.js'
 
-/** The arguments of an include, read. */
+/** The parsed arguments of an import or include. */
 interface Request {
   readonly isRole: boolean
   readonly names: readonly (readonly [string, Node])[]
   readonly apply: MappingNode | undefined
   readonly isPublic: boolean | undefined
-  /** The role's argument spec is checked before its first task. */
+  /** Whether the role's argument spec is validated before its first task. */
   readonly isValidated: boolean
-  /** It runs on a host that has run it before (`allow_duplicates`). */
+  /** Whether the role runs again on a host that already ran it (`allow_duplicates`). */
   readonly isRepeated: boolean
-  /** The variables that it is given: with others, a role is asked for anew. */
+  /** The `vars` passed to the role. Invocations with different variables are not duplicates. */
   readonly vars: unknown
   readonly layer?: Layer | undefined
   readonly span: Span
 }
 
-/** The arguments of roles, as tsplay doc has them, too (directives.ts). */
+/** The arguments of `import_role` and `include_role`. They match the documentation in directives.ts. */
 export const roleNames = ['name', 'tasks_from', 'vars_from', 'defaults_from', 'handlers_from']
 export const roleFlags = ['public', 'allow_duplicates', 'rolespec_validate']
 
-/** `import_…`: the children stand here as if written here. `include_…`: `when` and `loop` count once, here. */
+/** Parses an import or include. An import is inlined, while an include becomes a node with its own `when` and `loop`. */
 export function readDirective(
   name: string,
   entry: MappingEntry,
@@ -61,7 +61,7 @@ export function readDirective(
   checkDirective(name, entry, mapping, isImport, reader)
   const written = readRequest(name, entry, mapping, reader)
   if (!written) return []
-  // In Ansible, the `vars` of a block win over those of an import around it.
+  // In Ansible, the `vars` of a block override those of an enclosing import.
   const ofImport = isJinja(mapping.span.file) ? 'block-vars' : 'task-vars'
   const frame = taskFrame(mapping, context, reader, isImport ? ofImport : 'include-params')
   const request = { ...written, layer: frame.layers[context.layers.length] }
@@ -76,7 +76,7 @@ export function readDirective(
   return [readInclude(name, request, frame, context, reader)]
 }
 
-/** Keywords that would be ignored here are mistakes: an include hands none down but by `apply`. */
+/** Reports keywords that would have no effect here. An include passes keywords to its tasks only through `apply`. */
 function checkDirective(
   name: string,
   entry: MappingEntry,
@@ -183,7 +183,7 @@ function staticNames(request: Request, inner: ParseContext, reader: Reader): Nam
   return found.every(([, text]) => text !== undefined) ? (Object.fromEntries(found) as Names) : undefined
 }
 
-/** An include is read now if its name is known and it does not include itself, else when a host comes to it. */
+/** Parses an include. It is loaded now if its name is constant and it is not recursive, otherwise when a host reaches it. */
 function readInclude(
   name: string,
   request: Request,
@@ -219,7 +219,7 @@ function readInclude(
     return { ...base, children: [], exposes: [], secrets: [], load: { names: [], read, summary } }
   }
   if (names && !isWithin(request, names, inner, reader)) {
-    // Ansible reads an include when a host reaches it: until then, its mistakes fail nothing.
+    // Ansible loads an include only when a host reaches it, so errors in a conditional one are only warnings here.
     const isOptional = isConditional && isJinja(request.span.file)
     const { reader: now, errors } = recordErrors(isOptional ? onlyWarning(reader) : reader)
     const included = readIncluded(request, names, inner, now)
@@ -231,7 +231,7 @@ function readInclude(
   return { ...base, children: [], exposes: [], secrets: [], load: { names: parts, read } }
 }
 
-/** `apply`: keywords and variables for the children of an include. */
+/** Adds the keywords and variables of `apply` to the context of the included tasks. */
 function handDown(apply: MappingNode | undefined, context: ParseContext, reader: Reader): ParseContext {
   if (!apply) return context
   checkKeys(apply, 'apply', reader)
@@ -241,7 +241,7 @@ function handDown(apply: MappingNode | undefined, context: ParseContext, reader:
   })
 }
 
-/** Reads an include. The roles in it export nothing until a host gets there. */
+/** Loads an include. Its roles export their variables and handlers only when a host reaches it. */
 function readIncluded(request: Request, names: Names, inner: ParseContext, reader: Reader): Included {
   const exports: RoleExports = { layers: [], handlers: [] }
   const included = readNow(request, names, extendContext(inner, { exports }), false, reader)
@@ -270,7 +270,7 @@ function readNow(
   return { children: readTaskFile(path, request.span, inner, reader), exposes: [], secrets: [] }
 }
 
-/** A file of tasks: beside the one that names it, among the role's, beside the files that led here, or beside the playbook. */
+/** Resolves a task file against the current directory, the role, the including files and finally the playbook. */
 function taskFile(file: string, inner: ParseContext, reader: Reader): string {
   const ofRole = inner.role ? [resolve(inner.role.path, 'tasks'), inner.role.path] : []
   const folders = [inner.dir, ...ofRole, ...inner.chain.map(dirname).reverse(), inner.playbookDir]
@@ -278,10 +278,10 @@ function taskFile(file: string, inner: ParseContext, reader: Reader): string {
   return path ?? resolve(inner.dir, file)
 }
 
-/** Does it include what it stands in? That ends by a condition that is only known in the run. */
+/** Whether loading must wait until run time. That applies to a recursive include, which only a run-time condition ends. */
 function isWithin(request: Request, names: Names, inner: ParseContext, reader: Reader): boolean {
   if (!request.isRole) return inner.chain.includes(taskFile(names.file!, inner, reader))
-  // A role of a collection that a host may never need: it is looked for when one gets there.
+  // The role may be in a collection that no host needs, so look it up only when a host reaches the include.
   if (roleFolder(names.name!, inner, reader) === undefined)
     return inner.isConditional === true && isJinja(request.span.file)
   return inner.chain.includes(readRole(names.name!, request.span, inner, reader, names)?.tasks ?? '')

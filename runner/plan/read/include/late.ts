@@ -5,10 +5,10 @@ import { defineControl } from '../../../modules/control/control.js'
 import type { Included, Task } from '../../plays.js'
 import type { Reader } from '../context.js'
 
-/** What an include names: a file, a module, or a role and the files of it. Texts once they are known. */
+/** The evaluated names in an include: a file, a module, or a role and its `…_from` files. */
 export type Names = Readonly<Record<string, string>>
 
-/** Reads in the run: mistakes are those of the task that includes. @throws InputError */
+/** Loads an include at run time. Errors are thrown so that they fail the including task. @throws InputError */
 export function readLate(reader: Reader, read: (reader: Reader) => Included): Included {
   const found: Diagnostic[] = []
   const included = read({ ...reader, roles: new Map(), report: (diagnostic) => found.push(diagnostic) })
@@ -17,7 +17,7 @@ export function readLate(reader: Reader, read: (reader: Reader) => Included): In
   return included
 }
 
-/** Each file is read once, whichever host comes to it first. */
+/** Memoizes `read`, so that each include is loaded once for all hosts. */
 export function remembered(read: (names: Names) => Included): (names: Names) => Included {
   const known = new Map<string, Included>()
   return (names) => {
@@ -28,7 +28,7 @@ export function remembered(read: (names: Names) => Included): (names: Names) => 
   }
 }
 
-/** What an `include_…` shows as its module; the strategy does the including. */
+/** Returns the no-op action that is displayed for an `include_…`. The strategy performs the actual include. */
 export function markerOf(name: string, parts: readonly Compiled[]): Task['action'] {
   const module = defineControl({
     name,

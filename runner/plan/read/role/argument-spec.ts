@@ -9,7 +9,7 @@ import { checkFields, nodeOf } from '../structure.js'
 import { readOptions } from './options.js'
 import type { ArgumentSpec, EntryPoints, Options } from './types.js'
 
-/** What may be said of an entry point; all but its options document it. */
+/** The allowed fields of an entry point. All except `options` are documentation. */
 const entryPointFields = [
   'options',
   'short_description',
@@ -38,7 +38,7 @@ export function readArgumentSpecs(
   return specs?.entries.map(({ key, value }) => [key, optionsOf(key, value, reader)] as const)
 }
 
-/** The entry point is the file of tasks that is run: `main`, or what `tasks_from` names (Ansible's rule). */
+/** Returns the spec of an entry point. As in Ansible, that is the task file named by `tasks_from`, or `main`. */
 export function specFor(all: EntryPoints, tasksFrom: string | undefined): ArgumentSpec {
   const entryPoint = basename(tasksFrom ?? 'main').replace(/\.(?:ya?ml|json)$/, '')
   const secrets = all.flatMap(([, options]) =>
@@ -47,7 +47,7 @@ export function specFor(all: EntryPoints, tasksFrom: string | undefined): Argume
   const options = all.find(([name]) => name === entryPoint)?.[1] ?? {}
   const types = [...all.map(([, each]) => each), options]
     .flatMap((each) => Object.entries(each))
-    // Ansible converts for the check only.
+    // Skip Ansible options: Ansible converts values only to validate them, and leaves the variables unchanged.
     .filter(([, option]) => isConverted(option) && !option.converts)
   return { options, secrets, types: new Map(types) }
 }

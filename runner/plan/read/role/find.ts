@@ -3,21 +3,21 @@ import { didYouMean } from '../../../errors.js'
 import type { Span } from '../../../source.js'
 import type { ParseContext, Reader } from '../context.js'
 
-/** Where a role is named: the playbook's folder, and the role that names it. */
+/** The context of a role reference: the playbook's directory and the referring role. */
 export type Near = Pick<ParseContext, 'playbookDir' | 'collections'> & {
   readonly role?: { readonly path: string } | undefined
 }
 
 /**
- * Where roles are looked for, in Ansible's order: beside the playbook, in the given folders, among those that ship, beside
- * the role that asks, and in the playbook's own folder.
+ * Returns the search path for roles, in Ansible's order: `roles` next to the playbook, the configured paths, the shipped roles,
+ * the parent directory of the referring role, and the playbook's directory.
  */
 function roleFolders({ playbookDir, role }: Near, reader: Reader): string[] {
   const besideRole = role ? [dirname(role.path)] : []
   return [...new Set([resolve(playbookDir, 'roles'), ...reader.rolePaths, ...besideRole, playbookDir])]
 }
 
-/** The folder of a role, where there is one. `namespace.collection.role` is in a collection. */
+/** Returns a role's directory, or undefined if it is not found. `namespace.collection.role` is looked up in collections. */
 export function roleFolder(name: string, near: Near, reader: Reader): string | undefined {
   const names = [name, ...(near.collections ?? []).map((collection) => `${collection}.${name}`)]
   const found = [
@@ -29,7 +29,7 @@ export function roleFolder(name: string, near: Near, reader: Reader): string | u
   return renamed && roleFolder(renamed, near, reader)
 }
 
-/** The directory with the former names of the shipped roles and of their task files. It is the last of the role paths. */
+/** The directory that maps the former names of shipped roles and their task files. It is in the last role path. */
 export const aliasFolder = ({ rolePaths }: Reader): string =>
   resolve(rolePaths.at(-1) ?? '', 'tsplay_aliases')
 
@@ -38,10 +38,10 @@ function newName(name: string, reader: Reader): string | undefined {
   return new Map<string, string>(Object.entries(names)).get(name)
 }
 
-/** The role that a playbook names, by its name or, where it stands so in a file, by a path. Reports one that is not there. */
+/** Resolves a role name, or a path if it is written literally. Reports an error if the role does not exist. */
 export function findRole(name: string, span: Span, near: Near, reader: Reader): string | undefined {
   const isPath = /(^|\/)\.\.(\/|$)/.test(name) || name.startsWith('/')
-  // What a host says must not lead out of the folders of roles.
+  // A computed name may come from a host, so it must not escape the role directories.
   if (isPath && !span.file.text.slice(span.start, span.end).includes(name)) {
     reader.report({
       code: 'missing-role',
@@ -67,13 +67,13 @@ export function findRole(name: string, span: Span, near: Near, reader: Reader): 
   return undefined
 }
 
-/** Where the playbook `namespace.collection.name` may be. */
+/** Returns the candidate files for the playbook `namespace.collection.name`. */
 export function playbookFiles(name: string, playbookDir: string, folders: readonly string[]): string[] {
   const paths = collectionPaths(name, 'playbooks', playbookDir, folders)
   return paths.flatMap((path) => [`${path}.yml`, `${path}.yaml`])
 }
 
-/** Where `namespace.collection.name` may be, below each `collections` folder. */
+/** Returns the candidate paths for `namespace.collection.name`, one per collections directory. */
 function collectionPaths(
   name: string,
   kind: 'roles' | 'playbooks',

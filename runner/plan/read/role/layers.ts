@@ -1,27 +1,27 @@
 import type { Layer } from '../../../vars/layers.js'
 import type { Role } from './types.js'
 
-/** A role as an entry, an import or an include uses it. */
+/** One use of a role, by a `roles` entry, an import or an include. */
 export interface RoleUse {
   readonly role: Role
-  /** The `vars` that it is given. */
+  /** The `vars` passed to the role. */
   readonly vars?: Layer | undefined
-  /** The other keys of an entry that are no keywords. */
+  /** The keys of the entry that are not keywords. */
   readonly parameters?: Layer | undefined
 }
 
-/** Nearer ones come later and win: an outer role's, those of the dependencies, the role's own. */
+/** Returns a role's own layers. Later layers win, so callers order them: outer role, dependencies, the role itself. */
 export const ownVariables = (role: Role): Layer[] => [role.defaults, role.vars]
 
-/** A role that is included again keeps only its last place, which is the one that wins. */
+/** Appends the layers of these roles. A repeated role keeps only its last occurrence, which is the one that wins. */
 export function withRoles(outer: readonly Layer[], roles: readonly Role[]): Layer[] {
   const all = [...outer, ...roles.flatMap(ownVariables)]
   return all.filter(({ vars }, at) => all.findLastIndex((other) => other.vars === vars) === at)
 }
 
 /**
- * The layers of a role's tasks in Ansible's order. They replace those of the roles around it.
- * @param parents the roles that depend on it or include it, the outermost first
+ * Returns the layers for a role's tasks in Ansible's order, replacing the role layers in `outer`.
+ * @param parents the roles that depend on or include this role, outermost first
  */
 export function ansibleLayers(
   outer: readonly Layer[],

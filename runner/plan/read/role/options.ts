@@ -11,7 +11,7 @@ import type { Reader } from '../context.js'
 import { checkFields, expectText, nodeOf } from '../structure.js'
 import type { Options } from './types.js'
 
-/** What may be said of an option: what is checked, and what only documents (Ansible's `argument_spec`). */
+/** The allowed fields of an option, as in Ansible's `argument_spec`. Some are validated, the rest are documentation. */
 export const optionFields = [
   'type',
   'elements',
@@ -27,7 +27,7 @@ export const optionFields = [
   'removed_from_collection',
 ]
 
-/** The options of a spec by name. Each mistake is reported at its place, and the option that it is in left out. */
+/** Parses the options of a spec. An invalid option is reported and omitted from the result. */
 export function readOptions(node: Node | undefined, what: string, reader: Reader): Options {
   if (!node || isNull(node)) return {}
   const mapping = asMapping(node, `'options' of ${what}`, reader.report)
@@ -64,7 +64,7 @@ function readOption(node: Node, what: string, outer: Reader): ArgumentOption | u
   return isAnsible ? asAnsible(option, options, nodeOf(mapping, 'aliases') !== undefined) : option
 }
 
-/** Ansible converts a value before it checks it, and may find one under another name. */
+/** Adapts an option to Ansible's rules: values are converted before validation, and an alias can satisfy `required`. */
 function asAnsible(option: ArgumentOption, options: Options, hasAliases: boolean): ArgumentOption {
   const { type, elements, required = false, choices, no_log, description } = option
   return {

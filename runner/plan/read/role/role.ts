@@ -15,7 +15,7 @@ import { readArgumentSpecs, specFor } from './argument-spec.js'
 import { aliasFolder, findRole, type Near } from './find.js'
 import type { Role, SharedParts } from './types.js'
 
-/** Which files of a role are taken in place of `main`. */
+/** The files of a role to load instead of `main`. */
 export interface RoleFiles {
   readonly tasks_from?: string
   readonly vars_from?: string
@@ -23,7 +23,7 @@ export interface RoleFiles {
   readonly handlers_from?: string
 }
 
-/** Finds a role by name and reads its `defaults`, `vars` and `meta`, once however often it is used. */
+/** Finds a role by name and loads its `defaults`, `vars` and `meta`. These are cached across uses of the role. */
 export function readRole(
   name: string,
   span: Span,
@@ -50,7 +50,7 @@ export function readRole(
   }
 }
 
-/** What a role says of itself; `galaxy_info` is for Ansible Galaxy, and `collections` for the search of Python modules. */
+/** The allowed keys of a role's meta file. `galaxy_info` is for Ansible Galaxy, `collections` for finding Python modules. */
 export const metaFields = ['dependencies', 'allow_duplicates', 'argument_specs', 'galaxy_info', 'collections']
 
 function readShared(key: string, path: string, span: Span, outer: Reader, from: RoleFiles): SharedParts {
@@ -77,7 +77,7 @@ function readShared(key: string, path: string, span: Span, outer: Reader, from: 
   return parts
 }
 
-/** `galaxy_info` is for Ansible Galaxy: that YAML reads `min_ansible_version: 2.10` as 2.1 changes nothing in a run. */
+/** Loads a role's meta file. Drops YAML warnings in `galaxy_info`, such as 2.10 parsed as 2.1, since runs never use it. */
 function metaOf(path: string, reader: Reader): MappingNode | undefined {
   const traps: Diagnostic[] = []
   const report: Report = (problem) =>
@@ -90,7 +90,7 @@ function metaOf(path: string, reader: Reader): MappingNode | undefined {
 
 const isWithin = (inner: Span, outer: Span): boolean => inner.start >= outer.start && inner.end <= outer.end
 
-/** The task file for a former name of a shipped role, or of one of its task files. */
+/** Returns the alias task file for a former name of a shipped role or of one of its task files. */
 function formerTasks(path: string, role: string, wanted = 'main', reader: Reader): string | undefined {
   const aliases = aliasFolder(reader)
   const file = resolve(aliases, 'tasks', role, `${wanted.replace(/\.yaml$/, '')}.yaml`)
@@ -100,7 +100,7 @@ function formerTasks(path: string, role: string, wanted = 'main', reader: Reader
 
 type Folder = 'tasks' | 'vars' | 'defaults' | 'handlers'
 
-/** `main`, or the file that is asked for by name, which must be there. */
+/** Resolves the `wanted` file and reports an error if it is missing. Defaults to the optional `main` file. */
 function roleFile(
   rolePath: string,
   folder: Folder,
@@ -125,7 +125,7 @@ function roleFile(
   return undefined
 }
 
-/** `<folder>/main.yaml`, `.yml` or `.json`. */
+/** Finds `<folder>/main.yaml`, `main.yml` or `main.json`. */
 function mainFile(rolePath: string, folder: string, reader: Reader): string | undefined {
   return ['main.yaml', 'main.yml', 'main.json']
     .map((name) => resolve(rolePath, folder, name))
@@ -142,7 +142,7 @@ function mappingIn(path: string | undefined, reader: Reader): MappingNode | unde
   return node ? asMapping(node, basename(path!), reader.report) : undefined
 }
 
-/** A folder `main/` stands for the files in it, by name; it wins over a file (Ansible's rule for variables). */
+/** Returns a role's variable files. As in Ansible, a `main/` directory wins over a file and is read in name order. */
 function variableFiles(
   rolePath: string,
   folder: 'defaults' | 'vars',
@@ -156,7 +156,7 @@ function variableFiles(
   return [roleFile(rolePath, folder, wanted, span, reader)].filter((path) => path !== undefined)
 }
 
-/** Of several files, the later wins. */
+/** Merges variable files into one layer. Later files win. */
 function layerOf(paths: readonly string[], layer: 'role-defaults' | 'role-vars', reader: Reader): Layer {
   const vars = new Map<string, Variable>()
   for (const path of paths) {

@@ -4,7 +4,7 @@ import type { Layer } from '../../../vars/layers.js'
 import type { ValueType } from '../../../vars/typed.js'
 import type { RoleInfo } from '../../plays.js'
 
-/** A role's files, but its tasks and handlers, which are read where the role is used. */
+/** A loaded role. Its tasks and handlers are only paths, because they are parsed separately for each use. */
 export interface Role extends Pick<RoleInfo, 'name' | 'path' | 'isJinja' | 'collections'> {
   readonly defaults: Layer
   readonly vars: Layer
@@ -23,12 +23,12 @@ export interface SharedParts
 
 export type EntryPoints = readonly (readonly [name: string, options: Options])[]
 
-/** A role's arguments as `meta/argument_specs.yaml` (or `meta/main.yaml`) describes one of its entry points. */
+/** The argument spec of one entry point of a role, from `meta/argument_specs.yaml` or `meta/main.yaml`. */
 export interface ArgumentSpec {
   readonly options: Options
-  /** The options of all entry points whose values are never shown. */
+  /** The `no_log` options of all entry points. Their values are masked. */
   readonly secrets: readonly string[]
-  /** Variables that text is turned into something else for, by any entry point; this one's own word goes first. */
+  /** The types that string values are converted to, from all entry points. This entry point takes precedence. */
   readonly types: ReadonlyMap<string, ValueType>
 }
 
