@@ -12,7 +12,7 @@ import {
 import { position } from '../../../runner/source.js'
 import { brief, read, source } from '../syntax/support.js'
 
-/** A scope over plain data. */
+/** Creates a scope from plain data. */
 export function scopeOf(values: Readonly<Record<string, unknown>>): Scope {
   return {
     lookup: (name) => (Object.hasOwn(values, name) ? { value: values[name] } : undefined),
@@ -32,7 +32,7 @@ function collect(compile: (report: (diagnostic: Diagnostic) => void) => Compiled
   return { compiled, found, messages: found.map(brief) }
 }
 
-/** Compile `when: TEXT`, so that places are those of a real file. */
+/** Compiles `when: TEXT`, so that error locations are as in a real file. */
 export function expression(text: string): Result {
   const file = source(`when: ${text}`)
   return collect((report) => compileExpression(text, { file, start: 6, end: 6 + text.length }, report))
@@ -44,7 +44,7 @@ export function evaluate(text: string, values: Readonly<Record<string, unknown>>
   return compiled.evaluate(scopeOf(values))
 }
 
-/** Compile a YAML text as a tree of values. */
+/** Compiles a YAML document that may contain templates. */
 export function tree(text: string, options: TextOptions = {}): Result {
   const { node, messages } = read(text)
   if (!node) throw new Error(messages.join('\n'))
@@ -71,7 +71,7 @@ export function print(
   return compiled.evaluate(scopeOf(values))
 }
 
-/** `line:col message` of what an evaluation throws, and the hint. */
+/** Runs an evaluation that must throw, and returns the error as `line:col message` with its hint. */
 export function failure(run: () => unknown): { message: string; hint: string | undefined } {
   try {
     run()

@@ -155,7 +155,7 @@ describe('during the run, a task fails', () => {
     const vars = `vars: { derived: "<%= vars.seen ?? 0 %>", mine: "<%= hostvars[inventory_hostname].seen %>" }`
     const tasks = `set_fact: { seen: 1 }\n    - setup: { gather_subset: '!all' }\n    - debug: { msg: "${value}" }`
     const files = { 'group_vars/all.yaml': vars.replace('vars: ', '') }
-    // h1 is in this shard, and has the value.
+    // The read must fail even though h1 is in this shard and has the value.
     const ran = await inShard(book(tasks), '1/1', { hosts: 2, files })
     expect(ran.stats.h2).toMatchObject({ failed: 1 })
     expect(ran.stdout).toContain(`reading ${message} cannot run in shards`)

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
-/** Runs tasks on one host whose home, where jobs are kept, is a folder of the test. */
+/** Runs tasks on one host with HOME set to a temporary directory, where async jobs store their state. */
 async function withHome(tasks: string, options: { args?: readonly string[]; hosts?: number } = {}) {
   const home = temporaryFolder()
   const ran = await play(

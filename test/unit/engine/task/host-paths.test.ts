@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
-/** Runs tasks from a playbook in the directory `site`, which is not the current one. */
+/** Runs tasks from a playbook in the subdirectory `site`, so that it differs from the working directory. */
 async function run(...tasks: readonly string[]) {
   const dir = realpathSync(temporaryFolder())
   const site = `- hosts: web\n  gather_facts: false\n  environment: { PLACE: ${dir}, PART: "a b" }\n  tasks:\n`

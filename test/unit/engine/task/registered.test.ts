@@ -24,7 +24,7 @@ it('has the flags that are seldom true only where they are, in playbooks of Ansi
   ).toEqual([
     'h1: False False False',
     'h1: True False False',
-    // Of a whole loop, Ansible always tells whether it was skipped.
+    // Ansible always defines `skipped` on the result of a whole loop.
     'h1: True False False',
     'h1: False False False',
   ])

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
-/** What an expression gives on the first host. */
+/** Evaluates an expression on the first host. */
 async function value(expression: string, options: Parameters<typeof play>[1] = {}): Promise<unknown> {
   const ran = await play(
     `- name: The play\n  hosts: web\n  gather_facts: false\n  tasks: [{ debug: { msg: "<%= JSON.stringify(${expression}) %>" } }]\n`,

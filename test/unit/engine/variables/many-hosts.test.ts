@@ -8,7 +8,7 @@ const hosts = 20
 const all = (name: string) => `groups.web.map(host => hostvars[host].${name} ?? '-').join('')`
 const last = "when: inventory_hostname === 'h20'"
 
-/** The messages of a playbook, which must be the same without shortcuts. */
+/** Runs a playbook with and without --no-prefetch, checks that the results match, and returns the messages of h9. */
 async function messagesOf(playbook: string, files: Record<string, string> = {}): Promise<string[]> {
   const [fast, plain] = [
     await play(playbook, { hosts, files }),

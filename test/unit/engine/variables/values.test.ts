@@ -4,21 +4,21 @@ import { play } from '../../../support/playbook.js'
 import { runs } from '../../../support/properties.js'
 
 /**
- * Values of variables are kept from task to task and from host to host as long as nothing that they were computed from has
- * changed. This computes each anew, in a few lines, and compares.
+ * Variable values are cached across tasks and hosts until one of their inputs changes. This property test compares the
+ * results with a small reference model that has no cache.
  */
 
 const hosts = ['h1', 'h2', 'h3']
 const names = ['a', 'b', 'c', 'd', 'e']
 
-/** A number, a variable, or one of another host. */
+/** A number, a variable, or a variable of another host. */
 type Term = number | { readonly name: string; readonly host?: string | undefined }
-/** A sum of terms, as a template and as a calculation. */
+/** A sum of terms. It is both rendered as a template and evaluated by the model. */
 type Sum = readonly Term[]
 type Sums = ReadonlyMap<string, Sum>
 
 type Task =
-  /** Sets a variable on the hosts on which another sum is large enough. */
+  /** Sets a variable to `sum` on the hosts where `when` is at least `least`. */
   | {
       readonly kind: 'set'
       readonly name: string
@@ -26,10 +26,10 @@ type Task =
       readonly when: Sum
       readonly least: number
     }
-  /** Shows a sum, with variables of its own or with those of an include, for one item or for each of two. */
+  /** Prints a sum using task variables or include variables, either once or in a loop of two items. */
   | { readonly kind: 'show' | 'include'; readonly sum: Sum; readonly vars: Sums; readonly items: number }
 
-/** Only earlier names, so that nothing is defined by itself. */
+/** Generates a sum that uses only earlier names, so that definitions have no cycles. */
 const sumBefore = (index: number, others: readonly string[]): fc.Arbitrary<Sum> => {
   const variable = fc.record({
     name: fc.constantFrom('own', ...names.slice(0, index)),
@@ -45,7 +45,7 @@ const task: fc.Arbitrary<Task> = fc.oneof(
   fc.record({
     kind: fc.constant('set' as const),
     name: fc.constantFrom(...names),
-    // Hosts set facts at the same time: none looks at another.
+    // Hosts set facts concurrently, so these sums must not read other hosts.
     sum: sumBefore(names.length, []),
     when: sumBefore(names.length, []),
     least: fc.nat(30),
@@ -74,7 +74,7 @@ function taskText(each: Task): string {
     return `    - { ${fact}, when: "${template(each.when)} >= ${each.least}" }\n`
   }
   const loop = each.items > 0 ? `, loop: [1, 2]` : ''
-  // What an include brings in sees its variables and its item.
+  // Included tasks see the include's variables and its loop item.
   const what =
     each.kind === 'show'
       ? `debug: { msg: "<%= ${template(each.sum)} + (vars.item ?? 0) %>" }`
@@ -83,10 +83,10 @@ function taskText(each: Task): string {
   return `    - { ${what}, vars: ${yamlOf(each.vars).replace(/ \}$/, `${each.vars.size > 0 ? sum : sum.slice(1)} }`)}${loop} }\n`
 }
 
-/** What the debug tasks must show, by host. */
+/** The reference model: returns the values that the debug tasks must print on a host. */
 function expected(ofPlay: Sums, tasks: readonly Task[], host: string): number[] {
   const facts = new Map(hosts.map((name) => [name, new Map<string, number>()]))
-  /** Variables of an include are stronger than facts, and those of a task weaker. */
+  /** Include variables override facts, and facts override task variables. */
   interface Around {
     readonly ofTask?: Sums
     readonly ofInclude?: Sums
@@ -102,7 +102,7 @@ function expected(ofPlay: Sums, tasks: readonly Task[], host: string): number[] 
     sum
       .map((term) => {
         if (typeof term === 'number') return term
-        // Another host, and this one by its name, does not see what stands around the task.
+        // `hostvars` does not expose task or include variables, even for the current host.
         return term.host ? valueIn(term.host, term.name, {}) : valueIn(on, term.name, around)
       })
       .reduce((a, b) => a + b, 0)

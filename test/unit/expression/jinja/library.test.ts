@@ -21,7 +21,7 @@ const data = {
   numbers: [3, 1, 2],
 }
 
-/** Each as Python's jmespath answers it. */
+/** The expected results are those of Python's jmespath. */
 it.each<[string, unknown]>([
   ['servers[*].name', ['s1', 's2', 's3']],
   ["servers[?cluster=='c1'].port", [8080, 80]],
@@ -53,7 +53,7 @@ it.each(['a..b', '[', 'foo(', 'nope(text)', 'a ? b'])('json_query refuses %s', (
 })
 
 it('hashes passwords with as many rounds as Ansible does', { timeout: 120_000 }, () => {
-  // openssl and passlib agree on it.
+  // openssl and passlib both produce this hash.
   expect(passwordHash('secret', 'sha512', { salt: 'saltstring' })).toBe(
     '$6$rounds=656000$saltstring$T8G1zsXSpKhIfZmvr6b8/VHumLIhAZPHLbQnzQnQy93e.j9pCiTsViCKtkLOvx2bhzjRAvyCBHaM8nAPjRp8M.',
   )

@@ -51,7 +51,7 @@ const context: Context = {
 const render: Record<Kind, (text: string) => unknown> = {
   texts: (text) => {
     const value = readTemplate(text, { hasEscapes: false }).render(context)
-    // JSON has no word for 2.0.
+    // The recorded JSON cannot distinguish 2.0 from 2.
     return value instanceof Float ? value.value : value
   },
   conditions: (text) => truth(readCondition(text).render(context)),
@@ -67,13 +67,13 @@ afterAll(() => {
     else process.env[name] = value
 })
 
-/** Where tsplay gives something else, each with the reason. */
+/** The cases where tsplay deliberately differs from ansible-core, with tsplay's result. */
 const differences: Readonly<Record<string, unknown>> = {
-  // ansible-core 2.19 refuses conditions that are neither true nor false; people's playbooks have them.
+  // ansible-core 2.19 rejects non-boolean conditions, but existing playbooks use them.
   n: true,
   s: true,
   "'x' if yes_ else ''": true,
-  // It takes this in a variable, but not as an argument; earlier releases took both.
+  // ansible-core 2.19 accepts this in a variable but not in an argument. Earlier releases accepted both.
   '{{ "yes" if no_ }}': '',
 }
 
@@ -109,7 +109,7 @@ it('reads every parameter that a filter or test accepts', () => {
   expect([...unread]).toEqual([])
 })
 
-/** Calls that ansible-core alone cannot record. */
+/** Calls that cannot be recorded with ansible-core alone. */
 const unrecorded = [
   ...['ipaddr', 'ipv4', 'ipv6', 'ipmath', 'ipsubnet', 'network_in_network', 'network_in_usable'].map(
     (name) => `'10.0.0.0/8' | ${name}`,
