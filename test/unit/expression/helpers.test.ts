@@ -66,17 +66,17 @@ describe('helpers', () => {
     ["cidrSubnet('10.0.0.0/24', 16, 0)", /no network 0 of \/16/],
     ["readFile('x')", /relative path/],
     ["readFile('/no/such/file')", /the file does not exist/],
-  ])('%s is an error', (text, message) => {
+  ])('%s throws', (text, message) => {
     expect(failure(() => evaluate(text)).message).toMatch(message)
   })
 
-  it('readFile: a file of the controller, as data', () => {
+  it('readFile returns a controller file without evaluating its templates', () => {
     const file = join(mkdtempSync(join(tmpdir(), 'tsplay-')), 'x')
     writeFileSync(file, '<%= 1 %>\n')
     expect(evaluate('readFile(file)', { file })).toBe('<%= 1 %>\n')
   })
 
-  it('certificates: each of a chain, with text around them', () => {
+  it('certificates parses a chain and ignores the surrounding text', () => {
     const ca = issue({ commonName: 'root', days: 10 })
     const leaf = issue({ commonName: 'leaf', organizations: ['shop'], days: 2, ca })
     const found = evaluate('certificates(pem)', { pem: `== a\n${leaf.cert}\n${ca.cert}` }) as Record<
@@ -108,11 +108,11 @@ describe('helpers', () => {
     ["env('NO_SUCH_VARIABLE')", /is not set/],
     ["versionCompare('latest', '1')", /is not a version/],
     ["quote('a\\0b')", /NUL/],
-  ])('%s fails', (text, message) => {
+  ])('%s throws', (text, message) => {
     expect(failure(() => evaluate(text)).message).toMatch(message)
   })
 
-  it('are all documented by their own names', () => {
+  it('all have a doc string and a signature that matches their name', () => {
     for (const { name, signature, doc } of helpers) {
       expect(signature.startsWith(`${name}(`)).toBe(true)
       expect(doc).not.toBe('')
@@ -135,14 +135,14 @@ describe('versionCompare', () => {
     'v1.31',
   ]
 
-  it('orders releases of k3s', () => {
+  it('orders k3s releases', () => {
     const compare = (a: string, b: string) => evaluate('versionCompare(a, b)', { a, b }) as number
     for (const [i, a] of ordered.entries())
       for (const [j, b] of ordered.entries()) expect([a, b, compare(a, b)]).toEqual([a, b, Math.sign(i - j)])
   })
 })
 
-it('quote is read back by a real shell', () => {
+it('quote round-trips through a real shell', () => {
   const word = anyText().filter((s) => !s.includes('\0'))
   fc.assert(
     fc.property(fc.array(word, { minLength: 1, maxLength: 20 }), (words) => {

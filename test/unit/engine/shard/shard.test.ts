@@ -13,8 +13,8 @@ const inShard = (text: string, shard: string, options: Parameters<typeof play>[1
 const hosts = ['h1', 'h2', 'h3', 'h4', 'h5', 'h6']
 const hostsOf = (index: number, count: number) => hosts.filter((host) => shardOf(host, count) === index)
 
-describe('the split', () => {
-  it('is fixed, so that shards of different releases and machines agree', () => {
+describe('assigning hosts to shards', () => {
+  it('is stable across releases and machines', () => {
     expect(hosts.map((host) => shardOf(host, 3))).toMatchInlineSnapshot(`
       [
         1,
@@ -27,13 +27,13 @@ describe('the split', () => {
     `)
   })
 
-  it('is even for many hosts', () => {
+  it('is balanced for many hosts', () => {
     const sizes = Array.from({ length: 10 }, () => 0)
     for (let n = 0; n < 10_000; n++) sizes[shardOf(`node-${n}`, 10) - 1]!++
     expect(Math.max(...sizes) / Math.min(...sizes)).toBeLessThan(1.2)
   })
 
-  it('runs each host once, with the results of one process', async () => {
+  it('runs each host once, with the same results as an unsharded run', async () => {
     const text = book(
       'debug: { msg: "<%= [groups.web, ansible_play_hosts_all, hostvars.h1.own + own].join() %>" }',
     )
@@ -43,7 +43,7 @@ describe('the split', () => {
     expect(shards.flatMap(({ stats }) => Object.entries(stats)).sort()).toEqual(Object.entries(whole.stats))
   })
 
-  it('keeps a host in its shard under --limit, and lists it there', async () => {
+  it('keeps a host in its shard with --limit and --list-hosts', async () => {
     const [first] = hostsOf(2, 2)
     expect(Object.keys((await inShard(book('debug:'), '2/2', { args: ['-l', first!] })).stats)).toEqual([
       first,
@@ -58,7 +58,7 @@ describe('the split', () => {
     expect((await inShard(book('debug:'), empty, { args: ['-l', 'x*'] })).exitCode).toBe(6)
   })
 
-  it('continues when all its hosts of one play have failed', async () => {
+  it('continues with the next play after all hosts of the shard fail in one play', async () => {
     const [bad, good] = hostsOf(1, 2)
     const text = `${book('fail:').replace('all', `${bad},${hostsOf(2, 2)[0]}`)}${book('debug: { msg: next }')}`
     const ran = await inShard(text, '1/2')
@@ -66,12 +66,12 @@ describe('the split', () => {
     expect(ran.stderr).toMatch(/play.yaml:5:10: warning: shards do not wait for each other/)
   })
 
-  it.each(['0/2', '3/2', '1', '1/0', 'a/b', '1/2/3'])('refuses --shard %s', async (shard) => {
+  it.each(['0/2', '3/2', '1', '1/0', 'a/b', '1/2/3'])('rejects --shard %s', async (shard) => {
     expect((await inShard(book('debug:'), shard)).stderr).toContain('must be I/N with I from 1 to N')
   })
 })
 
-describe('before it connects, a shard refuses', () => {
+describe('validation before a shard connects', () => {
   const result = 'set_fact: { seen: 1 }\n    - '
   it.each([
     ["3:11: error: 'serial'", book('debug:', 'serial: 2')],
@@ -103,24 +103,24 @@ describe('before it connects, a shard refuses', () => {
       "error: reading 'ansible_hostname'",
       book('setup:\n    - debug: { msg: "{{ hostvars.h1.ansible_hostname }}" }'),
     ],
-  ])('%s', async (message, text) => {
+  ])('reports %s', async (message, text) => {
     const ran = await inShard(text, '1/2')
     expect(ran.stderr).toContain(message)
     expect(ran).toMatchObject({ exitCode: 1, events: [] })
   })
 
-  it('a template that reads the results of another host', async () => {
+  it('rejects a template that reads the results of another host', async () => {
     const files = { 't.j2': 'a\n{% for h in groups.web %}{{ hostvars[h].seen }}{% endfor %}' }
     const ran = await inShard(book(`${result}template: { src: t.j2, dest: /nowhere/t }`), '1/2', { files })
     expect(ran.stderr).toContain("t.j2:2:29: error: reading 'seen' of another host")
   })
 
-  it('also if it is empty, and with --syntax-check', async () => {
+  it('also applies to an empty shard and to --syntax-check', async () => {
     const ran = await inShard(book('debug:', 'serial: 1'), '7/999', { args: ['--syntax-check'] })
     expect(ran.exitCode).toBe(1)
   })
 
-  it('several playbooks', async () => {
+  it('rejects more than one playbook', async () => {
     expect((await inShard(book('debug:'), '1/2', { args: ['play.yaml'] })).stderr).toContain('one playbook')
   })
 
@@ -136,12 +136,12 @@ describe('before it connects, a shard refuses', () => {
       ['--skip-tags=t'],
     ],
     ['plays without hosts', book('debug:') + book('debug:', 'serial: 1').replace('all', 'x*'), []],
-  ])('nothing for %s', async (_, text, args) => {
+  ])('accepts %s', async (_, text, args) => {
     expect(await inShard(text, '1/2', { args })).toMatchObject({ exitCode: 0, stderr: '' })
   })
 })
 
-describe('during the run, a task fails', () => {
+describe('validation while a shard runs', () => {
   it.each([
     ['a computed name', `<%= hostvars.h1['se' + 'en'] ?? 0 %>`, "'seen' of h1"],
     ['a test', `<%= 'seen' in hostvars.h1 %>`, "'seen' of h1"],
@@ -151,7 +151,7 @@ describe('during the run, a task fails', () => {
     ['a variable that uses hostvars', '<%= hostvars.h1.mine %>', "'seen' of h1"],
     ['all variables', '<%= Object.keys(hostvars.h1) %>', "'hostvars' of h1"],
     ['the hosts that are left', `<%= vars['ansible_play_' + 'hosts'] %>`, "'ansible_play_hosts'"],
-  ])('that reads another host through %s', async (_, value, message) => {
+  ])('fails a task that reads another host through %s', async (_, value, message) => {
     const vars = `vars: { derived: "<%= vars.seen ?? 0 %>", mine: "<%= hostvars[inventory_hostname].seen %>" }`
     const tasks = `set_fact: { seen: 1 }\n    - setup: { gather_subset: '!all' }\n    - debug: { msg: "${value}" }`
     const files = { 'group_vars/all.yaml': vars.replace('vars: ', '') }
@@ -161,7 +161,7 @@ describe('during the run, a task fails', () => {
     expect(ran.stdout).toContain(`reading ${message} cannot run in shards`)
   })
 
-  it('that reads a host of a play with an absent group', async () => {
+  it('fails a task that reads a host from a play whose pattern has an unknown group', async () => {
     const first = book(`include_tasks: "{{ 'read' }}.yaml"`).replace('all', 'h2')
     const second = book('set_fact: { seen: "{{ 1 }}" }').replace('all', 'h1,absent')
     const files = { 'read.yaml': '- debug: { msg: "{{ hostvars.h1.seen | default(0) }}" }\n' }
@@ -169,7 +169,7 @@ describe('during the run, a task fails', () => {
     expect(ran.stdout).toContain("reading 'seen' of h1 cannot run in shards")
   })
 
-  it('that includes a file with run_once, before any task of that file', async () => {
+  it('fails an include that contains run_once before running any of its tasks', async () => {
     const dir = temporaryFolder()
     const files = { '1.yaml': `- file: { path: ${dir}/made, state: touch }\n- { debug:, run_once: true }\n` }
     const ran = await inShard(book('include_tasks: <%= own %>.yaml'), '1/1', { hosts: 1, files, dir })
@@ -178,7 +178,7 @@ describe('during the run, a task fails', () => {
   })
 })
 
-describe('shards with one journal', () => {
+describe('shards that share a journal', () => {
   const text = book(
     `debug: { msg: first }\n    - fail:\n      when: "!vars.fixed && own !== ${hostsOf(1, 2)[0]![1]}"`,
   )
@@ -189,14 +189,14 @@ describe('shards with one journal', () => {
     return run
   }
 
-  it('retry their own failed hosts', async () => {
+  it('retry only their own failed hosts', async () => {
     const run = await start()
     const ran = await run('--shard', '1/2', '--limit', '@failed', '-e', 'fixed=1')
     expect(Object.keys(ran.stats)).toEqual(hostsOf(1, 2).slice(1))
     expect((await run('--limit', '@failed')).stderr).toContain('was only shard 1/2')
   })
 
-  it('resume their own run', async () => {
+  it('resume only their own run', async () => {
     const run = await start()
     expect(await run('--shard', '1/2', '--resume')).toMatchObject({ exitCode: 2, messages: [] })
     expect((await run('--resume')).stderr).toContain('give --shard "1/2"')

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
-it('an argument may have another of Ansible’s names, in defaults, too', async () => {
+it('accepts Ansible’s argument aliases, including in module_defaults', async () => {
   const dir = temporaryFolder({ f: 'a=1\nb=2\n' })
   const ran = await play(
     `- hosts: web
@@ -22,7 +22,7 @@ it('an argument may have another of Ansible’s names, in defaults, too', async 
   expect(ran.messages).toEqual(['h1: 1'])
 })
 
-it('debug is silent below its verbosity', async () => {
+it('debug prints nothing below its verbosity', async () => {
   const playbook = `- hosts: web
   gather_facts: false
   tasks: [{ debug: { msg: loud, verbosity: 2 } }, { debug: { msg: always } }]
@@ -35,7 +35,7 @@ it('debug is silent below its verbosity', async () => {
   expect(await said(['-vv'])).toEqual(['loud', 'always'])
 })
 
-it('takes arguments in Jinja as Ansible does, in the plan and in the run', async () => {
+it('coerces the arguments of Jinja tasks as Ansible does, at plan time and at run time', async () => {
   const dir = temporaryFolder()
   const ran = await play(
     `- hosts: web

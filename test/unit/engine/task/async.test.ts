@@ -17,7 +17,7 @@ async function withHome(tasks: string, options: { args?: readonly string[]; host
 const answer = (ran: { messages: readonly string[] }) => ran.messages.map((line) => line.replace(/^h1: /, ''))
 
 describe('async with poll', () => {
-  it('waits for the end, gives the result of the module, and leaves nothing behind', async () => {
+  it("waits for the job, returns the module's result, and removes the job directory", async () => {
     const ran = await withHome(`    - shell: cat; echo out; echo err >&2; pwd
       args: { chdir: /tmp, stdin: from stdin }
       async: 20
@@ -30,7 +30,7 @@ describe('async with poll', () => {
     expect(ran.jobs).toEqual([])
   })
 
-  it('fails as the command does, and gives failed_when what it said', async () => {
+  it('fails if the command fails, and passes the result to failed_when', async () => {
     const ran =
       await withHome(`    - { shell: 'echo no; exit 3', async: 20, register: ran, failed_when: ran.rc !== 3 }
     - { command: 'false', async: 20 }
@@ -39,7 +39,7 @@ describe('async with poll', () => {
     expect(ran.stdout).toContain('non-zero return code')
   })
 
-  it('stops the whole group of processes at the limit', async () => {
+  it('kills the whole process group at the time limit', async () => {
     const ran = await withHome(`    - shell: (sleep 30; touch $HOME/late) & echo $! >$HOME/pid; sleep 30
       async: 1
       poll: 0.2
@@ -52,7 +52,7 @@ describe('async with poll', () => {
     expect(ran.trace.at(-1)).not.toContain('failed')
   })
 
-  it('stops one at its limit whose folder has gone', async () => {
+  it('kills a job at the time limit even if its directory was removed', async () => {
     const ran = await withHome(`    - shell: echo $$ >$HOME/pid; exec sleep 30
       async: 1
       poll: 0
@@ -64,7 +64,7 @@ describe('async with poll', () => {
     expect(ran.trace.at(-1)).not.toContain('failed')
   })
 
-  it('is tried again by until, and does nothing in check mode', async () => {
+  it('supports until, and starts no job in check mode', async () => {
     const tasks = `    - shell: echo x >>$HOME/tries; wc -l <$HOME/tries
       async: 20
       register: tries
@@ -80,7 +80,7 @@ describe('async with poll', () => {
 })
 
 describe('async with poll: 0', () => {
-  it('goes on by itself, and async_status tells when it has ended', async () => {
+  it('runs in the background, and async_status reports when it has finished', async () => {
     const ran = await withHome(`    - shell: while [ ! -e $HOME/go ]; do sleep 0.05; done; echo done
       async: 20
       poll: 0
@@ -102,7 +102,7 @@ describe('async with poll: 0', () => {
     expect(ran.jobs).toEqual([])
   })
 
-  it('starts a loop of jobs, which a loop of async_status awaits', async () => {
+  it('starts jobs in a loop, and waits for them with a loop of async_status', async () => {
     const ran =
       await withHome(`    - { shell: 'echo <%= item %>', async: 20, poll: 0, loop: [a, b, c], register: started }
     - async_status: { jid: <%= item.ansible_job_id %> }
@@ -119,7 +119,7 @@ describe('async with poll: 0', () => {
     expect(ran.jobs).toHaveLength(3)
   })
 
-  it('fails where the job failed, where it is unknown, and refuses to forget one that runs', async () => {
+  it('fails async_status for a failed job, an unknown job, and cleanup of a running job', async () => {
     const status = (jid: string, more = '') =>
       `    - { async_status: { jid: ${jid}${more} }, register: late, until: late.finished, delay: 0.05, retries: 100, ignore_errors: true }\n`
     const ran = await withHome(`    - { shell: 'echo no >&2; exit 7', async: 20, poll: 0, register: bad }
@@ -133,7 +133,7 @@ ${status('<%= slow.ansible_job_id %>')}`)
     expect(ran.stdout).toMatch(/the job j[0-9a-f]{16} is still running/)
   })
 
-  it('keeps what a job is told from other users, and forgets it at the end', async () => {
+  it("keeps job files private, and removes the job's input when it finishes", async () => {
     const ran = await withHome(`    - shell: while [ ! -e $HOME/go ]; do sleep 0.05; done # word
       async: 20
       poll: 0
@@ -162,7 +162,7 @@ ${status('<%= slow.ansible_job_id %>')}`)
   })
 })
 
-describe('async is refused', () => {
+describe('invalid use of async', () => {
   it.each([
     ['{ debug: { msg: x }, async: 5 }', "'debug' cannot be 'async'"],
     ['{ copy: { content: x, dest: /tmp/x }, async: 5 }', "'copy' cannot be 'async'"],
@@ -170,7 +170,7 @@ describe('async is refused', () => {
     ["{ command: 'true', async: soon }", "'async' must be a number of seconds"],
     ['{ include_tasks: x.yaml, async: 5 }', "'async' cannot be used with 'include_tasks'"],
     ["{ command: 'true', async: <%= nowhere %> }", "nothing defines the variable 'nowhere'"],
-  ])('%s', async (task, message) => {
+  ])('rejects %s', async (task, message) => {
     const ran = await play(`- hosts: web\n  gather_facts: false\n  tasks: [${task}]\n# tsplay: javascript\n`)
     expect(ran.exitCode).toBe(1)
     expect(ran.stderr).toContain(message)

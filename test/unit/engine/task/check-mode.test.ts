@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
 describe('check mode', () => {
-  it('knows the items of a loop whose changes it only predicts', async () => {
+  it('registers the loop items of predicted changes', async () => {
     const dir = temporaryFolder()
     const playbook = `- hosts: web
   gather_facts: false
@@ -15,7 +15,7 @@ describe('check mode', () => {
     expect((await play(playbook, { dir, args: ['-C'] })).messages).toEqual(['h1: a,b'])
   })
 
-  it('writes nothing and foretells', async () => {
+  it('predicts changes without writing anything', async () => {
     const dir = temporaryFolder()
     const target = join(dir, 'made')
     const playbook = `- hosts: web
@@ -33,7 +33,7 @@ describe('check mode', () => {
     expect(existsSync(join(dir, 'touched'))).toBe(true)
   })
 
-  it('calls unknown what depends on a task that was not applied, and names it', async () => {
+  it('reports tasks that depend on an unapplied task as unknown, and names that task', async () => {
     const ran = await play(
       `- hosts: web
   gather_facts: false
@@ -62,7 +62,7 @@ describe('check mode', () => {
     expect(ran.exitCode).toBe(0)
   })
 
-  it('really runs a task that says check_mode: false', async () => {
+  it('runs a task with check_mode: false', async () => {
     const ran = await play(
       `- hosts: web
   gather_facts: false
@@ -78,7 +78,7 @@ describe('check mode', () => {
     expect(ran.messages).toEqual(['h1: yes'])
   })
 
-  it('foretells a file in a folder that an earlier task would make, and fails one in a folder that none makes', async () => {
+  it('accepts a missing parent directory only if an earlier task would create it', async () => {
     const dir = temporaryFolder()
     const playbook = (first: string) => `- hosts: web
   gather_facts: false
@@ -96,7 +96,7 @@ describe('check mode', () => {
     })
   })
 
-  it('exits 3 with --fail-on-change when something would change', async () => {
+  it('exits with 3 under --fail-on-change if anything would change', async () => {
     const dir = temporaryFolder()
     const playbook = `- hosts: web
   gather_facts: false
@@ -109,7 +109,7 @@ describe('check mode', () => {
 })
 
 describe('values that look like code', () => {
-  it('are printed as they are, wherever they came from', async () => {
+  it('are never evaluated, whatever their source', async () => {
     // biome-ignore lint/suspicious/noTemplateCurlyInString: it is to look like one.
     const evil = '<%= process.exit(1) %> ${1+1} {{ 7*7 }}'
     const ran = await play(
@@ -136,7 +136,7 @@ describe('values that look like code', () => {
 })
 
 describe('secrets', () => {
-  it('of a task with no_log come up nowhere, not even in another task', async () => {
+  it('from a no_log task are masked in later tasks', async () => {
     const ran = await play(`- hosts: web
   gather_facts: false
   tasks:
@@ -150,7 +150,7 @@ describe('secrets', () => {
     expect(ran.stdout).not.toContain('hunter22')
   })
 
-  it('that a role declares are masked everywhere', async () => {
+  it("declared in a role's argument specs are masked", async () => {
     const ran = await play(
       `- hosts: web
   gather_facts: false
@@ -170,7 +170,7 @@ describe('secrets', () => {
 })
 
 describe('diff', () => {
-  it('is told where it is asked for, by the command line or by the task', async () => {
+  it("is shown if --diff or the task's diff keyword enables it", async () => {
     const dir = temporaryFolder()
     const playbook = (keyword: string) => `- hosts: web
   gather_facts: false

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { play } from '../../../support/playbook.js'
 
-it('a command that fails may have changed something: no failure by failed_when, it counts as a change', async () => {
+it('reports a failing command as changed, and notifies handlers if failed_when is false', async () => {
   const ran = await play(`
 - hosts: all
   gather_facts: false
@@ -16,7 +16,7 @@ it('a command that fails may have changed something: no failure by failed_when, 
   expect(ran.messages).toEqual(['h1: true false true true', 'h1: the handler ran'])
 })
 
-it('counts a change of a failure that is ignored, unless changed_when says that there is none', async () => {
+it('counts an ignored failure as changed unless changed_when is false', async () => {
   const ran = await play(`- hosts: web
   gather_facts: false
   ignore_errors: true

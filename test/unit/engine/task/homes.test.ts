@@ -6,7 +6,7 @@ const me = userInfo().username
 const tasks = (...lines: readonly string[]) =>
   `- hosts: web\n  gather_facts: false\n  tasks:\n${lines.map((line) => `    - ${line}\n`).join('')}`
 
-it('takes ~user/ for the home of that user, on the host', async () => {
+it("expands ~user/ to that user's home directory on the host", async () => {
   const ran = await play(
     tasks(
       `{ stat: { path: "~${me}/" }, register: a }`,
@@ -19,20 +19,20 @@ it('takes ~user/ for the home of that user, on the host', async () => {
   expect(ran.messages).toEqual([`h1: ["${homedir()}"]`])
 })
 
-it('fails for a user that the host does not have', async () => {
+it('fails if the user does not exist on the host', async () => {
   const ran = await play(tasks('file: { path: ~no-such-user/x, state: touch }'))
   expect(ran.exitCode).toBe(2)
   expect(JSON.stringify(ran.events)).toContain('the host has no user no-such-user')
 })
 
-it('leaves texts alone that are no paths of the host', async () => {
+it('does not expand ~ in arguments that are not paths', async () => {
   const ran = await play(
     tasks(`{ shell: "echo '~${me}/x'", register: r }`, 'debug: { msg: "{{ r.stdout }}" }'),
   )
   expect(ran.messages).toEqual([`h1: ~${me}/x`])
 })
 
-it('expands ~/ in the shell of a user', async () => {
+it('expands ~/ in the shell argument of the user module', async () => {
   const ran = await play(tasks(`user: { name: ${me}, shell: ~/own-shell }`), { args: ['--check'] })
   expect(ran.stdout).toContain(`${homedir()}/own-shell`)
 })

@@ -11,7 +11,7 @@ async function run(...tasks: readonly string[]) {
   return { dir, ran: await play('- import_playbook: site/site.yaml\n', { dir, files }) }
 }
 
-it('starts relative paths and commands of a local connection in the directory of the playbook', async () => {
+it("uses the playbook's directory as the working directory of a local connection", async () => {
   const { dir, ran } = await run(
     'file: { path: cache/, state: directory }',
     'copy: { content: one, dest: ./cache/a }',
@@ -26,7 +26,7 @@ it('starts relative paths and commands of a local connection in the directory of
   expect(readlinkSync(join(dir, 'site/cache/link'))).toBe('a')
 })
 
-it('expands the variables that the host has, and nothing else', async () => {
+it("expands the host's environment variables in paths, but not unset variables or commands", async () => {
   const { dir, ran } = await run(
     'file: { path: "$PLACE/$PART/$NOT_SET/$(id)", state: directory }',
     'command: { cmd: "false", creates: "$PLACE/$PART" }',
@@ -37,7 +37,7 @@ it('expands the variables that the host has, and nothing else', async () => {
   expect(ran.messages).toEqual(['h1: 2'])
 })
 
-it('takes paths literally in the language of tsplay', async () => {
+it('does not expand environment variables in the paths of JavaScript playbooks', async () => {
   const { dir } = await run('file: { path: "<%= playbook_dir %>/$PART", state: directory }')
   expect(existsSync(join(dir, 'site/$PART'))).toBe(true)
 })

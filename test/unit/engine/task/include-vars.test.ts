@@ -24,7 +24,7 @@ async function said(tasks: string, hosts = 1): Promise<string[]> {
 }
 
 describe('include_vars', () => {
-  it('gives the host the variables of a file, templates and all, below set_fact', async () => {
+  it('loads variables and templates from a file, with lower precedence than set_fact', async () => {
     const tasks = `    - set_fact: { shared: fact }
     - include_vars: a.yaml
     - debug: { msg: "<%= told %> <%= shared %>" }
@@ -32,7 +32,7 @@ describe('include_vars', () => {
     expect(await said(tasks, 2)).toEqual(['one on h1 fact', 'h2: one on h2 fact'])
   })
 
-  it('gives templates under one name that follow what they name', async () => {
+  it('evaluates templates lazily when they are loaded under a name', async () => {
     const tasks = `    - include_vars: { file: a.yaml, name: all }
     - set_fact: { a: first }
     - debug: { msg: <%= all.told %> }
@@ -42,7 +42,7 @@ describe('include_vars', () => {
     expect(await said(tasks)).toEqual(['first on h1', 'second on h1'])
   })
 
-  it('gives what one host has read to all of them', async () => {
+  it('shares the variables with all hosts under run_once', async () => {
     const tasks = `    - debug: { msg: "<%= vars.shared ?? 'none' %>" }
     - include_vars: a.yaml
       run_once: true
@@ -52,7 +52,7 @@ describe('include_vars', () => {
     expect((await said(tasks, 2)).sort()).toEqual(expected.sort())
   })
 
-  it('holds in later plays, and wins over the vars of a task', async () => {
+  it('persists in later plays and overrides task vars', async () => {
     const tasks = `    - include_vars: { file: a.yaml }
 - hosts: web
   gather_facts: false
@@ -61,7 +61,7 @@ describe('include_vars', () => {
     expect(await said(tasks)).toEqual(['one'])
   })
 
-  it('takes a file that is only known in the run, and one for each item', async () => {
+  it('accepts a templated file name and a loop', async () => {
     const tasks = `    - include_vars: os/<%= ['debian', 'fedora'][own - 1] %>.yaml
     - debug: { msg: <%= packages %> }
     - include_vars: <%= item %>
@@ -76,21 +76,21 @@ describe('include_vars', () => {
     ['depth: 1, ignore_files: [txt]', 'second 2'],
     ['files_matching: "^1"', 'first 1'],
     ['extensions: [json], ignore_unknown_extensions: true', 'second 1'],
-  ])('reads a folder: %s', async (more, result) => {
+  ])('loads a directory with %s', async (more, result) => {
     const tasks = `    - { include_vars: { dir: dir, ${more} }, register: ran }
     - debug: { msg: "<%= shared %> <%= ran.ansible_included_var_files.length %>" }
 `
     expect(await said(tasks)).toEqual([result])
   })
 
-  it('puts them into one variable', async () => {
+  it('nests the variables under name', async () => {
     const tasks = `    - include_vars: { file: a.yaml, name: all_of_it }
     - debug: { msg: "<%= all_of_it.a %> <%= String(vars.a) %>" }
 `
     expect(await said(tasks)).toEqual(['one undefined'])
   })
 
-  it('looks into the vars of the role', async () => {
+  it("searches the role's vars directory", async () => {
     expect(await said('    - import_role: { name: r }\n')).toEqual(['of the role'])
   })
 
@@ -102,13 +102,13 @@ describe('include_vars', () => {
     ['{ file: a.yaml, dir: dir }', /set either file or dir/],
     ['{ file: a.yaml, hash_behaviour: mix }', /hash_behaviour/],
     ['{ dir: dir, files_matching: "(" }', /not a regular expression/],
-  ])('is refused before the run: %s', async (args, message) => {
+  ])('is rejected before the run: %s', async (args, message) => {
     const ran = await play(`${head}  tasks: [{ include_vars: ${args} }]\n`, { files })
     expect(ran.exitCode).toBe(1)
     expect(ran.stderr).toMatch(message)
   })
 
-  it('fails where the file turns out to be missing', async () => {
+  it('fails at run time if a templated file name does not exist', async () => {
     const ran = await play(`${head}  tasks: [{ include_vars: "<%= 'no' + own %>.yaml" }]\n`, { files })
     expect(ran.exitCode).toBe(2)
     expect(ran.stdout).toContain("no file of variables 'no1.yaml'")

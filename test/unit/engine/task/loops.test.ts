@@ -14,7 +14,7 @@ async function said(
 
 const show = '    - debug: { msg: "<%= [item].flat().map(x => x?.key ?? x?.n ?? x).join() %>" }\n'
 
-describe('with_…', () => {
+describe('with_* loops', () => {
   it.each([
     ['with_items: [a, [b, [c]]]', 'a b c'],
     ['with_items: a', 'a'],
@@ -35,7 +35,7 @@ describe('with_…', () => {
     expect(await said(`${show}      ${loop}\n`)).toBe(expected)
   })
 
-  it('finds files', async () => {
+  it('finds files with with_fileglob and with_first_found', async () => {
     const files = { 'files/b.conf': '', 'files/a.conf': '', 'files/c.txt': '', 'two.yaml': '' }
     const base = (loop: string) => `    - debug: { msg: "<%= item.split('/').pop() %>" }\n      ${loop}\n`
     expect(await said(base("with_fileglob: ['*.conf']"), files)).toBe('a.conf b.conf')
@@ -55,7 +55,7 @@ describe('with_…', () => {
     expect(ran.exitCode).toBe(2)
   })
 
-  it('refuses two loops, loop_control without one, and lookups that are not supported', async () => {
+  it('rejects two loops, loop_control without a loop, and unsupported lookups', async () => {
     const ran = await play(`- hosts: web
   tasks:
     - { debug: , loop: [1], with_items: [1] }
@@ -69,8 +69,8 @@ describe('with_…', () => {
   })
 })
 
-describe('loop_control', () => {
-  it('that cannot be told is of no account where the task is left out', async () => {
+describe('loops', () => {
+  it('ignores an undefined loop list if the task is skipped', async () => {
     const left = (...tasks: string[]) =>
       play(
         `- hosts: web\n  gather_facts: false\n  tasks:\n${tasks.map((task) => `    - ${task}\n`).join('')}`,
@@ -101,7 +101,7 @@ describe('loop_control', () => {
     }
   })
 
-  it('extended tells where the loop stands', async () => {
+  it('sets ansible_loop with extended', async () => {
     const text =
       '<%= [ansible_loop.index, ansible_loop.index0, ansible_loop.revindex, ansible_loop.revindex0, ansible_loop.first, ansible_loop.last, ansible_loop.length, ansible_loop.previtem ?? 0, ansible_loop.nextitem ?? 0, ansible_loop.allitems?.length ?? 0].join() %>'
     const loop = `    - debug: { msg: "${text}" }\n      loop: [a, b]\n      loop_control: { extended: true }\n`
@@ -111,7 +111,7 @@ describe('loop_control', () => {
     )
   })
 
-  it('break_when ends the loop', async () => {
+  it('ends the loop with break_when', async () => {
     const loop = `    - debug: { msg: "<%= item %>" }
       register: out
       loop: [1, 2, 3, 4]
@@ -120,7 +120,7 @@ describe('loop_control', () => {
     expect(await said(loop)).toBe('1 2')
   })
 
-  it('extended holds for includes', async () => {
+  it('passes loop_var, index_var and ansible_loop to an include', async () => {
     const tasks =
       '    - { include_tasks: i.yaml, loop: [a, b], loop_control: { extended: true, loop_var: x, index_var: i } }\n'
     expect(
@@ -128,7 +128,7 @@ describe('loop_control', () => {
     ).toBe('a0false b1true')
   })
 
-  it('until is tried for each item', async () => {
+  it('retries each item separately with until', async () => {
     const log = join(temporaryFolder(), 'log')
     const tasks = `    - shell: echo x >> ${log}; wc -l < ${log}
       register: out
@@ -142,8 +142,8 @@ describe('loop_control', () => {
   })
 })
 
-describe('spellings of the module', () => {
-  it('action and local_action', async () => {
+describe('action and local_action', () => {
+  it('accept the string and mapping forms', async () => {
     const tasks = `    - action: debug msg=one
     - action: { module: debug, msg: two }
     - local_action: command echo three
@@ -156,14 +156,14 @@ describe('spellings of the module', () => {
     expect(ran.stdout).toContain('"delegate":"localhost"')
   })
 
-  it('refuses a module that is not known', async () => {
+  it('reject an unknown module', async () => {
     const ran = await play('- hosts: web\n  tasks: [{ action: cpy src=a }]\n')
     expect(ran.stderr).toMatch(/'cpy' is not a module[\s\S]*did you mean 'copy'/)
   })
 })
 
 describe('module_defaults', () => {
-  it('stand in for arguments that a task does not give; the inner ones win', async () => {
+  it('supplies missing arguments, and inner defaults override outer ones', async () => {
     const tasks = `    - debug:
     - debug: { msg: own }
     - { block: [{ debug:  }], module_defaults: { ansible.builtin.debug: { msg: block } } }
@@ -171,7 +171,7 @@ describe('module_defaults', () => {
     expect(await said(tasks, {}, '  module_defaults: { debug: { msg: play } }\n')).toBe('play own block')
   })
 
-  it('refuses what is no module, and checks the arguments', async () => {
+  it('rejects unknown groups and unknown arguments', async () => {
     const ran = await play(
       '- hosts: web\n  module_defaults: { group/aws: { a: 1 }, file: { stat: x } }\n  tasks: [{ file: { path: /a } }]\n',
     )

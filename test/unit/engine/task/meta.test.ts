@@ -19,14 +19,14 @@ async function rest(action: string, when: string): Promise<string> {
 }
 
 describe('meta', () => {
-  it('ends the play for a host, a batch, or all', async () => {
+  it('ends the play for one host, one batch or all hosts', async () => {
     expect(await rest('end_host', 'own === 1')).toBe('h2: rest h3: rest')
     expect(await rest('end_batch', 'own === 2')).toBe('h3: rest')
     expect(await rest('end_play', 'own === 1')).toBe('')
     expect(await rest('end_play', 'false')).toBe('h1: rest h2: rest h3: rest')
   })
 
-  it('readmits failed hosts from the next play on', async () => {
+  it('clear_host_errors restores failed hosts for the next play', async () => {
     const ran = await play(
       `- hosts: web
   gather_facts: false
@@ -44,7 +44,7 @@ describe('meta', () => {
     expect(ran.exitCode).toBe(2)
   })
 
-  it('sees the variables of the include around it, and its role', async () => {
+  it('can use the variables of the enclosing include and role', async () => {
     const files = {
       'roles/r/tasks/main.yaml': `- { meta: end_host, when: "item === own && role_name === 'r'" }
 - debug: { msg: r<%= item %> }
@@ -59,7 +59,7 @@ describe('meta', () => {
     expect(ran.exitCode).toBe(0)
   })
 
-  it('takes only the keywords that mean something', async () => {
+  it('rejects unsupported keywords', async () => {
     const ran = await play('- hosts: web\n  tasks: [{ meta: noop, loop: [1] }]\n')
     expect(ran.stderr).toContain("unknown key 'loop' in 'meta'")
   })
@@ -78,18 +78,21 @@ describe('meta: end_role', () => {
   const ofFirst = (messages: readonly string[]) =>
     messages.filter((line) => line.startsWith('h1')).map((line) => line.slice(4))
 
-  it.each(['import_role: { name: outer }', 'include_role: { name: outer }'])('ends %s', async (task) => {
-    const ran = await play(
-      `- hosts: web\n  gather_facts: false\n  tasks: [{ ${task} }, { debug: { msg: after } }]\n`,
-      { files, hosts: 2 },
-    )
-    expect(ran.stderr).toBe('')
-    expect(ofFirst(ran.messages)).toEqual(['h1 in', 'outer', 'after'])
-    const second = ran.messages.filter((line) => line.startsWith('h2'))
-    expect(second).toHaveLength(6)
-  })
+  it.each(['import_role: { name: outer }', 'include_role: { name: outer }'])(
+    'ends only the innermost role under %s',
+    async (task) => {
+      const ran = await play(
+        `- hosts: web\n  gather_facts: false\n  tasks: [{ ${task} }, { debug: { msg: after } }]\n`,
+        { files, hosts: 2 },
+      )
+      expect(ran.stderr).toBe('')
+      expect(ofFirst(ran.messages)).toEqual(['h1 in', 'outer', 'after'])
+      const second = ran.messages.filter((line) => line.startsWith('h2'))
+      expect(second).toHaveLength(6)
+    },
+  )
 
-  it('ends one round of a loop, and the role of a play', async () => {
+  it('ends one iteration of a looped include_role, or a role listed in the play', async () => {
     const looped = await play(
       '- hosts: web\n  gather_facts: false\n  tasks: [{ include_role: { name: r }, loop: [1, 2] }]\n',
       { files },
@@ -102,14 +105,14 @@ describe('meta: end_role', () => {
     expect(ofFirst(named.messages)).toEqual(['h1 in', 'after'])
   })
 
-  it('is refused outside of a role', async () => {
+  it('is rejected outside of a role', async () => {
     const ran = await play('- hosts: web\n  tasks: [{ meta: end_role }]\n')
     expect(ran.stderr).toContain("'meta: end_role' can only be used in a role")
   })
 })
 
-describe('a meta action that fails', () => {
-  it('is told, and fails the host', async () => {
+describe('an error in the condition of a meta task or include', () => {
+  it('is reported and fails the host', async () => {
     const ran = await play(
       `- hosts: web
   gather_facts: false
@@ -124,7 +127,7 @@ describe('a meta action that fails', () => {
   it.each([
     "{ meta: end_host, when: 'vars.own === 1 && vars.none.x === 1' }",
     "{ include_tasks: t.yaml, when: 'vars.own === 1 && vars.none.x === 1' }",
-  ])('or an include ends the run where any error is fatal: %s', async (task) => {
+  ])('ends the run with any_errors_fatal: %s', async (task) => {
     const files = { 't.yaml': '- debug: { msg: included }\n' }
     const text = (fatal: string) =>
       `- { hosts: web, gather_facts: false, any_errors_fatal: ${fatal}, tasks: [${task}, { debug: { msg: rest } }] }\n`

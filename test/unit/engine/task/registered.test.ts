@@ -8,7 +8,7 @@ const said = async (...tasks: string[]) =>
     )
   ).messages
 
-it('has the flags that are seldom true only where they are, in playbooks of Ansible', async () => {
+it('defines skipped and unreachable only when they are true, in Jinja playbooks', async () => {
   const show = (name: string) =>
     `{ debug: { msg: "{{ ${name}.skipped is defined }} {{ ${name}.unreachable is defined }} {{ ${name}.failed }}" } }`
   expect(
@@ -30,7 +30,7 @@ it('has the flags that are seldom true only where they are, in playbooks of Ansi
   ])
 })
 
-it('has them in each result of tsplay’s own language', async () => {
+it('always defines skipped and unreachable in JavaScript playbooks', async () => {
   expect(
     await said(
       "{ command: 'true', register: done }",
@@ -39,7 +39,7 @@ it('has them in each result of tsplay’s own language', async () => {
   ).toEqual(['h1: false false'])
 })
 
-it('names the item of a loop, its index and what stands around it as loop_control does', async () => {
+it('stores the item, index and ansible_loop under the names from loop_control', async () => {
   expect(
     await said(
       "{ command: 'true', loop: [a], loop_control: { loop_var: one, index_var: at, extended: true }, register: all }",
@@ -48,7 +48,7 @@ it('names the item of a loop, its index and what stands around it as loop_contro
   ).toEqual(['h1: a 0 at 1'])
 })
 
-it('tells which condition was false without the quotes of YAML', async () => {
+it('reports the false condition without its YAML quotes', async () => {
   expect(
     await said(
       "{ command: 'true', when: ['true', '1 == 2'], register: left }",
@@ -58,7 +58,7 @@ it('tells which condition was false without the quotes of YAML', async () => {
   ).toEqual(['h1: 1 == 2 1 == 3'])
 })
 
-it('tells that all items were skipped', async () => {
+it('reports that all items were skipped', async () => {
   expect(
     await said(
       "{ command: 'true', loop: [1], when: item > 1, register: left }",
@@ -67,7 +67,7 @@ it('tells that all items were skipped', async () => {
   ).toEqual(['h1: All items skipped True'])
 })
 
-it('tells `changed_when` and `until` how many attempts were made', async () => {
+it('exposes the number of attempts to `changed_when` and `until`', async () => {
   expect(
     await said(
       "{ command: 'true', register: tried, until: tried.attempts == 3, retries: 2, delay: 0, changed_when: tried.attempts > 1 }",

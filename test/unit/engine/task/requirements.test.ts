@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { applyOrPredict } from '../../../../runner/engine/task/module.js'
 
-it('says that a service is missing as Ansible does, too: playbooks look for it in `msg`', async () => {
+it("includes Ansible's wording for a missing service in `msg`, because playbooks match on it", async () => {
   const change = { summary: ['stop ntp.service'], requires: ['unit:ntp.service'], data: undefined }
   const failure = await applyOrPredict(
     {} as never,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { play } from '../../../support/playbook.js'
 
-describe('a task that is tried again', () => {
-  it.each(['retries', 'delay'])('fails where %s cannot be told', async (keyword) => {
+describe('task retries', () => {
+  it.each(['retries', 'delay'])('fails if %s cannot be evaluated', async (keyword) => {
     const task = `{ command: 'true', until: true, ${keyword}: <%= facts.nope %> }`
     const ran = await play(`- hosts: web\n  gather_facts: false\n  tasks: [${task}]\n`)
     expect(ran.stdout).toContain('the facts of h1 were not gathered')
@@ -12,7 +12,7 @@ describe('a task that is tried again', () => {
   it.each([
     ["retries: <%= 'x' %>", `'retries' must be a number, 0 or more, not \\"x\\"`],
     ['delay: <%= 0 - 1 %>', "'delay' must be a number, 0 or more, not -1"],
-  ])('fails with %s, rather than to guess', async (keyword, says) => {
+  ])('fails on the invalid value in %s', async (keyword, says) => {
     const ran = await play(
       `- hosts: web\n  gather_facts: false\n  tasks: [{ command: 'true', until: true, ${keyword} }]\n`,
     )
@@ -20,7 +20,7 @@ describe('a task that is tried again', () => {
     expect(ran.exitCode).toBe(2)
   })
 
-  it('is tried three times more where until alone is said, five seconds apart', async () => {
+  it('defaults to three retries, five seconds apart, if only until is set', async () => {
     const ran = await play(
       "- hosts: web\n  gather_facts: false\n  tasks: [{ command: 'true', until: false }]\n",
       { interruptAt: '"retrying"' },
@@ -28,7 +28,7 @@ describe('a task that is tried again', () => {
     expect(ran.events).toContainEqual(expect.objectContaining({ type: 'retrying', left: 3, delayMs: 5000 }))
   })
 
-  it('is tried again after a failure where retries alone is said', async () => {
+  it('retries a failure if only retries is set', async () => {
     const ran = await play(`- hosts: web
   gather_facts: false
   tasks:
@@ -48,7 +48,7 @@ describe('a task that is tried again', () => {
     ['command: echo no, until: [true, "r.stdout  === \'yes\'"]', "`r.stdout === 'yes'` is false"],
     ['fail: { msg: "not\\nyet" }', 'not yet'],
     ['command: echo no, until: false, no_log: true', 'output hidden (no_log)'],
-  ])('says why: %s', async (task, why) => {
+  ])('reports the reason for the retry: %s', async (task, why) => {
     const ran = await play(`- hosts: web
   gather_facts: false
   tasks: [{ ${task}, register: r, retries: 1, delay: 0 }]

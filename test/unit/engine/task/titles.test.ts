@@ -32,13 +32,13 @@ const titles = [
   'debug',
 ]
 
-it('titles have no template and no single host of several in them, and includes name what they include', async () => {
+it('renders task titles, elides parts that vary or are secret, and names included files', async () => {
   const { events } = await play(playbook, { files, hosts: 2 })
   const shown = events.flatMap((event) => (event.type === 'task_started' ? [taskTitle(event.task)] : []))
   expect(shown).toEqual(titles)
 })
 
-it('a title for one host has its name', async () => {
+it('shows host-specific parts of a title if there is only one host', async () => {
   const { events } = await play(playbook, { files })
   const shown = events.flatMap((event) => (event.type === 'task_started' ? [taskTitle(event.task)] : []))
   expect(shown[1]).toBe('Greet h1')

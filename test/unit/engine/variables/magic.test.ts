@@ -14,7 +14,7 @@ async function value(expression: string, options: Parameters<typeof play>[1] = {
 }
 
 describe('magic variables', () => {
-  it('tell of the host and the inventory', async () => {
+  it('describe the host and the inventory', async () => {
     const dir = temporaryFolder()
     expect(await value('[inventory_hostname, inventory_dir, inventory_file, playbook_dir]', { dir })).toEqual(
       ['h1', dir, join(dir, 'inventory.yaml'), dir],
@@ -23,7 +23,7 @@ describe('magic variables', () => {
     expect(await value('[inventory_hostname_short, group_names]', { files })).toEqual(['a', ['web']])
   })
 
-  it('know a host of a second inventory, and one of a list', async () => {
+  it('set inventory_file for a second inventory, but not for a host list', async () => {
     const dir = temporaryFolder({ 'other.ini': 'second ansible_connection=local\n' })
     const expression = "['h1', 'second', 'listed'].map(name => vars.hostvars[name].inventory_file ?? null)"
     const args = ['-i', join(dir, 'other.ini'), '-i', 'listed,']
@@ -34,14 +34,14 @@ describe('magic variables', () => {
     ])
   })
 
-  it('tell of the play', async () => {
+  it('describe the play', async () => {
     const names =
       '[ansible_play_name, ansible_play_hosts, ansible_play_hosts_all, ansible_play_batch, play_hosts]'
     const hosts = ['h1', 'h2']
     expect(await value(names, { hosts: 2 })).toEqual(['The play', hosts, hosts, hosts, hosts])
   })
 
-  it('tell of the roles of the play', async () => {
+  it('list the roles of the play', async () => {
     const files = {
       'roles/one/meta/main.yaml': 'dependencies: [below]\n',
       'roles/two/meta/main.yaml': 'dependencies: [below]\n',
@@ -53,7 +53,7 @@ describe('magic variables', () => {
     expect(ran.messages).toEqual(['h1: one,two; below; one,two,below'])
   })
 
-  it('tell of the command line', async () => {
+  it('reflect the command-line options', async () => {
     const names =
       '[ansible_check_mode, ansible_diff_mode, ansible_forks, ansible_limit, ansible_skip_tags, ansible_verbosity]'
     const args = ['--check', '--diff', '--forks', '7', '--limit', 'h1', '--skip-tags', 'never', '-v']
@@ -61,12 +61,12 @@ describe('magic variables', () => {
     expect(await value('ansible_run_tags')).toEqual(['all'])
   })
 
-  it('tell of tsplay', async () => {
+  it('include the tsplay version', async () => {
     const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string }
     expect(await value('tsplay_version')).toBe(version)
   })
 
-  it('tell of the environment of the task, unless a variable is called so', async () => {
+  it("include the task's environment, unless a variable is named environment", async () => {
     const playbook = `- hosts: web
   gather_facts: false
   environment: { A: play }
@@ -81,7 +81,7 @@ describe('magic variables', () => {
     expect((await play(playbook, { args: ['-e', 'environment=stage'] })).messages).toEqual(['h1: "stage"'])
   })
 
-  it('tell of the task: its role, its file, its loop', async () => {
+  it("describe the task's role, search path and loop", async () => {
     const dir = temporaryFolder()
     const ran = await play('- hosts: web\n  gather_facts: false\n  roles: [r]\n', {
       dir,

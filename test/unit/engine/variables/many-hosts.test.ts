@@ -54,18 +54,18 @@ ${[show, show, ...tasks, show].map((task) => `    ${task.replaceAll('\n', '\n   
       'vars.ansible_failed_task ? 1 : 0',
       `- block: [{ fail: {}, ${last} }]\n  rescue: [meta: noop]`,
     ],
-  ])('follows %s on one of them', async (_, derived, task) => {
+  ])('is recomputed after %s on one host', async (_, derived, task) => {
     const zeros = '0'.repeat(hosts - 1)
     expect(await messagesOf(around(derived, task), files)).toEqual([`${zeros}0`, `${zeros}0`, `${zeros}1`])
   })
 
-  it('follows a file that one of them reads', async () => {
+  it('is recomputed when a file that one host reads changes', async () => {
     const derived = "own === 20 ? readFile(playbook_dir + '/f') : ''"
     const task = `- { copy: { content: new, dest: '<%= playbook_dir %>/f' }, ${last} }`
     expect(await messagesOf(around(derived, task), { f: 'old' })).toEqual(['old', 'old', 'new'])
   })
 
-  it('sees what earlier batches have set', async () => {
+  it('sees variables set by earlier batches', async () => {
     const playbook = `- hosts: web
   gather_facts: false
   serial: 4
@@ -78,7 +78,7 @@ ${[show, show, ...tasks, show].map((task) => `    ${task.replaceAll('\n', '\n   
     expect(await messagesOf(playbook)).toEqual([8, 12].map((count) => 'x'.repeat(count).padEnd(hosts, '-')))
   })
 
-  it('is not prefetched before an earlier task has set what it needs', async () => {
+  it('is not prefetched before an earlier task has set its inputs', async () => {
     const playbook = `- hosts: web
   gather_facts: false
   vars: { path: "/<%= groups.web.some(host => hostvars[host].seen) ? '' : 'missing' %>" }
@@ -91,7 +91,7 @@ ${[show, show, ...tasks, show].map((task) => `    ${task.replaceAll('\n', '\n   
     expect(await messagesOf(playbook)).toEqual(['/missing', 'true'])
   })
 
-  it('differs by host, item and destination in tasks and template files', async () => {
+  it('still varies by host, item and destination in tasks and template files', async () => {
     const loop = '{% for host in groups.web %}{{ hostvars[host].own % 2 }}{% endfor %}'
     const playbook = `- hosts: web
   gather_facts: false
@@ -107,7 +107,7 @@ ${[show, show, ...tasks, show].map((task) => `    ${task.replaceAll('\n', '\n   
     expect(messages).toEqual([`${odd} 9 a`, `${odd} 9 b`, `${odd} out-9`])
   })
 
-  it('is computed once for all hosts in the text of a task', async () => {
+  it('is computed once for all hosts when it is inline in a task', async () => {
     const count = `import { pure } from 'tsplay'
 let calls = 0
 export const count = pure(() => ++calls)`
@@ -123,7 +123,7 @@ export const count = pure(() => ++calls)`
     expect(new Set(messages.map((line) => line.split(': ')[1]))).toEqual(new Set(['1']))
   })
 
-  it('is compared once for a batch, and again after a variable that it needs is set', () => {
+  it('is validated once per batch, and again after one of its inputs is set', () => {
     const reads = Array.from({ length: hosts }, () => ({ host: 'h', name: 'size', was: 1 }))
     const run = { options: { prefetch: true }, inventory: {}, secretNames: new Set() }
     const hostvarsIn = vi.fn(({ onVariable }) => {
@@ -139,7 +139,7 @@ export const count = pure(() => ++calls)`
     expect(['other', 'other', 'needed', 'other'].map(comparisonsAfter)).toEqual([1, 1, 2, 2])
   })
 
-  it('asks a host for one name only in Jinja', () => {
+  it('reads only the requested variable of a host in Jinja', () => {
     const getOwnPropertyDescriptor = vi.fn()
     const view = new Proxy({}, { get: () => 1, getOwnPropertyDescriptor })
     expect((withFacts({ h: view }, true).h as { size: number }).size).toBe(1)
@@ -147,7 +147,7 @@ export const count = pure(() => ++calls)`
   })
 })
 
-it('group_by has filled its groups for the next task', async () => {
+it('group_by updates the groups before the next task', async () => {
   const playbook = `- hosts: web
   gather_facts: false
   tasks:

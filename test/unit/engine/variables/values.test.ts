@@ -118,7 +118,7 @@ function expected(ofPlay: Sums, tasks: readonly Task[], host: string): number[] 
   })
 }
 
-it('are those that the definitions give, whatever was set before', async () => {
+it('cached variable values match an uncached model for any sequence of tasks', async () => {
   const everyName: Sums = new Map(names.map((name, index) => [name, [index]]))
   const plays = fc.record({ ofPlay: definitions, tasks: fc.array(task, { minLength: 10, maxLength: 30 }) })
   await fc.assert(

@@ -5,8 +5,8 @@ const show = '  tasks: [{ debug: { msg: <%= colour %> } }]\n'
 const playbook = (files: string, more = '  gather_facts: false\n') =>
   `- hosts: web\n${more}  vars: { base: grey }\n  vars_files: ${files}\n${show}`
 
-describe('vars_files with templates in their names', () => {
-  it('give each host its own', async () => {
+describe('vars_files with templated names', () => {
+  it('load a different file for each host', async () => {
     const ran = await play(playbook('["vars/<%= own %>.yaml"]'), {
       hosts: 2,
       files: { 'vars/1.yaml': 'colour: red\n', 'vars/2.yaml': 'colour: <%= base %>\n' },
@@ -14,7 +14,7 @@ describe('vars_files with templates in their names', () => {
     expect(ran.messages).toEqual(['h1: red', 'h2: grey'])
   })
 
-  it('may name facts, which are gathered before they are needed; lists fall back', async () => {
+  it('can use facts in the name, and fall back through a list of names', async () => {
     const ran = await play(
       playbook('[["<%= facts.os.family %>-none.yaml", "<%= facts.hostname %>-none.yaml", all.yaml]]', ''),
       {
@@ -25,7 +25,7 @@ describe('vars_files with templates in their names', () => {
     expect(ran.messages).toEqual(['h1: blue'])
   })
 
-  it('keep their place among the others: the later wins, and -e over all', async () => {
+  it('keep their precedence: later files win, and -e overrides all', async () => {
     const files = { 'vars/1.yaml': 'colour: red\n', 'last.yaml': 'colour: green\n' }
     const [late, early] = ['["<%= own %>.yaml", last.yaml]', '[last.yaml, "<%= own %>.yaml"]']
     expect((await play(playbook(late), { files })).messages).toEqual(['h1: green'])
@@ -35,7 +35,7 @@ describe('vars_files with templates in their names', () => {
     ])
   })
 
-  it('are passed over as long as there are no facts to name them', async () => {
+  it('are skipped while the facts in their names are not gathered', async () => {
     const named = playbook('["<%= facts.os.family %>.yaml"]').replace(
       '<%= colour %>',
       "<%= vars.colour ?? 'none' %>",
@@ -44,7 +44,7 @@ describe('vars_files with templates in their names', () => {
     expect(ran.messages).toEqual(['h1: none'])
   })
 
-  it('fail a host, once its facts are known, that has none', async () => {
+  it('fail the host if the file is missing after facts are gathered', async () => {
     const ran = await play(playbook('["<%= facts.os.family %>-x.yaml"]', ''), {
       files: { 'vars/other-x.yaml': 'colour: red\n' },
     })
@@ -52,7 +52,7 @@ describe('vars_files with templates in their names', () => {
     expect(ran.stdout).toMatch(/the file of variables does not exist: \S+-x\.yaml/)
   })
 
-  it('are missed before the run where the name is known', async () => {
+  it('report a missing file before the run if the name is already known', async () => {
     const ran = await play(playbook('["<%= own %>.yaml"]'), {
       hosts: 2,
       files: { 'vars/1.yaml': 'colour: red\n' },
@@ -84,7 +84,7 @@ describe('vars_files with templates in their names', () => {
       { 'vars/1.yaml': 'colour: <%= reed %>\n' },
       /nothing defines the variable 'reed'/,
     ],
-  ])('%s is refused before the run', async (_, names, files, says) => {
+  ])('reject %s before the run', async (_, names, files, says) => {
     const ran = await play(playbook(names), { files })
     expect(ran.exitCode).toBe(1)
     expect(ran.stderr).toMatch(says)

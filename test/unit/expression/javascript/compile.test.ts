@@ -6,7 +6,7 @@ import { evaluate, expression, failure, scopeOf } from '../support.js'
 
 const values = { a: 1, name: 'web', list: [3, 1, 2], facts: { os: { family: 'debian' } }, nothing: null }
 
-describe('values', () => {
+describe('expression results', () => {
   it.each<[string, unknown]>([
     ["facts.os.family === 'debian'", true],
     ['list.map(x => x * a)', [3, 1, 2]],
@@ -35,7 +35,7 @@ describe('values', () => {
     expect(evaluate(text, values)).toEqual(value)
   })
 
-  it('are plain data of this realm', () => {
+  it('are plain objects and arrays of the current realm', () => {
     const value = evaluate('({ list: list.map(x => ({ x })) })', values) as { list: object[] }
     expect(Object.getPrototypeOf(value)).toBe(Object.prototype)
     expect(value.list).toBeInstanceOf(Array)
@@ -48,7 +48,7 @@ describe('values', () => {
     ['new Date(0)', /Date/],
     ['/x/', /RegExp/],
     ['(() => { const o = {}; o.o = o; return o })()', /refers to itself/],
-  ])('are never %s', (text, message) => {
+  ])('are rejected if they are not plain data: %s', (text, message) => {
     expect(failure(() => evaluate(text, values)).message).toMatch(message)
   })
 })
@@ -70,13 +70,13 @@ describe('free names', () => {
     ['(f => g => f + g + h)(1)', ['h']],
     ['vars.x ?? Math.max(...list) + range(3)', ['list']],
     ['typeof x', ['x']],
-  ])('of %s', (text, names) => {
+  ])('are found in %s', (text, names) => {
     const { compiled, messages } = expression(text)
     expect(messages).toEqual([])
     expect([...compiled!.names]).toEqual(names)
   })
 
-  it('are those that evaluation asks for', () => {
+  it('are exactly the names that evaluation looks up', () => {
     const identifier = fc.constantFrom('p', 'q', 'r', 's')
     const text = fc.letrec<{ e: string }>((tie) => ({
       e: fc.oneof(
@@ -105,7 +105,7 @@ describe('free names', () => {
   })
 })
 
-describe('mistakes before a run', () => {
+describe('compile errors', () => {
   it.each([
     ['', '1:7 an expression is missing'],
     ['a ==', '1:10 Unexpected token'],
@@ -127,7 +127,7 @@ describe('mistakes before a run', () => {
     ['(function () { return new.target })()', '1:29 new.target and import.meta cannot be used here'],
     ['(async () => 1)()', '1:8 async functions cannot be used here'],
     ['/a(b/', '1:8 Invalid regular expression: /a(b/: Unterminated group'],
-  ])('%j', (text, message) => {
+  ])('rejects %j', (text, message) => {
     const { compiled, messages } = expression(text)
     expect(messages).toEqual([message])
     expect(compiled).toBeUndefined()
@@ -147,7 +147,7 @@ describe('mistakes before a run', () => {
       'Buffer',
     ],
     ...['Reflect', 'Proxy', 'arguments', 'module', 'WebAssembly', 'queueMicrotask', 'Promise'],
-  ])('refuse %s', (name) => {
+  ])('rejects the global %s', (name) => {
     expect(expression(`[1].map(x => ${name})`).messages).toEqual([
       expect.stringMatching(new RegExp(`^1:20 ${name} cannot be used here`)),
     ])
@@ -159,12 +159,12 @@ describe('mistakes before a run', () => {
     ['not a', '“not” is ! in JavaScript'],
     ['a and b', '“and” is && in JavaScript'],
     ['a = 2', 'to compare, write ==='],
-  ])('hint for %s', (text, hint) => {
+  ])('gives a hint for %s', (text, hint) => {
     expect(expression(text).found[0]!.hint).toBe(hint)
   })
 })
 
-describe('mistakes in a run', () => {
+describe('runtime errors', () => {
   it.each([
     ['naem', '1:7 nothing defines the variable naem', 'did you mean name?'],
     [
@@ -180,7 +180,7 @@ describe('mistakes in a run', () => {
     ['list.sort()', /read only/, /copy first/],
     ['list.push(1)', /not extensible/, /copy first/],
     ['list.forEach(x => { vars.q = x })', /cannot be assigned/, undefined],
-  ])('%s', (text, message, hint) => {
+  ])('explains the error in %s', (text, message, hint) => {
     const { messages, compiled } = expression(text)
     if (!compiled) {
       expect(messages[0]).toMatch(message)
@@ -191,7 +191,7 @@ describe('mistakes in a run', () => {
     if (hint) expect(found.hint).toMatch(hint)
   })
 
-  it('let errors of a scope pass as they are', () => {
+  it('rethrows errors from the scope unchanged', () => {
     class Unknown extends Error {}
     const compiled = expression('[1].map(x => vars.later)').compiled!
     const lookup = () => {
@@ -200,7 +200,7 @@ describe('mistakes in a run', () => {
     expect(() => compiled.evaluate({ lookup, names: () => [] })).toThrow(Unknown)
   })
 
-  it('never show a stack', () => {
+  it('does not include a stack trace in the message', () => {
     const error = (() => {
       try {
         evaluate('nothing.x', values)
@@ -215,19 +215,19 @@ describe('mistakes in a run', () => {
 
 describe('secrets', () => {
   const token = new Secret('s3cret')
-  it('stay secrets when they only pass through, also inside of data', () => {
+  it('stay wrapped when they are only passed through, even inside an object', () => {
     expect(evaluate('token', { token })).toBe(token)
     expect(evaluate('box', { box: { token } })).toEqual({ token })
   })
 
-  it('are in clear where they are computed with, never ***', () => {
+  it('are revealed in computations, never replaced by ***', () => {
     expect(evaluate("token + '!'", { token })).toBe('s3cret!')
     expect(evaluate('box.list[0].token.length', { box: { list: [{ token }] } })).toBe(6)
     expect(evaluate(`\`\${vars.token}\``, { token })).toBe('s3cret')
   })
 })
 
-it('leaves lazy views lazy', () => {
+it('does not evaluate unused members of a lazy view', () => {
   const hostvars = {
     get a() {
       throw new Error('asked')

@@ -60,13 +60,13 @@ it.each([
   })
 })
 
-it('reads the text of a condition in braces as a boolean, and never as a condition', async () => {
+it('converts the text of a templated condition to a boolean, and never evaluates it as code', async () => {
   expect(await run({ fail: {}, when: '{{ no }}' })).toMatchObject({ exitCode: 0 })
   for (const that of ['{{ code }}', '{{ [code] }}', '{{ [true, false] }}'])
     expect((await run({ assert: { that } })).exitCode).toBe(2)
 })
 
-it('takes ansible_user from the keyword, then from the option', async () => {
+it('defaults ansible_user to remote_user, then to -u', async () => {
   const debug = { msg: '{{ ansible_user }}' }
   expect((await run({ debug }, ['-u', 'ops'])).messages).toEqual(['h1: ops'])
   expect((await run({ debug, remote_user: '{{ ansible_user }}2' }, ['-u', 'ops'])).messages).toEqual([
@@ -74,7 +74,7 @@ it('takes ansible_user from the keyword, then from the option', async () => {
   ])
 })
 
-it('leaves out undefined candidates of with_first_found', async () => {
+it('skips undefined candidates in with_first_found', async () => {
   const ran = await run({
     debug: { msg: '{{ item | basename }}' },
     with_first_found: [{ files: ['{{ deep }}.ini', 'a.ini'] }],
@@ -82,11 +82,11 @@ it('leaves out undefined candidates of with_first_found', async () => {
   expect(ran.messages).toEqual(['h1: a.ini'])
 })
 
-it('takes cacheable as a word', async () => {
+it('accepts cacheable in the key=value form of set_fact', async () => {
   expect((await run({ set_fact: 'cacheable=no a={{ 1 }}' })).exitCode).toBe(0)
 })
 
-it('tells that a task timed out', async () => {
+it('supports the timedout test', async () => {
   const failed_when = 'r is not timedout or r.timedout.period != 1'
   expect((await run({ command: 'sleep 30', timeout: 1, register: 'r', failed_when })).exitCode).toBe(0)
 })

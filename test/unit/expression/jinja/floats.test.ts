@@ -4,7 +4,7 @@ import { play } from '../../../support/playbook.js'
 const tasks = (...lines: readonly string[]) =>
   `- hosts: web\n  gather_facts: false\n  vars: { version: 8.0, list: [7.0, 7.4], again: "{{ version }}" }\n  tasks:\n${lines.map((line) => `    - ${line}\n`).join('')}`
 
-it('prints a float without a fraction as Python does, wherever it comes from', async () => {
+it('prints whole-number floats from any source as Python does', async () => {
   const ran = await play(
     tasks(
       'debug: { msg: "php{{ version }} php{{ again }} {{ list }} {{ 20.0 }} {{ 4 / 2 }} {{ port }}" }',
@@ -29,7 +29,7 @@ it('prints a float without a fraction as Python does, wherever it comes from', a
   ])
 })
 
-it('gives JavaScript and modules that want a number the number', async () => {
+it('passes floats as plain numbers to JavaScript and to numeric module arguments', async () => {
   const files = {
     'roles/own/tasks/main.yaml':
       '- debug: { msg: "<%= port === 80 && given === 3 && String(port + 1) %> <%= toJson(list) %>" }\n',

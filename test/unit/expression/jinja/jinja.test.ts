@@ -17,7 +17,7 @@ const cluster = {
 }
 
 describe('Jinja in inventories', () => {
-  it("reads k3s-ansible's endpoint", () => {
+  it('evaluates the endpoint expression from k3s-ansible', () => {
     const text = "{{ hostvars[groups['server'][0]]['ansible_host'] | default(groups['server'][0]) }}"
     expect(jinja(text, cluster)).toBe('10.0.0.1')
     expect(jinja(text.replaceAll('[0]', '[1]'), cluster)).toBe('s2')
@@ -74,7 +74,7 @@ describe('Jinja in inventories', () => {
     ).toEqual(expected)
   })
 
-  it('knows facts by their names in Ansible', () => {
+  it('exposes facts under their Ansible names', () => {
     const facts = {
       hostname: 'n1',
       machine: 'x86_64',
@@ -97,7 +97,7 @@ describe('Jinja in inventories', () => {
     ).toBe('00')
   })
 
-  it('knows how a host is entered', () => {
+  it('provides a default for ansible_connection', () => {
     const connection = (variables: object) => jinja('{{ ansible_connection }}', { ...variables })
     expect(connection({ inventory_hostname: 'h1' })).toBe('ssh')
     expect(connection({ inventory_hostname: 'localhost' })).toBe('local')
@@ -105,7 +105,7 @@ describe('Jinja in inventories', () => {
     expect(connection({ inventory_hostname: 'h1', ansible_connection: 'local' })).toBe('local')
   })
 
-  it('knows its free names before a run', () => {
+  it('finds the required variables at compile time', () => {
     const names = (text: string) =>
       [...tree(`v: ${JSON.stringify(text)}\n`, { jinja: 'inventory' }).compiled!.names].sort()
     expect(names('{{ a + b.c[d] }} {{ e | default(f) }} {{ g is defined }}')).toEqual(['a', 'b', 'd'])
@@ -113,13 +113,13 @@ describe('Jinja in inventories', () => {
     expect(names('{{ ansible_facts.hostname }}')).toEqual(['facts'])
   })
 
-  it('keeps secrets in clear and marks as they are', () => {
+  it('reveals secrets and supports omit', () => {
     expect(jinja('t={{ t }}', { t: new Secret('s3cret') })).toBe('t=s3cret')
     const { compiled } = tree('a: 1\nb: "{{ none_such | default(omit) }}"\n', { jinja: 'inventory' })
     expect(compiled?.evaluate(scopeOf({ omit }))).toEqual({ a: 1 })
   })
 
-  it('keeps what was written', () => {
+  it('keeps the unevaluated source in written', () => {
     expect(tree('a: "{{ x }}"\nb: 1\n', { jinja: 'inventory' }).compiled?.written).toEqual({
       a: '{{ x }}',
       b: 1,
@@ -127,9 +127,9 @@ describe('Jinja in inventories', () => {
   })
 })
 
-describe('values are data', () => {
+describe('sandboxing', () => {
   it.each(["{{ lookup('pipe','id') }}", '<%= process.exit(1) %>', `\${1}`])(
-    '%s is printed as it is',
+    'does not evaluate the value %s',
     (text) => {
       expect(jinja('{{ x }}', { x: text })).toBe(text)
       expect(jinja('a {{ x }}', { x: text })).toBe(`a ${text}`)
@@ -143,11 +143,11 @@ describe('values are data', () => {
     "{{ o['hasOwnProperty'] }}",
     '{{ l.map }}',
     '{{ o.__class__.__mro__ }}',
-  ])('%s is nothing', (text) => {
+  ])('treats %s as undefined', (text) => {
     expect(failure(() => jinja(text, { o: {}, l: [] })).message).toMatch(/is undefined$/)
   })
 
-  it('takes __proto__ as a key like any other', () => {
+  it('treats __proto__ as an ordinary key', () => {
     const o = JSON.parse('{"__proto__": {"polluted": 1}}') as object
     expect(jinja('{{ o.__proto__.polluted }}', { o })).toBe(1)
     expect(jinja("{{ {} | combine({'__proto__': {'polluted': 1}}) | to_json }}")).toBe(
@@ -162,12 +162,12 @@ describe('values are data', () => {
       '{% for a in range(1000) %}{% for b in range(1000) %}{{ a }}{% endfor %}{% endfor %}',
       /stopped after 1000000 steps/,
     ],
-  ])('%s is bounded', (text, message) => {
+  ])('stops %s at a resource limit', (text, message) => {
     expect(() => jinja(text)).toThrow(message)
   })
 })
 
-describe('mistakes', () => {
+describe('errors', () => {
   const at = (text: string) => tree(`v: ${text}\n`, { jinja: 'inventory' }).messages
 
   it.each([
@@ -178,7 +178,7 @@ describe('mistakes', () => {
     ['"{{ [1, }}"', '1:13 this tag is not closed'],
     ['"{{ x }} <%= y %>"', []],
     ['"{{ x"', []],
-  ])('%s', (text, message) => {
+  ])('checks the syntax of %s', (text, message) => {
     expect(at(text)).toEqual([message].flat())
   })
 
@@ -194,7 +194,7 @@ describe('mistakes', () => {
       undefined,
     ],
     ['{{ none_such | upper }}', '1:8 nothing defines the variable none_such', undefined],
-  ])('%s is told with its place', (text, message, hint) => {
+  ])('reports the location of the error in %s', (text, message, hint) => {
     const found = failure(() => jinja(text, { host_name: 'h', o: {} }))
     expect(found.message).toBe(message)
     if (hint) expect(found.hint).toBe(hint)

@@ -48,11 +48,11 @@ it.each<[string, unknown]>([
   expect(readQuery(query)(data)).toEqual(answer)
 })
 
-it.each(['a..b', '[', 'foo(', 'nope(text)', 'a ? b'])('json_query refuses %s', (query) => {
+it.each(['a..b', '[', 'foo(', 'nope(text)', 'a ? b'])('json_query rejects %s', (query) => {
   expect(() => readQuery(query)(data)).toThrow(/json_query/)
 })
 
-it('hashes passwords with as many rounds as Ansible does', { timeout: 120_000 }, () => {
+it('hashes passwords with the same default rounds as Ansible', { timeout: 120_000 }, () => {
   // openssl and passlib both produce this hash.
   expect(passwordHash('secret', 'sha512', { salt: 'saltstring' })).toBe(
     '$6$rounds=656000$saltstring$T8G1zsXSpKhIfZmvr6b8/VHumLIhAZPHLbQnzQnQy93e.j9pCiTsViCKtkLOvx2bhzjRAvyCBHaM8nAPjRp8M.',
@@ -63,7 +63,7 @@ const tasks = (vars: string, ...lines: readonly string[]) =>
   `- hosts: web\n  gather_facts: false\n  vars:\n${vars}  tasks:\n${lines.map((line) => `    - ${line}\n`).join('')}`
 
 describe('lookups', () => {
-  it('merge_variables joins all variables of a pattern', async () => {
+  it('merge_variables merges all variables that match a pattern', async () => {
     const vars =
       '    a__x: { k: 1, l: [1] }\n    b__x: { m: "{{ own }}", l: [2] }\n    l1: [1]\n    l2: [2]\n'
     const ran = await play(
@@ -78,7 +78,7 @@ describe('lookups', () => {
     expect(JSON.stringify(ran.events)).toContain('must be all lists or all mappings')
   })
 
-  it('password keeps one in a file that only its owner reads', async () => {
+  it('password stores the password in a file with mode 0600', async () => {
     const dir = temporaryFolder()
     const ask = `debug: { msg: "{{ lookup('password', 'secrets/db length=9 chars=digits') }}" }`
     const ran = await play(tasks('    a: 1\n', ask, ask), { dir })
@@ -88,7 +88,7 @@ describe('lookups', () => {
     expect(statSync(join(dir, 'secrets/db')).mode & 0o777).toBe(0o600)
   })
 
-  it('random_string gives what its options ask for, and with a seed what Ansible gives', async () => {
+  it('random_string honours its options, and matches Ansible for a given seed', async () => {
     const of = (options: string) => `{{ lookup('community.general.random_string', ${options}) }}`
     const ran = await play(
       tasks(
@@ -107,7 +107,7 @@ describe('lookups', () => {
     ])
   })
 
-  it('inventory_hostnames and ini', async () => {
+  it('inventory_hostnames matches a pattern, and ini reads a key or its default', async () => {
     const files = { 'files/x.ini': '[s]\nkey = a b\n' }
     const ran = await play(
       tasks(
@@ -120,7 +120,7 @@ describe('lookups', () => {
     expect(ran.messages).toEqual(['h1: ["h1","h3"]', 'h1: a b -'])
   })
 
-  it('pipe runs where its value is used, in the folder of the playbook', async () => {
+  it("pipe runs in the playbook's directory, and only if its value is used", async () => {
     const dir = temporaryFolder()
     const vars = `    never: "{{ lookup('pipe', 'touch made') }}"\n    used: "{{ lookup('pipe', 'pwd; printf x') }}"\n`
     const ran = await play(tasks(vars, 'debug: { msg: "{{ used }}" }'), { dir })
@@ -128,7 +128,7 @@ describe('lookups', () => {
     expect(existsSync(join(dir, 'made'))).toBe(false)
   })
 
-  it('url gives the lines of an answer, or all of it', async () => {
+  it('url returns the response as lines or as one string', async () => {
     const source = `require('http').createServer((request, response) => {
       response.statusCode = request.url === '/no' ? 404 : 200
       response.end(request.headers['x-a'] + '\\nsecond\\n')

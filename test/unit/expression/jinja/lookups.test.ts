@@ -29,7 +29,7 @@ it.each([
   "'password', 'vault'",
   "'template', 'vault'",
   "'template', 'outer.j2'",
-])('decrypts and hides lookup(%s)', async (call) => {
+])('decrypts and masks lookup(%s)', async (call) => {
   expect(
     (await run(`debug: { msg: "{{ lookup(${call}) }} {{ lookup(${call}) | length }}" }`)).messages,
   ).toEqual(['h1: *** 11'])
@@ -39,7 +39,7 @@ it.each([
   ["{{ lookup('file', 'a.sops.yml') }}", 'is encrypted with sops'],
   ["{{ lookup('file', 'value.yml') | from_yaml }}", 'contains a !vault value'],
   ["<%= readFile(playbook_dir + '/vault') %>", 'is encrypted'],
-])('refuses the ciphertext of %s', async (text, cause) => {
+])('fails instead of returning ciphertext for %s', async (text, cause) => {
   expect(await run(`debug: { msg: "${text}" }`)).toMatchObject({
     exitCode: 2,
     stdout: expect.stringContaining(cause),

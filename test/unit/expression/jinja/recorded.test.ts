@@ -77,7 +77,7 @@ const differences: Readonly<Record<string, unknown>> = {
   '{{ "yes" if no_ }}': '',
 }
 
-describe.each(Object.keys(render) as Kind[])('%s as ansible-core renders them', (kind) => {
+describe.each(Object.keys(render) as Kind[])('%s match the recorded output of ansible-core', (kind) => {
   it.each(Object.entries(results[kind]))('%j', (text, { value, error }) => {
     if (text in differences) expect(render[kind](text)).toEqual(differences[text])
     else if (error === undefined) expect(render[kind](text)).toEqual(value)
@@ -85,7 +85,7 @@ describe.each(Object.keys(render) as Kind[])('%s as ansible-core renders them', 
   })
 })
 
-it('reads every parameter that a filter or test accepts', () => {
+it('every filter and test reads all the parameters that it declares', () => {
   onTestFinished(() => void vi.restoreAllMocks())
   const unread = new Set<string>()
   const get = vi.spyOn(Given.prototype, 'get')
@@ -133,6 +133,6 @@ it.each([
   ["lookup('password', '/dev/null lenght=3')", 'lenght'],
   ["lookup('first_found', {'files': 'a', 'path': 'b'})", 'option path'],
   ["lookup('file', '/dev/zero')", '50 MB'],
-])('refuses %s by name', (text, name) => {
+])('rejects %s and names the cause', (text, name) => {
   expect(() => render.texts(`{{ ${text} }}`)).toThrow(name)
 })

@@ -8,24 +8,24 @@ import { memoryFiles } from '../../syntax/support.js'
 import { failure, print, scopeOf, template } from '../support.js'
 
 describe('template files', () => {
-  it('print as they stand: no escaping, line ends kept', () => {
+  it('are rendered without escaping and with their line endings intact', () => {
     expect(print('# "q" & <x>\nname=<%= name %>\r\n', { name: `<"'&>` })).toBe('# "q" & <x>\nname=<"\'&>\r\n')
     expect(print('')).toBe('')
     expect(print('{{ .Values.x }} {% if %}')).toBe('{{ .Values.x }} {% if %}')
   })
 
-  it('control whitespace as EJS does', () => {
+  it('support EJS whitespace control', () => {
     const text =
       '<% if (a) { -%>\nx=<%= a %>\n<% } -%>\n  <%_ for (const i of [1, 2]) { _%>\n<%= i %>\n  <%_ } _%>\nlast\n'
     expect(print(text, { a: 1 })).toBe('x=1\n1\n2\nlast\n')
   })
 
-  it('know their free names', () => {
+  it('list their free names', () => {
     const text = '<% for (const n of nodes) { const k = n.x %><%= k %><%= vars.q ?? other %><% } %>'
     expect([...template(text).compiled!.names]).toEqual(['nodes', 'other'])
   })
 
-  it('tell where they fail', () => {
+  it('report the location of a runtime error', () => {
     const run = () => print('a\nb <%= x.y.z %>\nc <%= x %>\n', { x: {} })
     expect(failure(run).message).toMatch(
       /^2:3 Cannot read properties of undefined \(reading 'z'\) in x\.y\.z$/,
@@ -36,7 +36,7 @@ describe('template files', () => {
     )
   })
 
-  it('collect all mistakes', () => {
+  it('report all compile errors', () => {
     const { messages } = template('<%= process %>\n<%= require("fs") %>\n<% this %>\n')
     expect(messages).toEqual([
       '3:4 this cannot be used here',
@@ -54,7 +54,7 @@ describe('include', () => {
     'secret.ejs': 'no',
   })
 
-  it('prints another template with the same variables and more', () => {
+  it('renders another template with the current variables plus its arguments', () => {
     const text = "<%= include('part', { x: 1 }) %><%= include('part.ejs', { x: z }) %>"
     expect(print(text, { y: 2, z: 3 }, { files })).toBe('[1:2][3:2]')
     expect([...template(text, { files }).compiled!.names]).toEqual(['z', 'y'])
@@ -66,16 +66,16 @@ describe('include', () => {
     ["<%= include('none') %>", /there is no template templates\/none\.ejs/],
     ["<%= include('loop') %>", /include each other: .*loop\.ejs → .*loop\.ejs/],
     ['<%= include(name) %>', /plain text/],
-  ])('%s is refused', (text, message) => {
+  ])('rejects %s', (text, message) => {
     expect(template(text, { files }).messages[0]).toMatch(message)
   })
 
-  it("reports an included file's mistakes in that file", () => {
+  it('reports errors in an included file at their location in that file', () => {
     const { found } = template("<%= include('bad') %>", { files })
     expect(found[0]!.span?.file.path).toBe('templates/bad.ejs')
   })
 
-  it('does not follow links out of the folder', () => {
+  it('does not follow symlinks out of the template directory', () => {
     const dir = mkdtempSync(join(tmpdir(), 'templates-'))
     afterAll(() => rmSync(dir, { recursive: true }))
     mkdirSync(join(dir, 't'))
@@ -89,7 +89,7 @@ describe('include', () => {
   })
 })
 
-it('compiles once and renders often', () => {
+it('renders a compiled template 10,000 times within the test timeout', () => {
   const { compiled } = template('<% for (const i of list) { %><%= i %>,<% } %>')
   const scope = scopeOf({ list: [1, 2, 3] })
   for (let n = 0; n < 10_000; n++) compiled!.evaluate(scope)
