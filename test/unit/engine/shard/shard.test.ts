@@ -125,13 +125,17 @@ describe('validation before a shard connects', () => {
   })
 
   it.each([
-    ['keywords that are off', book('{ debug:, run_once: no }', 'serial: 0'), []],
-    ['its own results', book(`${result}debug: { msg: "<%= hostvars[inventory_hostname].seen %>" }`), []],
-    ['variables of the inventory', book(`${result}debug: { msg: "{{ hostvars.h1.own ~ seen }}" }`), []],
-    ['a delegate that is only read', book('{ ping:, delegate_to: h1, changed_when: false }'), []],
-    ['the controller', book('{ ping:, delegate_to: localhost }'), []],
+    ['disabled keywords', book('{ debug:, run_once: no }', 'serial: 0'), []],
     [
-      'tasks that the tags leave out',
+      "reading the host's own results",
+      book(`${result}debug: { msg: "<%= hostvars[inventory_hostname].seen %>" }`),
+      [],
+    ],
+    ['reading inventory variables', book(`${result}debug: { msg: "{{ hostvars.h1.own ~ seen }}" }`), []],
+    ['a read-only delegated task', book('{ ping:, delegate_to: h1, changed_when: false }'), []],
+    ['delegation to localhost', book('{ ping:, delegate_to: localhost }'), []],
+    [
+      'tasks that --skip-tags excludes',
       book('debug:\n    - { debug:, run_once: true, tags: t }'),
       ['--skip-tags=t'],
     ],
@@ -150,7 +154,7 @@ describe('validation while a shard runs', () => {
     ['a variable that uses a result', '<%= hostvars.h1.derived %>', "'seen' of h1"],
     ['a variable that uses hostvars', '<%= hostvars.h1.mine %>', "'seen' of h1"],
     ['all variables', '<%= Object.keys(hostvars.h1) %>', "'hostvars' of h1"],
-    ['the hosts that are left', `<%= vars['ansible_play_' + 'hosts'] %>`, "'ansible_play_hosts'"],
+    ['ansible_play_hosts', `<%= vars['ansible_play_' + 'hosts'] %>`, "'ansible_play_hosts'"],
   ])('fails a task that reads another host through %s', async (_, value, message) => {
     const vars = `vars: { derived: "<%= vars.seen ?? 0 %>", mine: "<%= hostvars[inventory_hostname].seen %>" }`
     const tasks = `set_fact: { seen: 1 }\n    - setup: { gather_subset: '!all' }\n    - debug: { msg: "${value}" }`

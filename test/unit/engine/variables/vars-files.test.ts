@@ -65,21 +65,26 @@ describe('vars_files with templated names', () => {
   })
 
   it.each([
-    ['a name that no file fits', '["<%= own %>-x.yaml"]', {}, /no variables file matches <%= own %>-x\.yaml/],
     [
-      'a name that nothing defines',
+      'a name that matches no file',
+      '["<%= own %>-x.yaml"]',
+      {},
+      /no variables file matches <%= own %>-x\.yaml/,
+    ],
+    [
+      'an undefined variable in the name',
       '["<%= owned %>.yaml"]',
       { 'vars/1.yaml': 'colour: red\n' },
       /nothing defines the variable 'owned'/,
     ],
     [
-      'a mistake in any file that fits',
+      'a syntax error in any matching file',
       '["<%= facts.os.family %>.yaml"]',
       { 'vars/1.yaml': 'colour: red\n', 'vars/2.yaml': 'colour: [\n' },
       /vars\/2\.yaml:\d+:\d+/,
     ],
     [
-      'an undefined name in any of them',
+      'an undefined variable in any matching file',
       '["<%= facts.os.family %>.yaml"]',
       { 'vars/1.yaml': 'colour: <%= reed %>\n' },
       /nothing defines the variable 'reed'/,
