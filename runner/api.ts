@@ -8,58 +8,58 @@ import { diagnosticEvent } from './report/jsonl.js'
 import { diskFiles, type Files, withFile } from './syntax/files.js'
 import type { Ask } from './transport/transport.js'
 
-/** What to run, and on which hosts. Paths are relative to `cwd`. */
+/** The options of `run`. Paths are relative to `cwd`. */
 export interface RunOptions {
-  /** Playbooks by name, as on the command line; or the plays themselves. */
+  /** Playbook names, as on the command line, or a list of plays as objects. */
   readonly playbook: string | readonly string[] | readonly object[]
-  /** Inventory files or lists of hosts (`a,b,`); or the groups themselves, in the form of an inventory file. */
+  /** Inventory files, host lists (`a,b,`), or an object with the structure of an inventory file. */
   readonly inventory: string | readonly string[] | object
-  /** Only hosts that this pattern names. */
+  /** Restricts the run to hosts that match this pattern. */
   readonly limit?: string
   readonly tags?: readonly string[]
   readonly skipTags?: readonly string[]
-  /** Variables that win over all others. */
+  /** Variables that override all others. */
   readonly extraVars?: Readonly<Record<string, unknown>>
-  /** Predict what would change, and change nothing. */
+  /** Predicts the changes without applying them. */
   readonly check?: boolean
-  /** Results have the differences in changed files. */
+  /** Includes file differences in the results. */
   readonly diff?: boolean
-  /** Number of hosts that run at the same time (50). */
+  /** The number of hosts that run in parallel. Defaults to 50. */
   readonly forks?: number
-  /** `false` reads nothing from a host before the turn of its task, as `--no-prefetch`. */
+  /** Set to `false` to query hosts only when a task runs, like `--no-prefetch`. */
   readonly prefetch?: boolean
-  /** User to log in as. */
+  /** The SSH user. */
   readonly user?: string
-  /** File of the key to log in with. */
+  /** The path of the SSH private key. */
   readonly privateKey?: string
-  /** Run tasks as another user: `true` means root. */
+  /** The user to run tasks as. `true` means root. */
   readonly become?: boolean | string
-  /** The current directory unless given. */
+  /** Defaults to the current directory. */
   readonly cwd?: string
-  /** Directory of the journal; without it, the run is not recorded. */
+  /** The journal directory. If omitted, the run is not recorded. */
   readonly journal?: string
-  /** Called with everything that happens, in order; secrets are masked. */
+  /** Called with each event, in order. Secrets are masked. */
   readonly onEvent?: (event: RunEvent) => void
-  /** Answers questions, such as those of `vars_prompt`; without it, a question is an error. */
+  /** Answers prompts, such as `vars_prompt`. If omitted, a prompt is an error. */
   readonly ask?: Ask
-  /** Ends the run as Ctrl-C does: running tasks finish, and `always` sections run. */
+  /** Interrupts the run like Ctrl-C: running tasks finish, and `always` sections still run. */
   readonly signal?: AbortSignal
 }
 
-/** What a run came to. */
+/** The result of a run. */
 export interface RunResult {
-  /** 0 if all went well; see docs/exit-codes.md. */
+  /** 0 on success; see docs/exit-codes.md. */
   readonly exitCode: ExitCode
   /** The recap, by host. */
   readonly stats: Readonly<Record<string, HostStats>>
 }
 
 /**
- * Runs playbooks. Nothing is printed: `onEvent` tells what happens.
- * @throws InputError with every mistake in the files, before any task runs
+ * Runs playbooks without printing anything. Use `onEvent` to follow the progress.
+ * @throws InputError with all errors in the input files, before any task runs
  */
 export function run(options: RunOptions): Promise<RunResult>
-/** The same with the options of the command line, and its output. */
+/** Runs playbooks with the options and the output of the command line. */
 export function run(options: AppOptions, context: ProcessContext): Promise<ExitCode>
 export function run(
   options: RunOptions | AppOptions,
@@ -69,7 +69,7 @@ export function run(
   return runQuietly(options as RunOptions)
 }
 
-/** Options that came later: callers who list all of them need not know these. */
+/** Defaults for options added after the first release, so that existing callers need not pass them. */
 const laterOptions = { ansible: noSettings, reports: [], vault: {}, warnings: [] }
 
 async function runQuietly(options: RunOptions): Promise<RunResult> {
@@ -85,7 +85,7 @@ async function runQuietly(options: RunOptions): Promise<RunResult> {
       ...appOptions(options),
       playbooks,
       inventories,
-      // A program that uses the API leaves no process behind, whatever the environment says.
+      // An API call must not leave a background process behind, even if the environment asks for one.
       keepConnectionsSeconds: undefined,
       extraVars: new Map(Object.entries(options.extraVars ?? {})),
     },
@@ -107,7 +107,7 @@ async function runQuietly(options: RunOptions): Promise<RunResult> {
   return { exitCode, stats }
 }
 
-/** Values pass the same checks as on the command line. */
+/** Converts API options to `AppOptions`, with the same validation as on the command line. */
 function appOptions(options: RunOptions): AppOptions {
   const { become, forks, tags, skipTags, ...rest } = options
   const given = {
@@ -127,7 +127,7 @@ function appOptions(options: RunOptions): AppOptions {
   return readOptions(said as Parameters<typeof readOptions>[0], [])
 }
 
-/** Plays and groups that are no files become some, which only this run has. */
+/** Resolves the playbooks and inventories. Plays and groups passed as objects become in-memory files. */
 function sources({ playbook, inventory }: RunOptions, cwd: string) {
   let files: Files = diskFiles()
   const named = (given: unknown, name: string): string[] => {

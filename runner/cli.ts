@@ -3,7 +3,7 @@ import { exitWith } from './cli/exit.js'
 import { ignoreClosedPipes } from './cli/pipes.js'
 import { readVersion } from './version.js'
 
-/** Prints the version without loading the program. */
+/** Handles `--version` without loading the rest of the program. */
 async function start(argv: readonly string[]): Promise<void> {
   if (argv.length === 1 && argv[0] === '--version') {
     process.stdout.write(`tsplay ${readVersion()}\n`)
@@ -14,5 +14,5 @@ async function start(argv: readonly string[]): Promise<void> {
 }
 
 ignoreClosedPipes()
-// The only reader of process.argv.
+// This is the only place that reads process.argv.
 void start(process.argv.slice(2))

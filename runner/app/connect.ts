@@ -6,7 +6,7 @@ import { loginName } from '../transport/login.js'
 import type { HostLock } from '../transport/session/host-lock.js'
 import type { AppOptions } from './options/options.js'
 
-/** The connections of a run. `--keep-connections 0` first closes those that earlier runs have kept. */
+/** Creates the connection pool of a run. `--keep-connections 0` first closes connections kept by earlier runs. */
 export async function connectionsFor(
   options: AppOptions,
   output: Pick<TransportOptions, 'ask' | 'warn'>,
@@ -18,7 +18,7 @@ export async function connectionsFor(
   return createConnections(transport, abort)
 }
 
-/** Who this run is, to another that wants the same hosts. A dry run changes none, and holds none. */
+/** Returns the lock that identifies this run to other runs. Check mode changes nothing, so it needs no lock. */
 function lockOf({ check, lockWaitSeconds, playbooks }: AppOptions): HostLock | undefined {
   if (check) return undefined
   const now = new Date()

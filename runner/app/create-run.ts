@@ -19,7 +19,7 @@ import type { AppOptions } from './options/options.js'
 import type { Passwords } from './passwords.js'
 import type { ProcessContext } from './process-context.js'
 
-/** What a run works with. */
+/** The services that a run depends on. */
 export interface RunParts {
   readonly ask: Ask
   readonly redactor: Redactor
@@ -28,12 +28,12 @@ export interface RunParts {
   readonly passwords: Passwords
 }
 
-/** The run of a plan with what the command line says of it. */
+/** Creates a run from a plan and options. */
 export function createRun(plan: Plan, options: AppOptions, context: ProcessContext, parts: RunParts): Run {
   const hosts = createHosts([...plan.inventory.hosts.keys()])
   for (const password of Object.values(parts.passwords)) if (password) parts.redactor.add(password)
   const kill = context.kill ? AbortSignal.any([context.kill, context.abort]) : context.abort
-  // Each host may listen to it; there is no leak to warn of.
+  // Every host may add a listener, so disable Node's listener leak warning.
   setMaxListeners(0, kill)
   return {
     plan,

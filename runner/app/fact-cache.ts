@@ -12,8 +12,8 @@ import type { FactCache } from './options/ansible-settings.js'
 const prefix = moduleFactName('')
 
 /**
- * Reads Ansible's `jsonfile` cache, in the format of ansible-core 2.19, into the hosts of a run.
- * @returns a function that writes the facts that have changed since
+ * Loads Ansible's `jsonfile` fact cache, in the format of ansible-core 2.19, into the hosts of a run.
+ * @returns a function that saves the facts of each host whose facts have changed
  */
 export function openFactCache(run: Run, cache: FactCache, isFlushed: boolean): () => void {
   const pathOf = ({ name }: HostRun): string =>
@@ -22,7 +22,7 @@ export function openFactCache(run: Run, cache: FactCache, isFlushed: boolean): (
     try {
       for (const host of run.hosts.values()) work(host)
     } catch (error) {
-      // A message of JSON.parse would quote the file.
+      // Do not show the message of JSON.parse, because it quotes the file's content.
       const reason = error instanceof SyntaxError ? 'a file is not valid JSON' : (error as Error).message
       run.emit({
         type: 'message',
@@ -51,7 +51,7 @@ export function openFactCache(run: Run, cache: FactCache, isFlushed: boolean): (
 function readFacts(path: string, timeoutSeconds: number): object {
   const written = statSync(path, { throwIfNoEntry: false })?.mtimeMs
   if (written === undefined || (timeoutSeconds > 0 && Date.now() - written > timeoutSeconds * 1000)) return {}
-  // Ansible wraps a value to keep its origin.
+  // Ansible wraps values to record their origin, so unwrap them.
   return parseJson(JSON.parse(readFileSync(path, 'utf8')).__payload__, (value) =>
     value?.__ansible_type ? value.value : value,
   ) as object

@@ -9,9 +9,9 @@ import { optionTable } from './options/option-table.js'
 type Ended = Extract<RunEvent, { type: 'run_finished' }>
 
 /**
- * The command that does what a run has left, made from its own: on from where each host stood if that is recorded; else again, on the
- * hosts that failed, or on all of them where the run ended before the others were done. Logs are read by others: what may be a secret is a placeholder such as `<args>`, which no shell
- * takes for a value if the line is pasted.
+ * Returns the command that continues a failed run. It uses `--resume` if the progress was recorded. Otherwise it reruns on the
+ * failed hosts, or on all hosts if the run ended early.
+ * Other people may read the log, so possible secrets become placeholders such as `<args>`, which a shell rejects when pasted.
  */
 export function nextCommand(
   argv: readonly string[],
@@ -27,7 +27,7 @@ export function nextCommand(
   return ['tsplay', ...shownWords(words)].join(' ')
 }
 
-/** How the values of options are shown that are free text, with the option. */
+/** Formats each free-text option, together with its masked value. */
 const freeText: Readonly<Record<string, (value: string) => string>> = {
   args: () => '-a <args>',
   'extra-vars': shownVars,
@@ -35,7 +35,7 @@ const freeText: Readonly<Record<string, (value: string) => string>> = {
   'ssh-extra-args': () => '--ssh-extra-args <args>',
 }
 
-/** Those that only `tsplay adhoc` has: a value must not pass for a word of its own. */
+/** The options that only `tsplay adhoc` has. They are declared so that their values are not parsed as positionals. */
 const adhocOptions = {
   args: { type: 'string', short: 'a' },
   'module-name': { type: 'string', short: 'm' },
@@ -61,7 +61,7 @@ function shownWords(argv: readonly string[]): string[] {
   return shown
 }
 
-/** Values that are not secret: true or false, and versions. */
+/** Values that are never secret: booleans and version numbers. */
 const harmless = /^(?:true|false|yes|no|v?\d+(?:\.\d+){1,2}(?:[-+.]?(?:alpha|beta|rc|k3s)\.?\d+)*)$/i
 
 /** Options of the shipped playbooks whose values are host names, paths or numbers. */
@@ -71,7 +71,7 @@ const plainOptions =
 const isHarmless = (name: string, text: string): boolean =>
   harmless.test(text) || (plainOptions.test(name) && /^[\w./,%+-]+$/.test(text))
 
-/** Variables by their names, files by their paths. */
+/** Formats an `-e` value. Variable names and file paths are shown, and most values become placeholders. */
 function shownVars(value: string): string {
   if (value.startsWith('@')) return `-e ${quoted(value)}`
   const pairs = /^\s*[{[]/.test(value) ? undefined : readKeyValues(value)
@@ -84,7 +84,7 @@ function shownVars(value: string): string {
     .join(' ')
 }
 
-/** `name=value` and `"name": "value"` where the name is one of a secret, as in a list of hosts. */
+/** Matches `name=value` and `"name": "value"` with a secret-looking name, for example in an inline host list. */
 const secret =
   /(^|[\s"',{=])(\w*(?:pass|secret|token|credential|private_?key|api_?key)\w*["']?\s*[=:]\s*)("(?:\\.|[^"\\])*"|'[^']*'|[^\s,}]+)/gi
 
@@ -92,7 +92,7 @@ const shownWord = (word: string): string => quoted(word.replaceAll(secret, '$1$2
 
 const quoted = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : joinWords([word]))
 
-/** The last run is always the one to continue. */
+/** Removes `--resume` and its value, since the suggested command always continues the latest run. */
 function withoutResume(argv: readonly string[]): string[] {
   return argv.filter(
     (word, at) => !/^--resume(?:=|$)/.test(word) && !(argv[at - 1] === '--resume' && runName.test(word)),

@@ -8,7 +8,7 @@ import { createPlainReporter } from '../report/plain.js'
 import type { AppOptions } from './options/options.js'
 import type { ProcessContext } from './process-context.js'
 
-/** A terminal is redrawn; pipes and CI get lines. listr2 is loaded only where it draws. */
+/** Picks the reporter: live output on a terminal, plain lines in pipes and CI. listr2 is loaded only for live output. */
 export async function createReporter(options: AppOptions, context: ProcessContext): Promise<Reporter> {
   if (context.reporter) return context.reporter
   const write = (text: string): void => {
@@ -26,7 +26,7 @@ export async function createReporter(options: AppOptions, context: ProcessContex
   return createTtyReporter(shared)
 }
 
-/** Annotations and a summary, where GitHub runs the job. */
+/** Wraps a reporter to add annotations and a job summary in GitHub Actions. */
 async function inGithub(shown: Reporter, write: (text: string) => void): Promise<Reporter> {
   const { createGithubReporter } = await import('../report/github.js')
   const file = process.env.GITHUB_STEP_SUMMARY
@@ -34,13 +34,13 @@ async function inGithub(shown: Reporter, write: (text: string) => void): Promise
     try {
       if (file) appendFileSync(file, text)
     } catch {
-      // A job without a summary has still done its work.
+      // A summary that cannot be written must not fail the job.
     }
   }
   return createGithubReporter(shown, { write, summarize, token: randomBytes(16).toString('hex') })
 }
 
-/** Loaded only where some are asked for. @throws InputError where one cannot be written */
+/** Opens the `--report` files, loading their code only if needed. @throws InputError if one cannot be written */
 export async function openReports(
   { reports = [] }: AppOptions,
   context: ProcessContext,
@@ -50,13 +50,13 @@ export async function openReports(
   return reports.map((request) => openReport(request, context.cwd, (text) => context.stderr.write(text)))
 }
 
-/** Where runs are recorded, unless they are not. */
+/** Returns the journal directory, or undefined if runs are not recorded. */
 export function journalOf({ journal }: AppOptions, context: ProcessContext): string | undefined {
   if (journal === 'none') return undefined
   return journal === undefined ? context.journal : resolve(context.cwd, journal)
 }
 
-/** The file of this run in the journal. If it cannot be written, the run warns and continues. */
+/** Opens this run's journal file. If it cannot be written, the run warns and continues. */
 export function openRecord(folder: string | undefined, context: ProcessContext): JournalFile | undefined {
   if (folder === undefined) return undefined
   const fail = (why: string): void => {
@@ -70,7 +70,7 @@ export function openRecord(folder: string | undefined, context: ProcessContext):
   }
 }
 
-/** Ansible's `log_path`: the plain output is appended to that file. If it cannot be written, the run warns and continues. */
+/** Appends the plain output to Ansible's `log_path`. If the file cannot be written, the run warns and continues. */
 export function openLog({ ansible, verbosity }: AppOptions, context: ProcessContext): Reporter[] {
   const path = context.pod ? undefined : ansible?.logPath
   if (path === undefined) return []

@@ -6,7 +6,7 @@ import { withoutByteOrderMark } from '../syntax/files.js'
 import type { Ask } from '../transport/transport.js'
 import type { AppOptions } from './options/options.js'
 
-/** The passwords that the command line gives a run; what the inventory says wins over them. */
+/** The passwords from the command line. Inventory variables override them. */
 export interface Passwords {
   readonly connection: Secret | undefined
   readonly become: Secret | undefined
@@ -15,9 +15,9 @@ export interface Passwords {
 type Wanted = Pick<AppOptions, 'askPass' | 'connectionPasswordFile' | 'askBecomePass' | 'becomePasswordFile'>
 
 /**
- * Asks for them on the terminal or reads them from files, once and before any host is touched. Asked for both, an empty
- * answer to the second means that it is the first one again (Ansible's rule).
- * @throws InputError where nobody can be asked or a file cannot be read
+ * Prompts for the passwords or reads them from files, once, before any host is contacted. As in Ansible, an empty answer
+ * for the become password reuses the SSH password.
+ * @throws InputError if there is no terminal or a file cannot be read
  */
 export async function readPasswords(options: Wanted, ask: Ask): Promise<Passwords> {
   const connection = options.askPass
@@ -38,7 +38,7 @@ async function asked(option: string, question: string, file: string, ask: Ask): 
   return new Secret(answer)
 }
 
-/** The first line of a file, or of standard input for `-`. */
+/** Reads a password from the first line of a file, or of stdin for `-`. */
 async function fromFile(option: string, path: string | undefined): Promise<Secret | undefined> {
   if (path === undefined) return undefined
   const content = await (path === '-' ? text(process.stdin) : readFile(path, 'utf8')).catch(

@@ -4,32 +4,32 @@ import type { Plan } from '../plan/plays.js'
 import type { Files } from '../syntax/files.js'
 import type { Ask } from '../transport/transport.js'
 
-/** What the process gives a run: streams, and the two stages of an interruption. */
+/** The process environment of a run, including its output streams and interrupt signals. */
 export interface ProcessContext {
   readonly stdout: { write(text: string): unknown; readonly isTTY?: boolean | undefined }
   readonly stderr: { write(text: string): unknown }
   readonly colour: boolean
   readonly cwd: string
-  /** The controller's files; the disk unless given. */
+  /** The controller's file system. Defaults to the disk. */
   readonly files?: Files | undefined
-  /** Where runs are recorded unless an option says; absent, nowhere. */
+  /** The default journal directory, which `--journal` overrides. If absent, runs are not recorded by default. */
   readonly journal?: string | undefined
-  /** The command line. With it, a run that fails prints the command that continues it. */
+  /** The command line. If set, a failed run prints the command that continues it. */
   readonly argv?: readonly string[] | undefined
-  /** Shows the run in place of the usual output. */
+  /** A reporter that replaces the usual output. */
   readonly reporter?: Reporter | undefined
-  /** Receives warnings about files; without it, they are printed. */
+  /** Receives warnings about input files. By default they are printed. */
   readonly warn?: ((warning: Diagnostic) => void) | undefined
-  /** How a person is asked; the terminal unless given. */
+  /** Prompts the user. Defaults to the terminal. */
   readonly ask?: Ask | undefined
-  /** In a pod of `--on kubernetes`. `checkPlan` throws an InputError unless the plan is that of the controller. */
+  /** Set in a pod of `--on kubernetes`. `checkPlan` throws an InputError if the plan differs from the controller's. */
   readonly pod?: { checkPlan(plan: Plan): void } | undefined
-  /** What Ctrl-C does: called where it was the answer to a question. */
+  /** Triggers an interrupt. Called when the user presses Ctrl-C at a prompt. */
   readonly interrupt: () => void
-  /** First interrupt: start nothing new but `always` sections. */
+  /** Aborted by the first interrupt: only `always` sections may still start. */
   readonly stop: AbortSignal
-  /** Kill the running tasks; `always` sections still run. What `abort` does unless given. */
+  /** Kills the running tasks, while `always` sections still run. Defaults to `abort`. */
   readonly kill?: AbortSignal | undefined
-  /** Second interrupt: kill everything. */
+  /** Aborted by the second interrupt: kills everything. */
   readonly abort: AbortSignal
 }

@@ -4,9 +4,9 @@ import { Interrupted } from '../errors.js'
 import type { Reporter } from '../events.js'
 
 /**
- * Asks as a run does: nothing is drawn meanwhile. Ctrl-C at a question interrupts the run, which gets no signal while the
- * terminal reads a line; an interrupted run asks nothing any more.
- * @throws Error where there is no terminal; Interrupted
+ * Wraps `ask` for use during a run, and suspends the live output while it waits. Ctrl-C at a prompt raises no signal, so it
+ * is forwarded as an interrupt. An interrupted run shows no further prompts.
+ * @throws Error if there is no terminal, or Interrupted
  */
 export function askWithin(
   { stop, interrupt }: { readonly stop: AbortSignal; readonly interrupt: () => void },
@@ -31,9 +31,8 @@ export function askWithin(
 }
 
 /**
- * Asks the user at the terminal; what is typed for a private question is not shown. If the signal comes first, the answer is
- * empty.
- * @throws Error without a terminal, or without an answer; Interrupted
+ * Prompts on the terminal, without echo if `private` is set. Resolves to an empty string if `until` is aborted first.
+ * @throws Error if there is no terminal or it closes without an answer, or Interrupted on Ctrl-C
  */
 export function askTerminal(
   text: string,
@@ -58,7 +57,7 @@ export function askTerminal(
       end('')
     }
     options.until?.addEventListener('abort', giveUp, { once: true })
-    // Ctrl-D, or a terminal that is gone: nobody answers any more.
+    // After Ctrl-D or a terminal hangup, no answer can arrive.
     lines.once('close', () => {
       options.until?.removeEventListener('abort', giveUp)
       reject(new Error('the terminal was closed without an answer'))

@@ -4,7 +4,7 @@ import type { Python } from '../python/index.js'
 import { isPythonModule } from '../python/modules.js'
 import { formatPosition, type Span } from '../source.js'
 
-/** The places of the tasks that run through Python, by module. A task that is read twice counts once. */
+/** Returns the locations of the tasks that run through Python, by module. A task that is loaded twice is listed once. */
 export function pythonTasks(tasks: readonly Task[]): Map<string, Span[]> {
   const found = new Map<string, Map<string, Span>>()
   for (const { action, span } of tasks) {
@@ -16,11 +16,11 @@ export function pythonTasks(tasks: readonly Task[]): Map<string, Span[]> {
   return new Map([...found].map(([title, spans]) => [title, [...spans.values()]]))
 }
 
-/** `site.yml:3:7 and 2 more` */
+/** Formats locations as `site.yml:3:7 and 2 more`. */
 export const placesText = ([first, ...others]: readonly Span[]): string =>
   `${first ? formatPosition(first) : ''}${others.length > 0 ? ` and ${others.length} more` : ''}`
 
-/** What is said before a run that is known to need Python; nothing for any other. */
+/** Returns the notice for a run that is known to need Python, or an empty list. */
 export function pythonNotice(plan: Plan, { ansible, modules, used }: Python): string[] {
   const tasks = modules.isUsed ? [...pythonTasks(plan.plays.flatMap(allTasks))] : []
   const lines = [

@@ -45,8 +45,8 @@ import { type WatchedFiles, watchFiles } from './resume/watch-files.js'
 export type { ProcessContext } from './process-context.js'
 
 /**
- * Load, plan, execute, recap. The only place that wires implementations.
- * @throws InputError for bad input, before any host is touched
+ * Loads, plans and executes a run, and prints the recap. This is the only place that wires the implementations together.
+ * @throws InputError for invalid input, before any host is contacted
  */
 export async function runApp(options: AppOptions, context: ProcessContext): Promise<ExitCode> {
   try {
@@ -57,7 +57,7 @@ export async function runApp(options: AppOptions, context: ProcessContext): Prom
   }
 }
 
-/** As events; people read them on stderr. */
+/** Emits diagnostics as events for `--output jsonl`. Their human-readable form goes to stderr separately. */
 function tellPrograms(
   found: readonly Diagnostic[],
   { output }: AppOptions,
@@ -70,7 +70,7 @@ function tellPrograms(
 
 async function loadAndRun(given: AppOptions, context: ProcessContext): Promise<ExitCode> {
   if (given.playbooks.length === 0) throw usage('no playbook given', 'tsplay -i inventory.yaml cluster.yaml')
-  // Every script that runs listens to them; there is no leak to warn of.
+  // Every running script adds a listener, so disable Node's listener leak warning.
   setMaxListeners(0, context.stop, context.abort)
   const keyring = await readKeyring(given.vault ?? {}, context.ask ?? askTerminal, (text) =>
     context.stderr.write(`warning: ${text}\n`),
@@ -90,7 +90,7 @@ async function loadAndRun(given: AppOptions, context: ProcessContext): Promise<E
   }
 }
 
-/** Notes each text that is read, as it is on the disk, and the answers of inventories. */
+/** Wraps `files` to record the raw content of each file that is read, and the output of dynamic inventories. */
 function noting(files: Files, texts: Map<string, string>): Files {
   const read: Files['read'] = (path) => {
     const file = files.read(path)
@@ -100,11 +100,11 @@ function noting(files: Files, texts: Map<string, string>): Files {
   return { ...files, read, inventoryAnswers: new Map() }
 }
 
-/** What a run reads with. */
+/** The services that a run loads its input with. */
 interface Sources extends WatchedFiles {
   readonly keyring: Keyring
   readonly python: Python
-  /** For `--on kubernetes`: the texts that were read, and the options before the variables of `-e` were read. */
+  /** For `--on kubernetes`: the files that were read, and in `given` the options before `-e` was parsed. */
   readonly read: ReadonlyMap<string, string>
   readonly given: AppOptions
 }
@@ -141,7 +141,7 @@ async function planAndRun(options: AppOptions, sources: Sources, context: Proces
   return execute(plan, sources, options, context)
 }
 
-/** All plays are for the controller; or Ansible's playbook begins there, and may add hosts. */
+/** True if all plays target the controller, or if an Ansible playbook starts there and so may add hosts itself. */
 function needsNoInventory({ plays }: Plan): boolean {
   const isLocal = ({ hosts }: Play): boolean =>
     splitPattern(String(hosts.constant?.value)).some((name) => localNames.has(name))
@@ -162,14 +162,14 @@ export const planOptionsOf = (options: AppOptions, files: Files, cwd: string): P
   collectionPaths: options.ansible?.collectionPaths ?? [],
 })
 
-/** Lists, checks and choices need every task. */
+/** Whether the options need the whole plan, as listing, checking, selecting tasks and sharding do. */
 function looksAtAll(options: AppOptions): boolean {
   const { syntaxCheck, listHosts, listTasks, listTags, tags, skipTags, startAtTask } = options
   const isChoice = tags.length > 0 || skipTags.length > 0 || startAtTask !== undefined
   return syntaxCheck || listHosts || listTasks || listTags || isChoice || Boolean(options.shard ?? options.on)
 }
 
-/** What the command line leaves of the plan. @throws InputError for a tag or a task that is not there */
+/** Applies the tag options and `--start-at-task`. @throws InputError for an unknown tag or task */
 function select(plan: Plan, options: AppOptions, warn: (warnings: readonly Diagnostic[]) => void): Plan {
   const tagged = selectTags(plan, { only: options.tags, skip: options.skipTags }, warn)
   return options.startAtTask === undefined ? tagged : startAt(tagged, options.startAtTask)
@@ -248,20 +248,20 @@ async function execute(
   }
 }
 
-/** Only playbooks in Jinja use Ansible's fact cache. @returns the function that saves it */
+/** Loads Ansible's fact cache, which only Jinja playbooks use. @returns the function that saves it */
 async function cachedFacts(run: Run, { ansible, on, flushCache }: AppOptions, { pod }: ProcessContext) {
   if (!ansible?.factCache || on || pod || !run.plan.plays.some(({ span }) => isJinja(span.file)))
     return undefined
   return (await import('./fact-cache.js')).openFactCache(run, ansible.factCache, flushCache === true)
 }
 
-/** The playbooks of tsplay read the state of the cluster first: they are run again, not resumed. */
+/** Whether all plays are shipped. These read the cluster's state first, so they should be rerun instead of resumed. */
 function isShipped({ plays }: Plan, files: Files): boolean {
   const folder = shippedFolder('playbooks', files)
   return plays.every(({ playbookDir }) => `${playbookDir}/`.startsWith(`${folder}/`))
 }
 
-/** A run that only evaluates patterns. */
+/** Creates a run that is never executed, for evaluating host patterns. */
 function idleRun(plan: Plan, options: AppOptions, context: ProcessContext): Run {
   return createRun(plan, options, context, {
     ask: askTerminal,

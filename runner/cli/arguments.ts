@@ -2,7 +2,7 @@ import { type ParseArgsConfig, parseArgs } from 'node:util'
 import { didYouMean, usage } from '../errors.js'
 import { runName } from '../report/journal-files.js'
 
-/** What `parseArgs` takes of an option, and another long name for it. */
+/** Option definitions for `parseArgs`, extended with a long alias and a value for the bare option. */
 type OptionConfigs = Record<
   string,
   NonNullable<ParseArgsConfig['options']>[string] & { alias?: string; bare?: string }
@@ -13,8 +13,8 @@ type Parsed<T extends OptionConfigs> = ReturnType<
 >
 
 /**
- * The words of a command line by a table of options.
- * @throws InputError for an unknown option, with why it is refused or which one was likely meant
+ * Parses a command line with a table of options.
+ * @throws InputError for an unknown option, with the reason why it is unsupported or a suggestion
  */
 export function parseArguments<const T extends OptionConfigs>(
   command: string,
@@ -37,8 +37,8 @@ export function parseArguments<const T extends OptionConfigs>(
 }
 
 /**
- * Aliases as the names they stand for, and a value that looks like options kept as one: `--ssh-common-args '-o A=b'` is
- * read as Ansible reads it, while `--user --check` stays a mistake.
+ * Expands aliases and abbreviations, and joins values that look like options to their option. As in Ansible,
+ * `--ssh-common-args '-o A=b'` is accepted, while `--user --check` is still an error.
  */
 function longNames(argv: readonly string[], options: OptionConfigs): string[] {
   const words: string[] = []
@@ -71,7 +71,7 @@ function longNames(argv: readonly string[], options: OptionConfigs): string[] {
   return words
 }
 
-/** The option that a name, its alias or the start of only one name means. */
+/** Resolves an option name, an alias or a unique prefix to the full name. */
 function fullName(said: string, options: OptionConfigs): string {
   const matching = (matches: (name: string) => boolean): string[] =>
     Object.keys(options).filter((name) => matches(name) || matches(options[name]!.alias ?? ''))

@@ -1,4 +1,4 @@
-/** The commands besides a run: what follows each, and what it does. The help, the completion and the man page are made of it. */
+/** The subcommands, each with its synopsis and summary. The help, shell completion and man page are generated from this. */
 export const commandTable = {
   adhoc: ['PATTERN -i INVENTORY [-m MODULE] [-a ARGS]', 'run one task'],
   inventory: ['-i INVENTORY --list | --graph | --host HOST', 'show hosts, groups and variables'],

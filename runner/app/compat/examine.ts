@@ -14,29 +14,29 @@ import { pythonTasks } from '../python-notice.js'
 import { foreignFunctions, type PlacedUse } from './plugins.js'
 import { type MissingRequirements, missingRequirements } from './requirements.js'
 
-/** What the files of a project need, and what of it is not there. */
+/** The features that a project uses, and those that are unavailable. */
 export interface Findings {
   /** The number of tasks, by native module. */
   readonly native: ReadonlyMap<string, number>
-  /** The modules and plugins that Python runs, with their places. */
+  /** The modules and plugins that run in Python, with their source locations. */
   readonly python: ReadonlyMap<string, readonly Span[]>
-  /** A run would not start. */
+  /** Errors that prevent a run from starting. */
   readonly blockers: readonly Diagnostic[]
-  /** A task fails on a host that reaches it. */
+  /** Problems that fail a task only if a host reaches it. */
   readonly conditional: readonly Diagnostic[]
   readonly warnings: readonly Diagnostic[]
   readonly requirements: readonly MissingRequirements[]
-  /** Includes whose content only the run knows. */
+  /** Includes whose content is only known at run time. */
   readonly unread: readonly Span[]
 }
 
 type Options = PlanOptions & { readonly python: Python }
 
-/** Warnings about a task that fails on a host that reaches it. */
+/** Whether a warning is about a task that fails if a host reaches it. */
 const isLack = ({ code, failsTask }: Diagnostic): boolean =>
   failsTask === true || ['unsupported-key', 'unknown-module', 'unknown-argument'].includes(code)
 
-/** Reads everything that a run would read, and continues after errors. Connects to no host. */
+/** Loads everything that a run would load, and continues after errors. Does not connect to any host. */
 export function examine(given: Options): Findings {
   const seen = new Map<string, SourceFile>()
   const read: Files['read'] = (path) => {
@@ -103,7 +103,7 @@ function load(options: Options): Loaded {
 const includesRoleFile = ({ task }: Include): boolean =>
   task.role !== undefined && task.action.module.name === 'include_tasks'
 
-/** `include_tasks: "{{ os }}.yml"` in a role may mean any of its task files: those that nothing else names are read, too. */
+/** Loads the unreferenced task files of roles with a dynamic include, since `"{{ os }}.yml"` may refer to any of them. */
 function loadCandidates(late: readonly Include[], { plan, tasks }: Loaded, options: Options): Loaded {
   const known = new Set(tasks.map(({ span }) => span.file.path))
   const imports = [...new Set(late.filter(includesRoleFile).map(({ task }) => task.role!.path))].flatMap(
@@ -144,7 +144,7 @@ function countNative(tasks: readonly Task[]): Map<string, number> {
   const counts = new Map<string, number>()
   for (const { action, span } of tasks) {
     const { name } = action.module
-    // A task that cannot run is planned as `fail`.
+    // The planner replaces an unsupported task with `fail`. Do not count these placeholders.
     const isStandIn = name === 'fail' && !/\bfail\b/.test(span.file.text.slice(span.start, span.end))
     if (!isPythonModule(action.module) && !isStandIn) counts.set(name, (counts.get(name) ?? 0) + 1)
   }
@@ -168,7 +168,7 @@ function requirementsOf(
   })
 }
 
-/** The package `ansible` keeps its collections among Python's packages. */
+/** Asks Ansible for its collection directories. The `ansible` package installs collections among Python's packages. */
 function foldersOfAnsible({ ansible }: Python): readonly string[] {
   try {
     return ansible.request<string[]>('collection_folders', {})

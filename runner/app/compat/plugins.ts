@@ -11,7 +11,7 @@ import { parseYaml } from '../../syntax/yaml.js'
 
 export type PlacedUse = Omit<FunctionUse, 'at'> & { readonly span: Span }
 
-/** The filters, tests and lookups in these files that tsplay does not have itself. */
+/** Finds uses of filters, tests and lookups that tsplay does not implement, or that the project overrides. */
 export function foreignFunctions(files: Iterable<SourceFile>, plugins: JinjaPlugins): PlacedUse[] {
   return [...files]
     .flatMap(usesOfFile)

@@ -5,7 +5,7 @@ import { toPlain } from '../../syntax/read.js'
 import { parseYamlData } from '../../syntax/yaml.js'
 import { quote } from '../../transport/quote.js'
 
-/** What one `requirements.yml` lists and is not installed. */
+/** The entries of one `requirements.yml` that are not installed, and the command that installs them. */
 export interface MissingRequirements {
   readonly names: readonly string[]
   readonly command: string
@@ -13,10 +13,10 @@ export interface MissingRequirements {
 
 interface Places {
   readonly cwd: string
-  /** Where a `requirements.yml` may be. */
+  /** The directories that may contain a `requirements.yml`. */
   readonly projectDirs: readonly string[]
   readonly rolePaths: readonly string[]
-  /** Asking for them may start Python. */
+  /** This is a function because computing the paths may start Python. */
   collectionPaths(): readonly string[]
   readonly files: Files
 }
@@ -26,7 +26,7 @@ const fileNames = ['', 'roles/', 'collections/'].flatMap((dir) => [
   `${dir}requirements.yaml`,
 ])
 
-/** Versions are not compared, and a collection that is given by its URL has no name to look for. */
+/** Finds required roles and collections that are not installed. Ignores versions, and collections given only by URL. */
 export function missingRequirements({
   cwd,
   projectDirs,
@@ -69,7 +69,7 @@ const namesOf = (entries: unknown): string[] =>
     .map((entry) => (isMapping(entry) ? (entry.name ?? entry.role ?? entry.src) : entry))
     .filter((name) => typeof name === 'string')
 
-/** The directory that a role is installed to: `SOURCE,VERSION,NAME`, or the last part of its URL. */
+/** Returns the directory name that a role is installed under: NAME in `SOURCE,VERSION,NAME`, or the URL's last segment. */
 function roleName(entry: string): string {
   const [source = '', , name] = entry.split(',')
   return name ?? basename(source).replace(/\.(?:git|tar\.gz)$/, '')

@@ -3,24 +3,24 @@ import { dirname, join } from 'node:path'
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
 import { usage } from '../../errors.js'
 
-/** A file of the project; without content, a directory. */
+/** A file of the project, or a directory if it has no `content`. */
 export interface ProjectFile {
-  /** Absolute. The pods have the file at the same path. */
+  /** The absolute path, which is the same on the controller and in the pods. */
   readonly path: string
   readonly mode: number
   readonly content?: Buffer | undefined
   readonly mtimeMs?: number | undefined
-  /** The target, if it is a link on the controller. The pods get a copy of the target, unless there is none. */
+  /** The target, if the path is a symlink on the controller. The pods get a copy of the target unless the link dangles. */
   readonly link?: string | undefined
   readonly isDangling?: boolean
 }
 
 export const isBelow = (path: string, dir: string): boolean => path === dir || path.startsWith(`${dir}/`)
 
-/** What Kubernetes accepts in a Secret. */
+/** The size limit of a Kubernetes Secret. */
 const mostBytes = 1024 * 1024
 
-/** One line of JSON with the request and a list of the files, then their contents. @throws InputError if no Secret can hold it */
+/** Compresses a JSON line (request and file list) followed by the file contents. @throws InputError if it is too large */
 export function packBundle(request: unknown, files: readonly ProjectFile[]): Buffer {
   const list = files.map(({ content, ...file }) => ({ ...file, size: content?.length }))
   const parts = [
@@ -75,7 +75,7 @@ export function writeFiles(files: readonly ProjectFile[], root = '/'): void {
     }
     if (content) writeFileSync(target, content)
     else mkdirSync(target, { recursive: true })
-    // The root of a volume belongs to root.
+    // The root directory of a volume is owned by root, so its mode cannot be changed.
     if (statSync(target).uid === process.getuid?.()) chmodSync(target, mode | (content ? 0o400 : 0o700))
     if (mtimeMs !== undefined) utimesSync(target, mtimeMs / 1000, mtimeMs / 1000)
   }

@@ -5,13 +5,13 @@ import { type Restriction, refused } from '../../disk.js'
 import { RefusedValueError } from '../../expression/compiled.js'
 import { isBelow, type ProjectFile } from './bundle.js'
 
-/** Tells a pod which files of the controller it lacks. */
+/** Describes which of the controller's files were not sent to the pods. */
 export interface Coverage {
-  /** For each incomplete directory, digests of the names that are not sent; null if they are unknown. */
+  /** Digests of the unsent names in each incomplete directory, or null if the names are unknown. */
   readonly unsent: Readonly<Record<string, readonly string[] | null>>
-  /** The paths of `--send`. */
+  /** The paths given with `--send`. */
   readonly named: readonly string[]
-  /** The volumes of `--job-patch`, which take the place of the controller's directories. */
+  /** The volumes added by `--job-patch`, which replace the controller's directories. */
   readonly mounted: readonly string[]
 }
 
@@ -19,7 +19,7 @@ const mostNames = 5000
 
 const digestOf = (name: string): string => createHash('sha256').update(name).digest('base64').slice(0, 8)
 
-/** The files with the directories above them. A pod has its own temporary files in /tmp. */
+/** Returns the sent paths and their ancestors, plus /tmp, where a pod keeps its temporary files. */
 function knownPaths(files: readonly ProjectFile[]): Set<string> {
   const paths = new Set(['/tmp', ...files.map(({ path }) => path)])
   for (const path of paths) paths.add(dirname(path))
@@ -52,7 +52,7 @@ function refuse(message: string, path: string): never {
 }
 
 /**
- * Stand-ins for the status of some paths. The pod has a copy in place of each link, and cannot set the mode of a volume.
+ * Creates stand-ins so that `stat` matches the controller. In a pod, symlinks are copies and volume modes cannot be set.
  * @param scratch an empty directory
  */
 function createStandIns(files: readonly ProjectFile[], scratch: string) {
@@ -71,8 +71,8 @@ function createStandIns(files: readonly ProjectFile[], scratch: string) {
 }
 
 /**
- * Refuses each use of a path for which the pod would get another answer than the controller.
- * @param own the directory of tsplay in the pod
+ * Rejects every file access that would have a different result in the pod than on the controller.
+ * @param own the tsplay installation directory in the pod
  */
 export function createRestriction(
   files: readonly ProjectFile[],

@@ -1,24 +1,24 @@
 import type { Kubectl } from './kubectl.js'
 
-// The deadline of a Job moves forward while tsplay follows it. After tsplay is killed, Kubernetes stops the pods, and deletes the Job
-// with its Secret.
+// The Job's deadline works as a lease that tsplay keeps extending. If tsplay is killed, the deadline expires, and Kubernetes
+// stops the pods and deletes the Job and its Secret.
 
 const leaseSeconds = 180
 const renewalMs = 20_000
-/** The logs of the pods can be read for this long after the Job has ended. */
+/** How long the pod logs stay available after the Job has ended. */
 const keptSeconds = 120
 
-/** The spec of a Job. */
+/** The relevant fields of a Job's spec. */
 interface Timing {
   readonly completions: number
   readonly activeDeadlineSeconds?: number
 }
 
-/** @param own the deadline of `--job-patch`, which stays the limit */
+/** @param own the deadline from `--job-patch`, which is never exceeded */
 const deadlineAfter = (seconds: number, own = Number.POSITIVE_INFINITY): number =>
   Math.min(Math.ceil(seconds) + leaseSeconds, own)
 
-/** The fields of a Job that tsplay follows. The deadline of a suspended Job would never come. */
+/** Returns the lease fields of a Job's spec. `suspend` is forced off, because a suspended Job never reaches its deadline. */
 export const leasedSpec = (spec: Timing) => ({
   suspend: false,
   activeDeadlineSeconds: deadlineAfter(0, spec.activeDeadlineSeconds),
@@ -32,7 +32,7 @@ export function keepExtending(
   spec: Timing,
   warn: (text: string) => void,
 ): () => void {
-  // Unlike performance.now(), it counts the time in which this machine sleeps.
+  // Unlike performance.now(), Date.now() includes the time that this machine spends suspended.
   const started = Date.now()
   let isOver = false
   const timer = setInterval(() => {

@@ -6,7 +6,7 @@ import { mainContainer, runLabel } from './manifests.js'
 import { type Pod, type PodState, shardOfPod, startMs, stateOf, waitingState } from './pod-state.js'
 import { isPacket, openPacket } from './wire.js'
 
-/** Receives what becomes of the shards. Each ends with its `run_finished`, or with `lose`. */
+/** Receives the events of the shards. Each shard ends with a `run_finished` event or a call to `lose`. */
 export interface ShardListener {
   handle(shard: number, events: readonly RunEvent[]): void
   lose(shard: number, why: string): void
@@ -18,13 +18,13 @@ export interface Following {
   readonly job: string
   readonly key: string
   readonly listener: ShardListener
-  /** The first and the second Ctrl-C. */
+  /** `stop` is aborted by the first Ctrl-C, and `abort` by the second. */
   readonly stop: AbortSignal
   readonly abort: AbortSignal
 }
 
 const pollMs = 1000
-/** The process ends 12 s after the second Ctrl-C. */
+/** How long to wait for pods after the second Ctrl-C. It must be below the 12 s after which the process exits. */
 const abortMs = 8000
 
 function onAbort(signal: AbortSignal, react: () => void): void {
@@ -70,7 +70,7 @@ async function list<T>(kubectl: Kubectl, kind: string, selector: string): Promis
   return (JSON.parse(await kubectl.run(['get', kind, selector, '--output=json'])) as { items: T[] }).items
 }
 
-/** A quota or a policy that refuses pods shows only in the events of the Job. */
+/** Returns why pods cannot be created. A rejection by a quota or policy appears only in the Job's events. */
 async function creationProblem(kubectl: Kubectl, job: string): Promise<string | undefined> {
   const selector = `--field-selector=involvedObject.name=${job},reason=FailedCreate`
   const [event] = await list<{ message: string }>(kubectl, 'events', selector).catch(() => [])
@@ -84,11 +84,11 @@ class ShardFollower {
   readonly ended = new Promise((resolve) => this.over.signal.addEventListener('abort', resolve))
   private pod: string | undefined
   private state = waitingState(undefined)
-  /** When the state began, or the last event came. */
+  /** The time of the last state change or event. */
   private since = performance.now()
   private isReading = false
   private nextPacket = 0
-  /** The last lines of the log that are no events, or the error of kubectl. */
+  /** The last log lines that are not events, or the last kubectl error. */
   private remarks: string[] = []
 
   constructor(
@@ -104,7 +104,7 @@ class ShardFollower {
     return this.state.kind === 'running'
   }
 
-  /** @param isBusy other pods run: one that waits may get their place */
+  /** @param isBusy whether other pods are running; a waiting pod may then start once they free their resources */
   update(pod: Pod | undefined, isBusy: boolean, obstacle: string | undefined): void {
     if (this.isOver) return
     const isGone = this.pod !== undefined || this.following.stop.aborted
@@ -117,7 +117,7 @@ class ShardFollower {
     else if (state.kind !== 'waiting' && state.kind !== 'gone' && !this.isReading) void this.read(state)
   }
 
-  /** The kubelet does not shorten a grace period that has begun, so the signal comes from inside. */
+  /** Sends the second interrupt from inside the pod, because the kubelet cannot shorten a running grace period. */
   abort(): void {
     setTimeout(
       () => this.lose('was not waited for, and may run until its grace period ends'),
@@ -146,12 +146,12 @@ class ShardFollower {
       this.shard,
       [`its pod ${this.pod ? `${this.pod} ` : ''}${text}`, ...this.remarks].join('\n'),
     )
-    // Delete the pod now, so that it cannot start unobserved. The cleanup at the end covers a failure.
+    // Delete the pod now, so that it cannot start unobserved. If this fails, the final cleanup deletes it.
     if (this.pod !== undefined)
       kubectl.run(['delete', `pod/${this.pod}`, '--wait=false', '--ignore-not-found']).catch(() => undefined)
   }
 
-  /** Reads the log from its start. After a broken connection, the next `update` does so again. */
+  /** Streams the log from the beginning. If the connection breaks, the next `update` starts over. */
   private async read(state: PodState): Promise<void> {
     const args = ['logs', '--follow', `pod/${this.pod}`, `--container=${mainContainer}`]
     this.isReading = true

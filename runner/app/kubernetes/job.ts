@@ -4,7 +4,7 @@ import { leasedSpec } from './deadline.js'
 import { type Kubectl, KubectlError, pinnedKubectl } from './kubectl.js'
 import { type JobSettings, jobManifest, mainContainer, secretManifest } from './manifests.js'
 
-/** The Job with the user's changes. kubectl merges them, without a cluster. @throws InputError */
+/** Returns the Job with `--job-patch` applied. kubectl merges the patch locally, without a cluster. @throws InputError */
 export async function patchedJob(
   kubectl: Kubectl,
   settings: JobSettings,
@@ -40,7 +40,7 @@ export function ownMounts(job: Job, settings: JobSettings): string[] {
   return pathsOf(job).filter((path) => !usual.includes(path))
 }
 
-/** A run could start without these, but it could not follow or end its pods. */
+/** The permissions needed to follow and stop the pods. They are checked first, since a Job could start without them. */
 const rights = [
   ['list', 'pods'],
   ['get', 'pods', '--subresource=log'],
@@ -50,7 +50,7 @@ const rights = [
   ['delete', 'secrets'],
 ]
 
-/** The kubectl for all calls of a run. @throws InputError if its user lacks a right */
+/** Returns the kubectl to use for the whole run. @throws InputError if its user lacks a required permission */
 export async function openCluster(
   context: string | undefined,
   namespace: string | undefined,
@@ -73,7 +73,7 @@ export async function openCluster(
   return kubectl
 }
 
-/** The Job comes first, so that the Secret has its owner from the start. The pods wait for the Secret. @throws InputError */
+/** Creates the Job, then the Secret, so that the Secret always has an owner. The pods wait for it. @throws InputError */
 export async function startJob(
   kubectl: Kubectl,
   settings: JobSettings,
@@ -95,11 +95,11 @@ export async function startJob(
   await create('Secret', secretManifest(settings, bundle, created.metadata.uid), 'name')
 }
 
-/** The pods get SIGTERM, and the Job starts no others. */
+/** Deletes the Job without waiting. Its pods receive SIGTERM, and no new pods start. */
 export const stopJob = (kubectl: Kubectl, name: string): Promise<string> =>
   kubectl.run(['delete', `job/${name}`, '--cascade=foreground', '--wait=false', '--ignore-not-found'])
 
-/** Returns when the Job, its pods and the Secret are gone. @throws KubectlError */
+/** Deletes the Job, its pods and the Secret, and waits until they are gone. @throws KubectlError */
 export const removeJob = (kubectl: Kubectl, name: string): Promise<string> =>
   kubectl.run([
     'delete',

@@ -1,14 +1,14 @@
 import { spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
 
-/** kubectl has failed; the message is what it printed. */
+/** A kubectl failure. The message is kubectl's error output. */
 export class KubectlError extends Error {}
 
-/** The user's kubectl, with the context and the namespace of a run. */
+/** The user's kubectl, bound to the context and namespace of a run. */
 export interface Kubectl {
-  /** @returns the output @throws KubectlError */
+  /** Runs kubectl and returns its stdout. @throws KubectlError */
   run(args: readonly string[], input?: string): Promise<string>
-  /** Passes on each line of the output, until kubectl ends or the signal comes. @throws KubectlError */
+  /** Streams stdout line by line until kubectl exits or the signal is aborted. @throws KubectlError */
   follow(args: readonly string[], onLine: (line: string) => void, signal: AbortSignal): Promise<void>
 }
 
@@ -29,7 +29,7 @@ export function createKubectl(context: string | undefined, namespace: string | u
   }
 }
 
-/** kubectl with the context and the namespace that it would use now. Otherwise each call would read them again. */
+/** Pins kubectl to the current context and namespace, so that changing the kubeconfig during a run has no effect. */
 export async function pinnedKubectl(
   context: string | undefined,
   namespace: string | undefined,
@@ -40,7 +40,7 @@ export async function pinnedKubectl(
     contexts?: readonly { name: string; context: { namespace?: string } }[] | null
   }
   const name = context ?? (config['current-context'] || undefined)
-  // In a pod, kubectl has no context, and uses the namespace of that pod.
+  // Inside a pod, kubectl has no context and defaults to the pod's namespace.
   const usual = process.env.KUBERNETES_SERVICE_HOST ? undefined : 'default'
   const own = config.contexts?.find((each) => each.name === name)?.context.namespace
   return createKubectl(name, namespace ?? (own || usual))
@@ -52,7 +52,7 @@ function start(
   signal: AbortSignal,
   input?: string,
 ): Promise<void> {
-  // In its own session, it does not get the Ctrl-C of the terminal.
+  // Detach kubectl so that Ctrl-C in the terminal does not reach it.
   const child = spawn('kubectl', args, { detached: true, signal, killSignal: 'SIGKILL' })
   let errors = ''
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
@@ -75,6 +75,6 @@ function start(
   })
 }
 
-/** kubectl logs each failed attempt before it reports the error. */
+/** Removes the log lines that kubectl prints for each failed attempt before the actual error. */
 const withoutLogLines = (text: string): string =>
   text.replace(/^(?:[EWI]\d{4} |.*Unhandled Error).*\n/gm, '').trim()

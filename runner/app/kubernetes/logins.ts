@@ -13,10 +13,10 @@ import { ConnectError } from '../../transport/transport.js'
 import { isBelow } from './bundle.js'
 
 /**
- * Checks that the pods can log in to each host with what the user has named, and asks for the passphrases of these keys.
- * @param hosts those of each play
- * @param named the paths that the user has named for the pods
- * @returns the files without secrets that the logins need
+ * Checks that the pods will have credentials for each host, and prompts for the passphrases of the keys.
+ * @param hosts the hosts of each play
+ * @param named the paths that the user explicitly sends to the pods
+ * @returns the non-secret files that the logins need
  * @throws InputError
  */
 export async function checkLogins(
@@ -41,7 +41,7 @@ export async function checkLogins(
   return logins.publicFiles()
 }
 
-/** None if they cannot be told now: then the pod reports the cause for that host. */
+/** Returns a host's SSH settings, or an empty list if they cannot be evaluated yet. The pod then reports any error. */
 function settingsOf(run: Run, play: Play, host: string, logins: LoginFiles): Settings[] {
   try {
     const scope = taskScope(run, batchOf(play), run.hosts.get(host)!)

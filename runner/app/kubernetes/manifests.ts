@@ -3,21 +3,21 @@ import { usage } from '../../errors.js'
 import { isBelow, type ProjectFile } from './bundle.js'
 
 export interface JobSettings {
-  /** Of the Job and of the Secret. */
+  /** The name of the Job and the Secret. */
   readonly name: string
   readonly namespace: string | undefined
   readonly image: string
   readonly shards: number
-  /** Of `mountPoints`. */
+  /** The directories that get a volume; see `mountPoints`. */
   readonly mounts: readonly string[]
 }
 
-/** The Job and its pods have this label, with the name of the Job. */
+/** The label on the Job and its pods. Its value is the Job's name. */
 export const runLabel = 'tsplay/run'
 export const mainContainer = 'tsplay'
 
 const secretDir = '/run/tsplay'
-/** The user of the Containerfile. */
+/** The UID that the Containerfile sets. */
 const uid = 65532
 
 function metadataOf({ name, namespace }: JobSettings) {
@@ -25,7 +25,7 @@ function metadataOf({ name, namespace }: JobSettings) {
   return { name, ...(namespace !== undefined && { namespace }), labels }
 }
 
-/** @param jobUid of the Job whose deletion deletes the Secret */
+/** @param jobUid the UID of the owning Job; deleting that Job also deletes the Secret */
 export function secretManifest(settings: JobSettings, bundle: Buffer, jobUid?: string) {
   const owner = { apiVersion: 'batch/v1', kind: 'Job', name: settings.name, uid: jobUid }
   return {
@@ -49,17 +49,17 @@ export function jobManifest(settings: JobSettings) {
       completionMode: 'Indexed',
       completions: shards,
       parallelism: shards,
-      // A second pod would repeat commands.
+      // Never retry a shard, because a second pod would repeat commands.
       backoffLimitPerIndex: 0,
-      // For printed manifests. deadline.ts has the times of a Job that tsplay follows.
+      // This applies only to printed manifests. For a Job that tsplay follows, deadline.ts overrides it.
       ttlSecondsAfterFinished: 600,
       template: {
         metadata: { labels: metadata.labels },
         spec: {
           restartPolicy: 'Never',
-          // Running tasks and `always` sections may finish in this time.
+          // Give running tasks and `always` sections time to finish.
           terminationGracePeriodSeconds: 300,
-          // As process 1, tsplay would not notice a SIGTERM during its start.
+          // Avoid running as PID 1, where tsplay would miss a SIGTERM during startup.
           shareProcessNamespace: true,
           automountServiceAccountToken: false,
           enableServiceLinks: false,
@@ -84,7 +84,7 @@ export function jobManifest(settings: JobSettings) {
   }
 }
 
-/** The project is read-only for the run: what a lookup wrote there would be lost. */
+/** Returns a container spec. The project is mounted read-only for `run`, because anything written there would be lost. */
 function containerOf({ image, mounts }: JobSettings, step: 'unpack' | 'run') {
   return {
     name: step === 'run' ? mainContainer : step,
@@ -109,13 +109,13 @@ function containerOf({ image, mounts }: JobSettings, step: 'unpack' | 'run') {
   }
 }
 
-/** No volume may hide these. */
+/** Paths that the pod needs, and that no volume may hide. */
 const ofPod = [
   ...['/bin', '/dev', '/lib', '/lib64', '/proc', '/sys', '/usr/bin', '/usr/lib', '/etc/hosts', secretDir],
   ...['/usr/local/bin', '/usr/local/lib/node_modules/tsplay', `/var${secretDir}`],
 ]
 
-/** The directories that need a volume, so that the files have the paths of the controller. @throws InputError */
+/** Returns the directories that need a volume so that files keep their controller paths. @throws InputError */
 export function mountPoints(files: readonly ProjectFile[]): string[] {
   const dirs = new Map(files.map(({ path, content }) => [content ? dirname(path) : path, path]))
   dirs.delete('/tmp')
@@ -125,7 +125,7 @@ export function mountPoints(files: readonly ProjectFile[]): string[] {
 
 function mountPointOf(dir: string, path: string): string {
   const names = dir.split('/')
-  // Only root may enter the image's own /root.
+  // Mount /root itself, because only root can traverse the image's /root.
   const shortest = names[1] === 'root' ? 2 : Math.min(3, names.length)
   const point = names
     .map((_, index) => names.slice(0, index + 1).join('/'))

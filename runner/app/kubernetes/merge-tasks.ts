@@ -2,29 +2,30 @@ import type { Emit, RunEvent, TaskInfo } from '../../events.js'
 
 type TaskEvent = Extract<RunEvent, { readonly task: TaskInfo }>
 
-/** One execution of a task, in all shards. */
+/** One execution of a task, across all shards. */
 interface Entry {
   readonly key: string
   readonly task: TaskInfo
-  /** What shards have started just before it. */
+  /** The entries that any shard started immediately before this one. */
   readonly before: Set<Entry>
-  /** The shards that have started it or a later one. */
+  /** The shards that have started this entry or a later one. */
   readonly reached: Set<number>
   readonly running: Set<number>
 }
 
-/** Where a shard is in the play. */
+/** The position of a shard in the play. */
 interface Cursor {
-  /** How often it has started each task. */
+  /** How many times the shard has started each task. */
   readonly counts: Map<string, number>
-  /** By the shard's own id of the task, the oldest first. */
+  /** The unfinished entries by the shard's local task ID, oldest first. */
   readonly open: Map<number, Entry[]>
   last?: Entry
 }
 
 /**
- * Joins the tasks of one play. Results pass at once. A task is finished when all shards are past it, so reporters show it once, with
- * all hosts. Shards number the tasks of late includes differently: a task is known by its place.
+ * Merges the task events of one play from all shards. Results are forwarded immediately, but `task_finished` waits until all
+ * shards have passed the task, so reporters show it once with all hosts. Tasks are matched by source location, because shards
+ * assign different IDs to the tasks of dynamic includes.
  */
 export class TaskMerger {
   private readonly unfinished = new Map<string, Entry>()
@@ -50,7 +51,7 @@ export class TaskMerger {
     } else this.emit({ ...event, task: open.at(event.type === 'task_started' ? -1 : 0)!.task })
   }
 
-  /** The shard has left the play. After the last one, all tasks are finished. */
+  /** Records that a shard has left the play. Once the last shard leaves, all tasks are finished. */
   leave(shard: number): void {
     this.cursors.delete(shard)
     for (const { running } of this.unfinished.values()) running.delete(shard)
@@ -81,7 +82,7 @@ export class TaskMerger {
     return entry
   }
 
-  /** Finishes those of the entries that all shards are past. */
+  /** Finishes each of these entries that all shards have passed. */
   private finish(entries: readonly Entry[]): void {
     for (const { key, task, before, reached, running } of entries) {
       if (running.size > 0 || ![...this.cursors.keys()].every((shard) => reached.has(shard))) continue
@@ -91,7 +92,7 @@ export class TaskMerger {
   }
 }
 
-/** Notes that a shard has reached an entry, and so all before it. @returns those that it had not reached, the earliest first */
+/** Marks an entry and its predecessors as reached by a shard. @returns the newly reached entries, earliest first */
 function reach(entry: Entry, shard: number): Entry[] {
   const found = new Set(entry.reached.has(shard) ? [] : [entry])
   for (const each of found) {

@@ -9,14 +9,14 @@ type Finished = Extract<RunEvent, { type: 'run_finished' }>
 
 interface ShardRun {
   readonly hosts: string[]
-  /** By index: whether it has hosts in that play. */
+  /** Whether the shard has hosts in each play, by play index. */
   readonly plays: boolean[]
-  /** The events of plays that are not shown yet. */
+  /** The events of plays that have not been shown yet. */
   readonly queue: RunEvent[]
   hasBegun: boolean
   isOver: boolean
   end?: Finished
-  /** Why it has not run to its end. */
+  /** The reason why the shard did not finish. */
   loss?: string
 }
 
@@ -25,18 +25,18 @@ interface ShownPlay {
   readonly name: string
   readonly started: number
   readonly tasks: TaskMerger
-  /** The shards that have not left it. */
+  /** The shards that are still in this play. */
   readonly shards: Set<number>
 }
 
-/** Makes the events of one run out of those of its shards. Reporters show one play at a time, so a fast shard waits in a queue. */
+/** Merges the events of all shards into one run. Reporters show one play at a time, so events of faster shards are queued. */
 export class RunMerger implements ShardListener {
   private readonly runs = new Map<number, ShardRun>()
-  /** Counted from events, for shards that do not reach their recap. */
+  /** Statistics counted from events, used for shards that never send their recap. */
   private readonly counted = new Map<string, HostStats>()
   private readonly told = new Set<string>()
   private play: ShownPlay | undefined
-  /** The plays before this one have been shown. */
+  /** All plays before this index have been shown. */
   private nextIndex = 0
   private lastId = 0
 
@@ -64,7 +64,7 @@ export class RunMerger implements ShardListener {
       }
   }
 
-  /** Those that have hosts. */
+  /** The shards that have hosts. */
   get shards(): number[] {
     return [...this.runs.keys()].sort((a, b) => a - b)
   }
@@ -101,7 +101,7 @@ export class RunMerger implements ShardListener {
     this.tell({ type: 'message', level: 'warning', text })
   }
 
-  /** Reports the hosts of lost shards as failed. Call it when all shards are over. */
+  /** Reports the hosts of lost shards as failed, and returns the recap. Call it after all shards have ended. */
   finish(): Pick<Finished, 'stats' | 'complete'> {
     const runs = this.shards.map((shard) => ({ shard, ...this.runs.get(shard)! }))
     const stats = Object.fromEntries(
@@ -133,7 +133,7 @@ export class RunMerger implements ShardListener {
     this.emit({ type: 'task_finished', task })
   }
 
-  /** Shards often have the same to say. */
+  /** Emits a message only once, since several shards often send the same one. */
   private tell(event: Extract<RunEvent, { type: 'message' }>): void {
     if (!this.told.has(event.text)) this.emit(event)
     this.told.add(event.text)
@@ -148,7 +148,7 @@ export class RunMerger implements ShardListener {
     }
   }
 
-  /** The first play that a shard has begun, unless a silent shard may still begin an earlier one. */
+  /** Starts showing the earliest play that any shard has begun, unless a silent shard may still begin an earlier one. */
   private nextPlay(): ShownPlay | undefined {
     const runs = [...this.runs].map(([shard, run]) => ({ shard, run, start: firstPlayIn(run.queue) }))
     const [first] = runs.flatMap(({ start }) => start ?? []).sort((a, b) => a.index! - b.index!)
@@ -170,7 +170,7 @@ export class RunMerger implements ShardListener {
     return { index, name: first.play, started: performance.now(), tasks, shards: new Set(shards) }
   }
 
-  /** Passes on the events that a shard has of the play. */
+  /** Forwards a shard's queued events for this play. */
   private drain(shard: number, play: ShownPlay): void {
     const run = this.runs.get(shard)!
     const later = run.queue.findIndex((event) => event.type === 'play_started' && event.index! > play.index)
@@ -188,7 +188,7 @@ export class RunMerger implements ShardListener {
   }
 }
 
-/** Drops the events before it: a gap in the log has taken the start of their play. */
+/** Returns the first `play_started` in the queue, and drops earlier events, whose `play_started` was lost in a log gap. */
 function firstPlayIn(queue: RunEvent[]): Extract<RunEvent, { type: 'play_started' }> | undefined {
   while (queue[0] && queue[0].type !== 'play_started') queue.shift()
   return queue[0]

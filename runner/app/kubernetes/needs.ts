@@ -9,10 +9,10 @@ import type { AppOptions } from '../options/options.js'
 
 const disk = diskFiles()
 
-/** Tasks look into these directories next to a playbook. */
+/** The directories next to a playbook in which tasks look for files. */
 const besidePlaybook = ['files', 'templates', 'tasks', 'library']
 
-/** Parts of a role that no run reads. */
+/** Matches the entries of a role directory that a run never reads. */
 const unusedInRole = /^(?:\..*|molecule|tests?|node_modules)$/
 
 function argumentOf({ action: { argumentNames, parts } }: Task, name: string): string | undefined {
@@ -23,7 +23,7 @@ function argumentOf({ action: { argumentNames, parts } }: Task, name: string): s
 const varsOf = (task: Task): string | undefined => argumentOf(task, 'file') ?? argumentOf(task, 'dir')
 const includesVars = ({ action }: Task): boolean => action.module.name === 'include_vars'
 
-/** The file or directory that a task names by a constant relative path. */
+/** Returns the file or directory that a task references by a constant relative path, if any. */
 function namedBy(task: Task, playbookDir: string): string[] {
   const pushes = task.action.module.name === 'synchronize' && argumentOf(task, 'mode') !== 'pull'
   const { path, folders } = sourceOf(task, playbookDir) ?? {
@@ -34,7 +34,7 @@ function namedBy(task: Task, playbookDir: string): string[] {
   return candidates.filter((each) => disk.isFile(each) || disk.isDirectory(each)).slice(0, 1)
 }
 
-/** The paths that tasks name, and those that they may read by a computed name. */
+/** Returns the paths that tasks reference directly, and those that they may read through computed names. */
 export function neededPaths(plan: Plan, options: AppOptions, cwd: string) {
   const project = {
     playbooks: options.playbooks,
@@ -51,7 +51,7 @@ export function neededPaths(plan: Plan, options: AppOptions, cwd: string) {
         .filter(({ name }) => !unusedInRole.test(name))
         .map(({ name }) => join(dir, name)),
     ),
-    // All plays can call the code of a role, also if none uses the role.
+    // Any play can call a role's code, even if no play uses that role.
     ...code.flatMap(({ role, path }) =>
       role === undefined ? dirname(path) : [...kinds, 'lib'].map((name) => join(path, '../..', name)),
     ),
@@ -64,7 +64,7 @@ export function neededPaths(plan: Plan, options: AppOptions, cwd: string) {
   return {
     named: plan.plays.flatMap((play) => allTasks(play).flatMap((task) => namedBy(task, play.playbookDir))),
     possible: possible.map((path) => resolve(cwd, path)),
-    // Searches pass through these, so the pods must know which names they lack.
+    // These directories are on search paths, so the pods must know which of their entries were not sent.
     searched: [cwd, ...plan.plays.map(({ playbookDir }) => playbookDir)]
       .flatMap((dir) => ['roles', 'vars'].map((name) => resolve(cwd, dir, name)))
       .filter(disk.isDirectory),

@@ -9,8 +9,8 @@ import { createRestriction } from './coverage.js'
 import type { PodRequest } from './request.js'
 
 /**
- * Restricts the disk of this process to the files that were sent. Until `loaded`, the returned files are exempt: the controller has
- * loaded the same plan, and has sent each file that it read for it.
+ * Restricts this process's file access to the files that were sent. The returned `files` are unrestricted until `loaded` is
+ * called, because the controller loaded the same plan and sent every file that it read.
  */
 export function openPodDisk(
   request: Pick<PodRequest, 'coverage' | 'inventories'>,
@@ -25,7 +25,7 @@ export function openPodDisk(
     <T>(ask: (path: string) => T) =>
     (path: string): T =>
       isLoading ? unrestricted(() => ask(path)) : ask(path)
-  // A directory of inventories lists those that came as answers too.
+  // Also list the dynamic inventories, for which only the output was sent.
   const list = (dir: string) => {
     const entries = disk.list(dir)
     const added = [...answers.keys()]

@@ -14,7 +14,7 @@ interface Explained {
   readonly message?: string
 }
 
-/** The fields of a pod that are read. */
+/** The fields of a pod that tsplay reads. */
 export interface Pod {
   readonly metadata: {
     readonly name: string
@@ -29,14 +29,14 @@ export interface Pod {
   }
 }
 
-/** Where the pod of a shard stands. */
+/** The state of a shard's pod. */
 export interface PodState {
   readonly kind: 'waiting' | 'running' | 'ending' | 'silent' | 'ended' | 'gone'
-  /** Completes "its pod …". */
+  /** Completes the sentence "its pod …". */
   readonly text: string
-  /** The shard is lost if the state lasts this long without an event. */
+  /** The shard is considered lost if this state lasts that long without an event. */
   readonly patienceMs: number
-  /** Why a pod waits, if the user should know. */
+  /** The reason why the pod is waiting, if it is worth reporting. */
   readonly obstacle?: string | undefined
 }
 
@@ -56,7 +56,7 @@ const explain = (...parts: readonly (Explained | undefined)[]): string =>
     .filter((text) => text && text !== 'Error' && text !== 'Completed')
     .join(': ')
 
-/** Waiting does not help against these. */
+/** Waiting reasons that never resolve by themselves. */
 const hopeless = ['InvalidImageName', 'ErrImageNeverPull']
 const usual = ['PodInitializing', 'ContainerCreating']
 
@@ -88,7 +88,7 @@ export function stateOf({ metadata, status = {} }: Pod): PodState {
   }
   const grace = metadata.deletionGracePeriodSeconds
   if (grace !== undefined) return { kind: 'ending', text: 'was deleted', patienceMs: (grace + 30) * 1000 }
-  // The kubelet has set ContainersReady; only the control plane changes Ready alone.
+  // Ready is false while ContainersReady is not. Only the control plane does that, when the node stops responding.
   if (isNot('Ready') && !isNot('ContainersReady'))
     return {
       kind: 'silent',

@@ -19,7 +19,7 @@ type Interrupts = Pick<ProcessContext, 'interrupt' | 'stop' | 'abort'>
 const pidFile = '/tmp/tsplay.pid'
 
 /**
- * `tsplay --pod unpack|run BUNDLE`: the two containers of a pod. `tsplay --pod interrupt`: the second Ctrl-C.
+ * Implements `tsplay --pod`. `unpack BUNDLE` and `run BUNDLE` are a pod's two containers; `interrupt` sends the second Ctrl-C.
  * @throws InputError
  */
 export async function runPod([step, path]: readonly string[], interrupts: Interrupts): Promise<number> {
@@ -65,7 +65,7 @@ async function runShard(
     return await runApp(options, {
       stdout: process.stdout,
       stderr: process.stderr,
-      // The controller has shown them.
+      // The controller has already shown the warnings.
       warn: () => undefined,
       colour: false,
       cwd,
@@ -103,7 +103,7 @@ function checkInventory({ inventory }: Plan, request: PodRequest): void {
   )
 }
 
-/** The passwords as files in the memory of the pod, and the options that name them. */
+/** Writes the passwords to the pod's in-memory /tmp, and returns the options that point to these files. */
 function passwordFiles({ passwords }: PodRequest): Partial<AppOptions> {
   const dir = mkdtempSync(join(tmpdir(), 'passwords-'))
   const write = (name: string, password: string): string => {
@@ -120,7 +120,7 @@ function passwordFiles({ passwords }: PodRequest): Partial<AppOptions> {
   }
 }
 
-/** Events wait this long for others: together they compress well, and the kubelet rotates large logs. */
+/** Events are batched for this long. Batches compress better, which matters because the kubelet rotates large logs. */
 const gatherMs = 100
 
 function createLogReporter(key: string): Reporter {

@@ -9,38 +9,38 @@ import { isBelow, type ProjectFile, tooLarge } from './bundle.js'
 import { neededPaths } from './needs.js'
 import { looksSecret } from './secret-files.js'
 
-/** The inputs that decide which files a run needs. */
+/** The inputs that determine which files a run needs. */
 export interface ProjectSources {
   readonly plan: Plan
   readonly options: AppOptions
   readonly cwd: string
-  /** The texts that were read for the plan, by path. */
+  /** The contents of the files that were read for the plan, by path. */
   readonly read: ReadonlyMap<string, string>
-  /** Inventories that travel as their hosts and variables. */
+  /** The inventories that are sent as resolved hosts and variables instead of as files. */
   readonly resolved: readonly string[]
-  /** Files for SSH that have no secrets. */
+  /** The non-secret files that SSH needs. */
   readonly login: readonly string[]
 }
 
 export interface Project {
   readonly files: ProjectFile[]
-  /** Files that look like secrets, and that nothing names. */
+  /** Files that are not sent, because they look like secrets and the user did not name them. */
   readonly withheld: readonly string[]
 }
 
 const disk = diskFiles()
 
-/** No project of this size fits into a Secret, so it is not read. */
+/** A project above this size cannot fit into a Secret, so it is rejected without being read. */
 const mostRawBytes = 256 * 1024 * 1024
 
-/** The files and directories that the user has named for the pods. */
+/** Returns the absolute paths given with `--send` and `--private-key`. */
 export const namedPaths = ({ send = [], privateKey }: AppOptions, cwd: string): string[] =>
   [...send, ...(privateKey === undefined ? [] : [privateKey])].map((path) =>
     resolve(cwd, path.replace(/^~(?=\/)/, process.env.HOME ?? '~')),
   )
 
 /**
- * The files that the pods need. The current directory is not sent as a whole: it may hold keys and passwords.
+ * Collects the files that the pods need. The current directory is never sent whole, as it may contain keys and passwords.
  * @throws InputError for files that cannot be sent
  */
 export function collectProject({ plan, options, cwd, read, resolved, login }: ProjectSources): Project {
@@ -78,7 +78,7 @@ export function collectProject({ plan, options, cwd, read, resolved, login }: Pr
   return { files: files.filter((file) => !secrets.has(file)), withheld }
 }
 
-/** The files in `vars/` that a lookup names, or all if a file of tasks that the plan lacks includes some. */
+/** Returns the `vars/` files that sent files mention, or all of them if a file outside the plan uses `include_vars`. */
 function laterVars(
   found: readonly ProjectFile[],
   paths: readonly string[],
@@ -91,7 +91,7 @@ function laterVars(
   return paths.filter((path) => !sent.has(path) && (includes || (disk.isFile(path) && isNamed(path))))
 }
 
-/** A file, or a directory with all that it holds. Links are followed. */
+/** Lists a file, or a directory and its contents recursively. Follows symlinks. */
 function pathsBelow(path: string): string[] {
   if (!disk.isDirectory(path)) return disk.isFile(path) || linkOf(path) !== undefined ? [path] : []
   const entries = (disk.list(path) ?? []).filter(({ name }) => name !== '.git')
@@ -101,7 +101,7 @@ function pathsBelow(path: string): string[] {
 const linkOf = (path: string): string | undefined =>
   lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() ? readlinkSync(path) : undefined
 
-/** @param texts a text that is no file on the disk, such as the play of `tsplay adhoc`, becomes one */
+/** @param texts the contents of in-memory files, such as the playbook of `tsplay adhoc`, which are sent as regular files */
 function readAll(paths: readonly string[], texts: ReadonlyMap<string, string>): ProjectFile[] {
   const stats = paths.map((path) => ({ path, info: statSync(path, { throwIfNoEntry: false }) }))
   const sizes = stats.map(({ path, info }) => ({ path, size: info?.isFile() ? info.size : 0 }))
@@ -131,10 +131,10 @@ function readFile(path: string): Buffer {
   }
 }
 
-/** A directory with more files is shown as their number. */
+/** For a directory with more files than this, only the count is shown. */
 const mostListed = 20
 
-/** The list that the user sees before the Job starts. */
+/** Formats the file list that the user sees before the Job starts. */
 export function describeProject(
   { files, withheld }: Project,
   resolved: readonly string[],

@@ -6,21 +6,21 @@ import { readVersion } from '../../version.js'
 import type { AppOptions } from '../options/options.js'
 import type { Coverage } from './coverage.js'
 
-/** What the controller tells the pods. It travels as JSON, in the Secret. */
+/** The controller's request to the pods. It is sent as JSON in the Secret. */
 export interface PodRequest {
-  /** Of `buildName`. */
+  /** The controller's `buildName`. */
   readonly build: string
-  /** Of `inventoryDigest`. */
+  /** The controller's `inventoryDigest`. */
   readonly inventory: string
-  /** The answers of the inventories that are programs, plugins or Terraform's, by their paths. */
+  /** The output of each dynamic inventory (program, plugin or Terraform state), by path. */
   readonly inventories: Readonly<Record<string, Readonly<Record<string, unknown>>>>
   readonly coverage: Coverage
   readonly shards: number
   readonly cwd: string
-  /** The home and the login of the controller: ssh_config and default user names depend on them. */
+  /** The controller's home directory and login name, which ssh_config and default user names depend on. */
   readonly home: string
   readonly login: string
-  /** The names of the variables of the controller's environment. */
+  /** The names of the controller's environment variables. Their values are not sent. */
   readonly withheld: readonly string[]
   readonly options: SentOptions
   readonly passwords: {
@@ -28,26 +28,26 @@ export interface PodRequest {
     readonly become?: string | undefined
     readonly vault: readonly { readonly id?: string | undefined; readonly password: string }[]
   }
-  /** The answers of the user, by question. */
+  /** The user's answers, by prompt text. */
   readonly answers: Readonly<Record<string, string>>
-  /** Encrypts the events in the log. Without it, the log is for people. */
+  /** The key that encrypts the events in the pod log. Without it, the pod writes human-readable output. */
   readonly key?: string | undefined
 }
 
-/** The version, and the shipped roles and playbooks: the pods use those of the image. */
+/** Identifies the version and the shipped roles and playbooks. The pods use the image's copies, which must match. */
 export function buildName(): string {
   const digest = shippedDigest(dirname(shippedFolder('playbooks', diskFiles())))
   return `${readVersion()} (${digest.slice(0, 12)})`
 }
 
-/** The options without the values that JSON cannot hold. */
+/** The options in a JSON-serializable form. */
 interface SentOptions {
   readonly plain: Omit<AppOptions, 'extraVars'>
   readonly extraVars: readonly (readonly [string, unknown])[]
   readonly ignoredInventories?: string | undefined
 }
 
-/** The controller asks the questions, and writes reports and the journal. */
+/** Options that are disabled in pods, because the controller handles prompts, reports and the journal. */
 const ofController = {
   on: undefined,
   askPass: false,

@@ -26,12 +26,12 @@ import { collectProject, describeProject, namedPaths } from './project.js'
 import { buildName, type PodRequest, sentOptions } from './request.js'
 import { createKey } from './wire.js'
 
-/** What the pods get besides the run. */
+/** The data that is sent to the pods in addition to the run. */
 export interface JobSources {
-  /** As they were given: the pods read the variables of `-e` themselves. */
+  /** The original options. The pods parse the `-e` variables themselves. */
   readonly options: AppOptions
   readonly keyring: Keyring
-  /** The texts that were read for the plan, by path. */
+  /** The contents of the files that were read for the plan, by path. */
   readonly read: ReadonlyMap<string, string>
   readonly inventories: PodRequest['inventories']
 }
@@ -99,7 +99,7 @@ export async function runOnKubernetes(
   }
 }
 
-/** Asks all questions, and packs the run for the pods. */
+/** Shows all prompts, and packs the run for the pods. */
 async function pack(
   run: Run,
   { options, keyring, read, inventories }: JobSources,
@@ -148,7 +148,7 @@ async function pack(
   return { hosts, settings, listing: describeProject(project, resolved, cwd), bundleFor }
 }
 
-/** The image has the shipped playbooks in another directory. */
+/** Refers to a shipped playbook by name, because the image has it in a different directory. */
 function nameInImage(playbook: string, cwd: string): string {
   const [shipped, path] = [shippedFolder('playbooks', diskFiles()), resolve(cwd, playbook)]
   return isBelow(path, shipped) ? relative(shipped, path) : playbook

@@ -6,14 +6,14 @@ import type { ProjectFile } from './bundle.js'
 const secretName =
   /^\.(?:env|netrc|npmrc|pgpass|htpasswd|my\.cnf)\b|^id_(?!.*\.pub$)|secret|passw|credential|token|kubeconfig|\.(?:env|key|p12|pfx|jks|kdbx|ppk|keytab|tfstate|tfvars)\b/i
 
-/** A private key, a kubeconfig, or a state of Terraform. */
+/** Matches the content of a private key, a kubeconfig or a Terraform state file. */
 const secretText = /PRIVATE KEY(?: BLOCK)?-----|AGE-SECRET-KEY-|client-key-data:|"lineage":/
 
-/** A value that is no template and no variable. */
+/** Matches a secret-looking key that is assigned a literal value, not a template or variable. */
 const assignment =
   /(?:passw(?:or)?d|secret|token|(?:api|access|secret)_?key)["']?[ \t]*[:=][ \t]*["']?[^\s"'{<$]{6}/i
 
-/** Templates, tasks and code have secrets in their names, and get the values from variables. */
+/** Templates, tasks and code. They often mention secrets by name, but get the values from variables. */
 const code = /\.(?:j2|ejs|ts|js|mjs|py)$|\/(?:tasks|handlers|templates)\/[^/]+$/
 
 export function looksSecret({ path, content }: ProjectFile): boolean {

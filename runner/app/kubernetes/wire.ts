@@ -2,10 +2,10 @@ import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto'
 import { deflateSync, inflateSync } from 'node:zlib'
 import type { RunEvent } from '../../events.js'
 
-// Events travel through the log of a pod. They hold results of tasks, and log collectors keep logs, so they are encrypted with a key
-// that is deleted with the Secret.
+// Events reach the controller through the pod log. They contain task results, and log collectors retain logs, so they are
+// encrypted with a key that is deleted with the Secret.
 
-/** Some events of a pod. The numbers start at 0, so a reader can skip what it has, and notice a gap. */
+/** A batch of a pod's events. Packets are numbered from 0, so a reader can skip duplicates and detect gaps. */
 export interface Packet {
   readonly number: number
   readonly events: readonly RunEvent[]
@@ -25,7 +25,7 @@ export function sealPacket(packet: Packet, key: string): string {
 
 export const isPacket = (line: string): boolean => line.startsWith(prefix)
 
-/** Undefined for a truncated line. */
+/** Decrypts a packet. Returns undefined if the line is truncated or corrupt. */
 export function openPacket(line: string, key: string): Packet | undefined {
   const bytes = Buffer.from(line.slice(prefix.length), 'base64')
   try {

@@ -5,7 +5,7 @@ import { type Diagnostic, InputError } from '../../errors.js'
 import type { SourceFile, Span } from '../../source.js'
 import { diskFiles } from '../../syntax/files.js'
 
-/** One line of an ansible.cfg, such as `forks = 20` under `[defaults]`. */
+/** One setting in ansible.cfg, such as `forks = 20` under `[defaults]`. */
 export interface Setting {
   readonly section: string
   readonly key: string
@@ -14,8 +14,8 @@ export interface Setting {
 }
 
 /**
- * The one ansible.cfg that holds, found as Ansible finds it: `ANSIBLE_CONFIG`, that of the current folder, of the user, of the
- * machine. One in a folder that anybody may write to is not read.
+ * Finds ansible.cfg in Ansible's order: `ANSIBLE_CONFIG`, the current directory, the home directory, then /etc/ansible.
+ * The current directory is skipped if it is world-writable.
  */
 export function findConfig(
   env: NodeJS.ProcessEnv,
@@ -31,7 +31,7 @@ export function findConfig(
         throw new InputError([{ code: 'option', message: `${path} cannot be read: it is not UTF-8 text` }])
       return file && { path, text: file.text.replace(/\r(?!\n)/g, '\n') }
     } catch (error) {
-      // Like Ansible, skip only a file that this user may not read.
+      // Like Ansible, skip the file only if permission is denied.
       if (!(error instanceof InputError && error.message.includes('permission denied'))) throw error
       report({ code: 'option', severity: 'warning', message: `${error.message}; it is ignored` })
       return undefined
@@ -58,8 +58,8 @@ function modeOf(path: string): number {
 }
 
 /**
- * The settings of the file, as Python's configparser reads them: a line that is indented more than its key continues the value, and
- * `[DEFAULT]` counts for every section of the file. Of a setting that stands twice, the later.
+ * Parses the file like Python's configparser. A line that is indented further than its key continues the value, and
+ * `[DEFAULT]` applies to every section. If a setting appears twice, the later one wins.
  */
 export function readConfig(file: SourceFile): Setting[] {
   const found = new Map<string, Setting>()

@@ -3,10 +3,10 @@ import { toRegex } from '../../expression/jinja/values/regex.js'
 import { ignoredEndings } from '../../inventory/load.js'
 import type { PlayDefaults } from '../../plan/plays.js'
 
-/** The settings of Ansible that are set, by section and key. */
+/** The configured Ansible settings, keyed by `section.key`. */
 type Values = ReadonlyMap<string, string | boolean | readonly string[]>
 
-/** The settings that are defaults of a play's keywords. @throws InputError for a value that Ansible refuses */
+/** Returns the play defaults that the settings define. @throws InputError for a value that Ansible rejects */
 export function playDefaultsOf(values: Values): PlayDefaults {
   const executable = values.get('defaults.executable')
   const strategy = values.get('defaults.strategy')
@@ -16,7 +16,7 @@ export function playDefaultsOf(values: Values): PlayDefaults {
         gather_facts: false,
       }),
       ...(values.get('defaults.any_errors_fatal') === true && { any_errors_fatal: true }),
-      // Mitogen only changes the transport.
+      // Mitogen strategies change only the transport, so treat them as the plain strategy.
       ...(strategy && { strategy: String(strategy).replace(/^(?:ansible\.builtin\.|.*mitogen_)/, '') }),
       ...(executable && { module_defaults: { shell: { executable } } }),
     },
@@ -31,7 +31,7 @@ function choice(values: Values, key: string, choices: readonly string[]): string
   throw usage(`the Ansible setting ${key} cannot be '${value}'`, `use one of: ${choices.join(', ')}`)
 }
 
-/** Endings replace the usual ones; patterns add to them. @throws InputError for a pattern that is no regular expression */
+/** Builds the ignore pattern. Extensions replace the defaults and patterns add to them. @throws InputError if invalid */
 export function ignoredInventories(values: Values): RegExp | undefined {
   const endings = values.get('defaults.inventory_ignore_extensions') as readonly string[] | undefined
   const patterns = values.get('defaults.inventory_ignore_patterns') as readonly string[] | undefined

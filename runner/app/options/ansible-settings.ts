@@ -11,39 +11,39 @@ import { findConfig, readConfig, type Setting } from './ansible-config.js'
 import { ignoredInventories, playDefaultsOf } from './ansible-defaults.js'
 import { ignoredVariables, isHarmless } from './ignored-settings.js'
 
-/** What Ansible's own settings say, for the options that the command line leaves out. */
+/** The settings from ansible.cfg and `ANSIBLE_…` variables. Command-line options override them. */
 export interface AnsibleSettings {
-  /** By the names of options (options.ts). */
+  /** Default option values, by option name (see options.ts). */
   readonly options: Readonly<Record<string, string | boolean | string[]>>
-  /** `host_key_checking = False`: a host's own variable wins over it. */
+  /** The `host_key_checking` setting. A host variable overrides it. */
   readonly checksHostKeys: boolean
-  /** `ssh_args`: used beside the options, as Ansible does. */
+  /** The `ssh_args` setting. As in Ansible, it applies in addition to the SSH options. */
   readonly sshArgs: string | undefined
   readonly port: string | undefined
   readonly rolePaths: readonly string[]
   readonly collectionPaths: readonly string[]
-  /** They name vars plugins whose work tsplay does not do itself. */
+  /** Whether the settings enable vars plugins that tsplay does not implement itself. */
   readonly hasVarsPlugins?: boolean
   readonly warnings: readonly Diagnostic[]
   readonly playDefaults?: PlayDefaults
-  /** The names that are skipped in a directory of inventories. */
+  /** Matches the files to skip in an inventory directory. */
   readonly ignoredInventories?: RegExp | undefined
   readonly logPath?: string | undefined
   readonly factCache?: FactCache | undefined
   readonly pluginPaths?: PluginPaths
-  /** The order of the sources of group variables. */
+  /** The precedence order of the sources of group variables. */
   readonly precedence?: readonly string[] | undefined
   /** The settings that templates can read. */
   readonly shown?: RunOptions['settings']
-  /** Where each of the options was set: a variable of the environment, or a line of ansible.cfg. */
+  /** The origin of each option: an environment variable, or a position in ansible.cfg. */
   readonly origins?: Readonly<Record<string, string>>
 }
 
-/** `fact_caching = jsonfile`. */
+/** The settings for `fact_caching = jsonfile`. */
 export interface FactCache {
   readonly folder: string
   readonly prefix: string
-  /** 0: facts never expire. */
+  /** 0 means that facts never expire. */
   readonly timeoutSeconds: number
 }
 
@@ -59,7 +59,7 @@ export const noSettings: AnsibleSettings = {
 
 type Kind = 'text' | 'number' | 'flag' | 'path' | 'paths' | 'sources' | 'list'
 
-/** Settings by their names in ansible.cfg, with the option of this program that means the same, if there is one. */
+/** The supported settings by their ansible.cfg names, each with the equivalent tsplay option if there is one. */
 const used: Readonly<Record<string, { kind: Kind; option?: string; env?: string }>> = {
   'defaults.inventory': { kind: 'sources', option: 'inventory' },
   'defaults.roles_path': { kind: 'paths' },
@@ -111,7 +111,7 @@ const used: Readonly<Record<string, { kind: Kind; option?: string; env?: string 
   'tags.skip': { kind: 'list', option: 'skip-tags', env: 'SKIP_TAGS' },
 }
 
-/** Older and other names of some. */
+/** Legacy and alternative setting names. */
 const oldNames: Readonly<Record<string, string>> = {
   'inventory.ignore_extensions': 'defaults.inventory_ignore_extensions',
   'inventory.ignore_patterns': 'defaults.inventory_ignore_patterns',
@@ -119,7 +119,7 @@ const oldNames: Readonly<Record<string, string>> = {
   'defaults.collections_paths': 'defaults.collections_path',
 }
 
-/** Reads ansible.cfg and the variables `ANSIBLE_…`, which win over it. @throws InputError for a flag that is none */
+/** Reads ansible.cfg and the `ANSIBLE_…` variables, which override it. @throws InputError for an invalid boolean */
 export function readAnsibleSettings(env: NodeJS.ProcessEnv, cwd: string): AnsibleSettings {
   const warnings: Diagnostic[] = []
   const file = findConfig(env, cwd, (warning) => warnings.push(warning))
@@ -205,7 +205,7 @@ export function readAnsibleSettings(env: NodeJS.ProcessEnv, cwd: string): Ansibl
   }
 }
 
-/** Where ansible-galaxy installs to. */
+/** Returns the default install directories of ansible-galaxy. */
 const usualFolders = (kind: 'roles' | 'collections'): string[] => [
   resolve(homedir(), '.ansible', kind),
   `/usr/share/ansible/${kind}`,
@@ -214,7 +214,7 @@ const usualFolders = (kind: 'roles' | 'collections'): string[] => [
 
 const plainName = ({ section, key }: Setting): string => oldNames[`${section}.${key}`] ?? `${section}.${key}`
 
-/** A setting that is used has no effect in another section: Ansible passes over it, too. */
+/** Whether to warn that a setting is ignored. A supported key in the wrong section is exempt, as Ansible ignores it too. */
 const isIgnored = (setting: Setting): boolean =>
   !isHarmless(setting) &&
   (setting.key === 'fact_caching' ||
@@ -225,7 +225,7 @@ const isIgnored = (setting: Setting): boolean =>
 
 const unquoted = (text: string): string => text.replace(/^(["'])(.*)\1$/s, '$2')
 
-/** `~`, and the variables of the environment that are set. */
+/** Expands `~` and any environment variables that are set. */
 const expanded = (path: string, env: NodeJS.ProcessEnv): string =>
   path
     .replace(

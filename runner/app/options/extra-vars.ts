@@ -17,8 +17,8 @@ type Options = Pick<AppOptions, 'extraVars' | 'extraVarSources' | 'templateExtra
 const commandLine = '--extra-vars'
 
 /**
- * The options with the variables of `-e`. These are read after the other options, because they may need vault passwords.
- * `key=value` gives strings (Ansible's rule); YAML, JSON and files keep their types.
+ * Parses `-e` and adds the variables to the options. This runs after the other options, because it may need vault passwords.
+ * As in Ansible, `key=value` produces strings, while YAML, JSON and files keep their types.
  * @throws InputError
  */
 export function withExtraVars<T extends Options>(options: T, files: Files): T {

@@ -4,7 +4,7 @@ import { journalRuns, readJournal } from '../../report/journal-files.js'
 import { journalFolder } from './journal-folder.js'
 
 /**
- * `--limit @failed`: the hosts that failed in the last run that is recorded, one a line.
+ * Implements `--limit @failed`: returns the hosts that failed in the last recorded run, one per line.
  * @throws InputError if no run is recorded, no host failed, or the last run was interrupted
  */
 export function failedHosts(journal: string | undefined, shard?: string): string {
@@ -21,11 +21,11 @@ export function failedHosts(journal: string | undefined, shard?: string): string
   return failed.map(([name]) => name).join('\n')
 }
 
-/** Shards on one machine share the journal: each passes over the runs of the others. */
+/** Returns the last run. Shards on one machine share the journal, so the runs of other shards are skipped. */
 function lastRun(folder: string, shard: string | undefined): string | undefined {
   return journalRuns(folder).find((run) => {
     const start = readJournal(folder, run).find((event) => event.type === 'run_started')
-    // It was refused before its first task.
+    // Skip a run that was rejected before its first task.
     if (!start) return false
     const other = start.shard
     if (other === undefined || other === shard) return true

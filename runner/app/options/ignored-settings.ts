@@ -1,6 +1,6 @@
 import type { Setting } from './ansible-config.js'
 
-/** Sections about speed, Python and the terminal, and such settings of others: a run is the same without them. */
+/** Sections, and below single settings, that affect only speed, Python or the terminal. Ignoring them changes no result. */
 const sectionsWithoutEffect = new Set(
   'colors galaxy persistent_connection paramiko_connection accelerate selinux'.split(' '),
 )
@@ -15,14 +15,14 @@ const withoutEffect = new Set(
   use_persistent_connections usetty`.split(/\s+/),
 )
 
-/** The user's Ansible reads these itself, when it runs a module or plugin for tsplay. */
+/** Settings that Ansible reads itself when it runs a module or plugin for tsplay. */
 const readByAnsible =
   /^(?:module_utils|interpreter_python|inventory_plugins|enable_plugins|cache(?:_plugin|_connection|_timeout|_prefix)?)$/
 
 const [on, off] = [/^(?:true|yes|on|1)$/i, /^(?:false|no|off|0)$/i]
 const timers = /^(?:(?:ansible\.posix\.)?(?:timer|profile_tasks|profile_roles)[, ]*)*$/
 
-/** Settings that tsplay ignores, with the values for which that changes no result and no file. */
+/** Settings that tsplay ignores, each with the values for which that changes no result and no file. */
 const harmlessValues: Readonly<Record<string, RegExp>> = {
   callback_enabled: timers,
   callback_whitelist: timers,
@@ -36,7 +36,7 @@ const harmlessValues: Readonly<Record<string, RegExp>> = {
   jinja2_extensions: /^(?:jinja2\.ext\.(?:do|loopcontrols|with_|autoescape)[, ]*)*$/,
   keep_remote_files: off,
   retry_files_enabled: off,
-  // These are for people; others, such as json, are read by programs.
+  // These callbacks produce output for humans. Others, such as json, are parsed by programs.
   stdout_callback:
     /^(?:\w+\.\w+\.)?(?:default|yaml|debug|dense|minimal|oneline|skippy|unixy|actionable|selective)$/,
   verbosity: off,
@@ -48,18 +48,18 @@ export const isHarmless = ({ section, key, value }: Pick<Setting, 'section' | 'k
     ? harmlessValues[key]!.test(value.replace(/\s#.*/, '').trim())
     : sectionsWithoutEffect.has(section) || withoutEffect.has(key) || readByAnsible.test(key)
 
-/** Variables of the environment for further settings that change a result, without `ANSIBLE_`. */
+/** Further environment variables that affect results, without the `ANSIBLE_` prefix. */
 const ofResults =
   /^(?:BECOME_(?:EXE|FLAGS|ALLOW_SAME_USER)|CALLBACK_PLUGINS|NO_LOG|TASK_TIMEOUT|FACTS_MODULES|NULL_REPRESENTATION|PLAYBOOK_VARS_ROOT|VAULT_ID_MATCH|YAML_FILENAME_EXT|DUPLICATE_YAML_DICT_KEY)$/
 
-/** Variables whose names are not those of their settings. */
+/** Environment variables whose names differ from the names of their settings. */
 const keysOfVariables: Readonly<Record<string, string>> = {
   CACHE_PLUGIN: 'fact_caching',
   INJECT_FACT_VARS: 'inject_facts_as_vars',
   TRANSFORM_INVALID_GROUP_CHARS: 'force_valid_group_names',
 }
 
-/** The variables `ANSIBLE_…` that would change a run of Ansible, and that tsplay ignores. */
+/** Returns the `ANSIBLE_…` variables that would affect an Ansible run but that tsplay ignores. */
 export function ignoredVariables(env: NodeJS.ProcessEnv): string[] {
   return Object.keys(env).filter((variable) => {
     const [, name = ''] = /^ANSIBLE_(\w+)$/.exec(variable) ?? []

@@ -1,4 +1,4 @@
-/** A word of `key=value`: what stands in quotes or in `{{ … }}` is kept together. */
+/** Matches one `key=value` word. Quoted strings and `{{ … }}` may contain spaces. */
 const word =
   /(?:\{\{[\s\S]*?\}\}|\{%[\s\S]*?%\}|"(?:\\"|[^"\\]|\\(?!"))*"|'(?:\\'|[^'\\]|\\(?!'))*'|\\["']|[^\s"'])+/g
 
@@ -15,9 +15,9 @@ const letters: Readonly<Record<string, string>> = {
 }
 
 /**
- * `a=1 b="two words"`, as Ansible reads it (`parse_kv`): backslashes escape as in Python, then quotes around a whole value
- * go. Values are text.
- * @returns pairs, or nothing where a word is no pair or a quote is not closed
+ * Parses `a=1 b="two words"` like Ansible's `parse_kv`. It expands Python backslash escapes, then strips the quotes around
+ * each value. All values are strings.
+ * @returns the pairs, or undefined if a word is not a pair or a quote is unclosed
  */
 export function readKeyValues(text: string): [string, string][] | undefined {
   if (text.replaceAll(word, '').trim() !== '') return undefined

@@ -3,7 +3,7 @@ import { expandLimit } from '../../inventory/limit.js'
 import { failedHosts } from './failed-hosts.js'
 
 /**
- * `--limit` with its files read. `@failed` are the hosts that failed in the last run, unless there is a file of that name.
+ * Expands `@FILE` in `--limit`. `@failed` means the hosts that failed in the last run, unless a file has that name.
  * @throws InputError
  */
 export function readLimit(limit: string | undefined, journal?: string, shard?: string): string | undefined {

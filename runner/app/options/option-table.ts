@@ -13,21 +13,21 @@ import {
 } from './values.js'
 import { vaultOptions } from './vault-keys.js'
 
-/** One option of a run. Names are Ansible's. */
+/** The definition of one run option. Option names follow Ansible. */
 export interface OptionRow {
   readonly type: 'string' | 'boolean'
   readonly short?: string
-  /** Another name for it, which the help leaves out. */
+  /** An alternative name, which the help does not show. */
   readonly alias?: string
   readonly multiple?: boolean
-  /** What the option means without a value. */
+  /** The value to use if the option is given without one. */
   readonly bare?: string
-  /** What follows it, for the help. */
+  /** The placeholder for the option's value in the help. */
   readonly value?: string
   readonly help: string
-  /** Its field of `AppOptions`, if that isn't the option's own name. */
+  /** The field in `AppOptions`, if it differs from the option's name. */
   readonly as?: string
-  /** Makes the field's value of what was given. */
+  /** Parses the raw value into the field's value. */
   readonly read?: (given: never, name: string, problems: Diagnostic[]) => unknown
 }
 
@@ -256,7 +256,7 @@ const output = {
   help: { type: 'boolean', short: 'h', help: 'print this page' },
 } as const satisfies Record<string, OptionRow>
 
-/** What each option gives a run. */
+/** The options that map to fields of `AppOptions`. */
 export const runOptions = { ...selection, ...execution, ...sharding, ...connecting, ...becoming, ...output }
 
 export const optionTable = { ...runOptions, ...vaultOptions }

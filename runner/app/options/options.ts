@@ -20,7 +20,7 @@ type FieldValue<R> = R extends { readonly read: (...given: never[]) => infer V }
 type Fields<T> = { readonly [K in keyof T as FieldName<K, T[K]>]: FieldValue<T[K]> }
 
 type RunFields = Fields<typeof runOptions>
-/** Callers of the first release's API do not give these: a field that is added belongs here. */
+/** Fields added after the first release. They are optional so that API callers do not break. Add new fields here. */
 type LaterField =
   | 'extraVarSources'
   | 'templateExtraVars'
@@ -34,26 +34,26 @@ type LaterField =
   | 'sftpExtraArgs'
   | keyof Fields<typeof sharding>
 
-/** The checked options of a run: a field for each option, and what follows from several. */
+/** The validated options of a run: one field per option, plus derived values. */
 export interface AppOptions extends Omit<RunFields, LaterField>, Partial<Pick<RunFields, LaterField>> {
   readonly playbooks: readonly string[]
-  /** Extra variables as data. `withExtraVars` adds those of `-e`. */
+  /** The extra variables as data. `withExtraVars` adds those from `-e`. */
   readonly extraVars: ReadonlyMap<string, unknown>
-  /** The names of those that come from `-e @FILE`. */
+  /** The names of the extra variables that come from `-e @FILE`. */
   readonly extraVarsOfFiles?: ReadonlySet<string>
-  /** What ansible.cfg sets besides the options. */
+  /** The settings from ansible.cfg. */
   readonly ansible?: AnsibleSettings
   readonly vault?: VaultSources
-  /** Print what each host returned, not only what changed: for a single task. */
+  /** Whether to print every host's result instead of only changes. Used for ad hoc tasks. */
   readonly showsResults?: boolean | undefined
-  /** Values in `-e` that YAML may have read differently than intended. */
+  /** Warnings about the options, such as `-e` values that YAML may have parsed differently than intended. */
   readonly warnings: readonly Diagnostic[]
 }
 
-/** The options by their long names, before they are checked. */
+/** The raw option values, by long name. */
 type OptionValues = ReturnType<typeof parseArgs<{ options: typeof optionTable }>>['values']
 
-/** @throws InputError naming every option whose value is wrong */
+/** Validates the options and applies the defaults from ansible.cfg. @throws InputError listing every invalid option */
 export function readOptions(
   given: OptionValues,
   positionals: readonly string[],
@@ -95,18 +95,18 @@ export function readOptions(
 
 const vaultLists = ['vault-id', 'vault-password-file'] as const
 
-/** The lists that the command line adds to those of ansible.cfg. Pods get only the passwords of the command line. */
+/** Concatenates list options from the command line and ansible.cfg. Pods get only the command line's vault passwords. */
 function combined(given: OptionValues, { options }: AnsibleSettings): OptionValues {
   const lists = ['tags', 'skip-tags', ...(given.on ? [] : vaultLists)] as const
   const inBoth = lists.filter((name) => given[name] && options[name])
   return Object.fromEntries(inBoth.map((name) => [name, [given[name], options[name]].flat()]))
 }
 
-/** The field of `AppOptions` that an option sets. */
+/** Returns the field of `AppOptions` that an option sets. */
 export const fieldOf = (name: string, { as }: Pick<OptionRow, 'as'>): string =>
   as ?? name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase())
 
-/** Two ways to give one password. */
+/** Pairs of mutually exclusive options that provide the same password. */
 const passwordOptions = [
   ['ask-pass', 'connection-password-file'],
   ['ask-become-pass', 'become-password-file'],

@@ -11,7 +11,7 @@ const refused: Readonly<Record<string, string>> = {
   step: 'pods cannot ask questions',
 }
 
-/** The options that name the file of a key or password. */
+/** The options that point to a key or password file. */
 const secretFiles = [
   'private-key',
   'connection-password-file',
@@ -22,7 +22,7 @@ const secretFiles = [
 
 const mostShards = 1000
 
-/** What is wrong with the options of `--on kubernetes`. @param given those of the command line */
+/** Validates the options for `--on kubernetes`. @param given the options from the command line */
 export function kubernetesProblems(given: Values, ansible: AnsibleSettings): Diagnostic[] {
   const problem = (message: string, hint?: string): Diagnostic => ({ code: 'option', message, hint })
   const has = (name: string): boolean => given[name] !== undefined

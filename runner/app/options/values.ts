@@ -4,7 +4,7 @@ import { EvaluationError } from '../../expression/compiled.js'
 import { parseSshArgs } from '../../inventory/ssh-args.js'
 import type { ReportRequest } from '../../report/files/index.js'
 
-/** Makes the value of an option of what was given on the command line, and reports what is wrong with it. */
+/** Parses the raw value of an option, and appends any errors to `problems`. */
 export type Read<V = unknown, G = unknown> = (given: G, name: string, problems: Diagnostic[]) => V
 
 type ReadText<V> = Read<V, string | undefined>
@@ -13,13 +13,13 @@ export function wholeNumber(otherwise: number): ReadText<number> {
   return (given, name, problems) => positive(given, name, problems) ?? otherwise
 }
 
-/** Seconds as milliseconds. */
+/** Parses a number of seconds into milliseconds. */
 export const seconds: ReadText<number | undefined> = (given, name, problems) => {
   const value = positive(given, name, problems)
   return value === undefined ? undefined : value * 1000
 }
 
-/** How long connections stay open after the run. `TSPLAY_KEEP_CONNECTIONS` says it for all runs. */
+/** Parses how long connections stay open after the run. The default comes from `TSPLAY_KEEP_CONNECTIONS`. */
 export const keptSeconds: ReadText<number | undefined> = (given, name, problems) => {
   const text = given ?? (process.env.TSPLAY_KEEP_CONNECTIONS || undefined)
   if (text === undefined) return undefined
@@ -36,7 +36,7 @@ export const positive: ReadText<number | undefined> = (given, name, problems) =>
   return undefined
 }
 
-/** `2/3` */
+/** Parses a shard such as `2/3`. */
 export const shardNumbers: ReadText<Shard | undefined> = (given, name, problems) => {
   if (given === undefined) return undefined
   const [index = 0, count = 0] = /^(\d{1,6})\/(\d{1,6})$/.exec(given)?.slice(1).map(Number) ?? []
@@ -57,11 +57,11 @@ export function oneOf<const T extends string>(...known: readonly T[]): ReadText<
   }
 }
 
-/** `-t a,b -t c` are three. */
+/** Flattens repeated, comma-separated values: `-t a,b -t c` yields three. */
 export const commaList = (given: readonly string[] = []): readonly string[] =>
   given.flatMap((value) => value.split(',').map((word) => word.trim())).filter(Boolean)
 
-/** The text as it is: it is only checked here, before any host is contacted. */
+/** Validates ssh arguments before any host is contacted, and returns the text unchanged. */
 export const sshArguments: ReadText<string | undefined> = (given, name, problems) => {
   try {
     if (given !== undefined) parseSshArgs(given)
@@ -72,7 +72,7 @@ export const sshArguments: ReadText<string | undefined> = (given, name, problems
   return given
 }
 
-/** `html=run.html` */
+/** Parses report requests such as `html=run.html`. */
 export const reportFiles: Read<readonly ReportRequest[], readonly string[] | undefined> = (
   given = [],
   name,

@@ -7,7 +7,7 @@ import { Secret } from '../../secrets/secret.js'
 import { Keyring, type VaultKey } from '../../secrets/vault/keyring.js'
 import type { Ask } from '../../transport/transport.js'
 
-/** Options that give vault passwords, as ansible-playbook has them. */
+/** The vault password options, which match those of ansible-playbook. */
 export const vaultOptions = {
   'ask-vault-password': {
     type: 'boolean',
@@ -34,13 +34,13 @@ export interface VaultSources {
   readonly 'ask-vault-password'?: boolean | undefined
   readonly 'vault-password-file'?: readonly string[] | undefined
   readonly 'vault-id'?: readonly string[] | undefined
-  /** Those of ansible.cfg: one that cannot be read is skipped if there is another password. */
+  /** The sources from ansible.cfg. An unreadable one is skipped if another password is available. */
   readonly optional?: readonly string[] | undefined
 }
 
 /**
- * The vault passwords of the command line, else that of ANSIBLE_VAULT_PASSWORD_FILE.
- * @throws InputError for a source that gives none
+ * Reads the vault passwords from the command line's sources, or else from ANSIBLE_VAULT_PASSWORD_FILE.
+ * @throws InputError if a source provides no password
  */
 export async function readKeyring(
   sources: VaultSources,
@@ -54,7 +54,7 @@ export async function readKeyring(
   return new Keyring(keys)
 }
 
-/** Passwords to encrypt with: only those that are named. A typed one is asked for twice. @throws InputError */
+/** Reads the passwords for encryption, from explicit sources only. A typed password must be confirmed. @throws InputError */
 export async function readNewKeys(sources: VaultSources, ask: Ask): Promise<VaultKey[]> {
   const twice: Ask = async (question, options) => {
     const name = question.replace('Vault', 'vault')
@@ -76,7 +76,7 @@ function sourcesOf(sources: VaultSources): { readonly id: string | undefined; re
   })
 }
 
-/** Those that nobody is asked for. @throws InputError */
+/** Reads the passwords that come from files and programs, without prompting. @throws InputError */
 export function keysOfFiles(sources: VaultSources, warn?: (text: string) => void): VaultKey[] {
   const named = sourcesOf(sources).filter(({ source }) => source !== 'prompt')
   const own = process.env.ANSIBLE_VAULT_PASSWORD_FILE
@@ -107,7 +107,7 @@ async function asked(id: string | undefined, ask: Ask): Promise<Secret> {
   return new Secret(answer)
 }
 
-/** A file's content, or what a program prints; a program named `…-client` is given the label (Ansible's rule). */
+/** Reads a password from a file or a program's stdout. As in Ansible, a program named `…-client` receives the vault ID. */
 function fromFile(written: string, id: string | undefined): Secret {
   const path = expanded(written)
   try {
@@ -126,7 +126,7 @@ function fromFile(written: string, id: string | undefined): Secret {
   }
 }
 
-/** Absolute, so that a program is not searched in PATH. */
+/** Makes the path absolute, so that a program is not looked up in PATH. */
 const expanded = (path: string): string => resolve(path.replace(/^~(?=\/)/, homedir()))
 
 function isProgram(path: string): boolean {

@@ -9,20 +9,20 @@ import { InputError } from '../../errors.js'
 import { journalRuns, readJournal, readProgress } from '../../report/journal-files.js'
 import { stampOf } from './watch-files.js'
 
-/** The run that is continued. */
+/** The earlier run that is being resumed. */
 export interface Past {
   readonly run: string
   readonly limit?: string | undefined
-  /** Its record, but for its first and last line. */
+  /** The lines of its record, without the start and end lines. */
   readonly lines: readonly ResumeLine[]
   readonly hosts: Map<string, HostRecord>
-  /** What is not as it was: then every host begins at its first task. */
+  /** The inputs that have changed since. If there are any, every host restarts at its first task. */
   readonly changed: readonly string[]
 }
 
 /**
- * The run that `--resume` asks for: the last one of these playbooks and this inventory, or the one that is named.
- * @throws InputError where it cannot be continued, with the reason and what to do instead
+ * Finds the run for `--resume`: the named run, or the last one with these playbooks and this inventory.
+ * @throws InputError if the run cannot be resumed, with the reason and a hint
  */
 export function findPast(folder: string | undefined, wanted: string, now: StartLine): Past {
   if (folder === undefined) throw problem('no run is recorded: the journal is off', again)
@@ -55,7 +55,7 @@ export function findPast(folder: string | undefined, wanted: string, now: StartL
   }
 }
 
-/** The message before the first task. */
+/** Returns the message that a resumed run prints before its first task. */
 export function whatResumes({ run, changed, hosts }: Past): { level: 'info' | 'warning'; text: string } {
   if (changed.length > 0) {
     const text = `all tasks run again, because this has changed since ${run}: ${changed.join(', ')}`
@@ -77,7 +77,7 @@ function changesSince(lines: readonly ResumeLine[], start: StartLine, now: Start
   return start.inventory === now.inventory ? edited : ['the inventory', ...edited]
 }
 
-/** @throws InputError if another playbook has changed hosts since */
+/** Finds the last matching run. @throws InputError if another playbook has changed hosts since */
 function lastRun(folder: string, now: StartLine): string {
   for (const run of journalRuns(folder)) {
     const lines = readProgress(folder, run) as ResumeLine[] | undefined
@@ -97,7 +97,7 @@ function lastRun(folder: string, now: StartLine): string {
   throw problem('no run of this playbook and inventory is recorded', again)
 }
 
-/** A run of these playbooks that an earlier release of tsplay recorded. */
+/** Whether this is a run of the same playbooks that an older tsplay release recorded. */
 function isOldRun(folder: string, run: string, now: StartLine): boolean {
   const start = readJournal(folder, run).find((event) => event.type === 'run_started')
   return start !== undefined && !start.check && start.playbooks.join() === now.playbooks.join()
@@ -114,7 +114,7 @@ function namedRun(folder: string, wanted: string): string {
 const isSame = (a: StartLine, b: StartLine): boolean =>
   a.playbooks.join() === b.playbooks.join() && a.inventories.join() === b.inventories.join()
 
-/** Such a run had other hosts. */
+/** Whether the runs are different shards of the same split, and so have different hosts. */
 const isOtherShard = ({ shard: a }: StartLine, { shard: b }: StartLine): boolean =>
   a !== b && a?.split('/')[1] === b?.split('/')[1]
 

@@ -16,29 +16,29 @@ import type { AppOptions } from '../options/options.js'
 import { findPast, type Past } from './find.js'
 import { stampOf, type WatchedFiles } from './watch-files.js'
 
-/** What is known of a run before its first host. */
+/** The inputs of a run that are known before any host is contacted. */
 interface Request {
   readonly plan: Plan
   readonly options: AppOptions
   readonly cwd: string
-  /** Of the journal. */
+  /** The journal directory. */
   readonly folder: string | undefined
-  /** Tells which files tasks read. */
+  /** Registers a callback for the files that tasks read. */
   readonly watch: WatchedFiles['watch']
 }
 
 /**
- * The run that `--resume` continues, and the record of this one, by its name in the journal.
- * @throws InputError where it cannot be continued
+ * Finds the run that `--resume` continues, and returns a function that opens this run's record under its journal name.
+ * @throws InputError if the run cannot be resumed
  */
 export function prepareResume(request: Request): {
   readonly past: Past | undefined
-  /** That of the run that is continued, unless there is another one now. */
+  /** The `--limit` of this run, which defaults to that of the resumed run. */
   readonly limit: string | undefined
   record(run: string | undefined): ResumeRecord | undefined
 } {
   const { options, folder, watch } = request
-  // A check, a single task and pods leave nothing to continue.
+  // Check mode, ad hoc tasks and runs in pods cannot be resumed.
   const isRecorded = folder !== undefined && !options.check && !options.showsResults && !options.on
   if (!isRecorded && options.resume === undefined)
     return { past: undefined, limit: options.limit, record: () => undefined }
@@ -55,7 +55,7 @@ export function prepareResume(request: Request): {
   }
 }
 
-/** What a run is asked for, as the first line of its record has it. */
+/** Builds the first line of a run's record from its options. */
 function startOf({ plan, options, cwd }: Request): StartLine {
   const { limit, tags, skipTags, startAtTask, extraVars, inventories, playbooks } = options
   return {
@@ -73,21 +73,21 @@ function startOf({ plan, options, cwd }: Request): StartLine {
   }
 }
 
-/** The record from which `--resume` continues a run: written while it goes on, and emptied when nothing is left to do. */
+/** The record that `--resume` reads. It is written during the run, and stripped of its task results on success. */
 export interface ResumeRecord extends Reporter {
   readonly progress: Progress
 }
 
-/** Where the record of a run is. */
+/** The location of a run's record. */
 interface Place {
   readonly folder: string
   readonly run: string
 }
 
 /**
- * @param place without one, nothing is written
- * @param past the run that is continued: its record is the beginning of this one
- * @param watch tells which files tasks read
+ * @param place the location of the record; if undefined, nothing is written
+ * @param past the resumed run, whose lines are copied to the start of this record
+ * @param watch registers a callback for the files that tasks read
  */
 function createResumeRecord(
   place: Place | undefined,
@@ -101,7 +101,7 @@ function createResumeRecord(
   const begin = (): void => {
     if (!place) return
     try {
-      // What the disk has no room for, the journal has told already.
+      // Ignore write errors, because the journal already warns about a full disk.
       file = openProgress(place.folder, place.run, () => undefined)
     } catch {
       return
@@ -117,7 +117,7 @@ function createResumeRecord(
     const line: ResumeLine = { type: 'end', exitCode, changed }
     write(line)
     file?.close()
-    // Results of tasks are kept no longer than they are needed.
+    // A successful run is never resumed, so do not keep its task results.
     if (place && exitCode === 0)
       replaceProgress(place.folder, place.run, `${JSON.stringify(start)}\n${JSON.stringify(line)}\n`)
   }
@@ -130,7 +130,7 @@ function createResumeRecord(
     },
     close() {
       file?.close()
-      // It was refused before its first task: an earlier run is still the last one.
+      // Drop the record of a run that was rejected before its first task, so that the previous run stays resumable.
       if (place && !hasStarted) removeProgress(place.folder, place.run)
     },
   }

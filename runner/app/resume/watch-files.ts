@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { readFileSync, statSync } from 'node:fs'
 import type { Files } from '../../syntax/files.js'
 
-/** Files that tell which of them are looked at, once a run begins. */
+/** A file system wrapper that reports each accessed file once `watch` has been called. */
 export interface WatchedFiles {
   readonly files: Files
   watch(seen: (path: string) => void): void
@@ -34,10 +34,10 @@ export function watchFiles(files: Files): WatchedFiles {
   }
 }
 
-/** Files up to this size, in bytes, are compared by what they hold; larger ones by size and time. */
+/** Files up to this size in bytes are compared by content, larger ones by size and modification time. */
 const mostCompared = 1024 * 1024
 
-/** Another one, once the file was edited. */
+/** Returns a stamp that changes when the file is edited. */
 export function stampOf(path: string): string {
   const { size, mtimeMs } = statSync(path, { throwIfNoEntry: false }) ?? { size: -1, mtimeMs: 0 }
   if (size < 0 || size > mostCompared) return `${size} ${mtimeMs}`

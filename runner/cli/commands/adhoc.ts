@@ -19,7 +19,7 @@ const {
   ...common
 } = optionTable
 
-/** What the one task is. */
+/** The options that define the task. */
 const task = {
   'module-name': { type: 'string', short: 'm', value: 'MODULE', help: 'the module to run (command)' },
   args: {
@@ -38,7 +38,7 @@ const task = {
   'task-timeout': { type: 'string', value: 'SECONDS', help: 'time limit of the task, in seconds' },
 } as const
 
-/** The options of `ansible`: the task, and those of a run that one task can use. */
+/** The options of `tsplay adhoc`, modelled on `ansible`: the task options and the run options that apply to one task. */
 export const adhocTable = { ...task, ...common } as const
 
 const refused = {
@@ -60,14 +60,14 @@ Run one module on the hosts that match PATTERN.
 ${optionLines({ Task: task, Options: common })}
 `
 
-/** One task as a run of a playbook: its options, and the files with that playbook among them. */
+/** An ad hoc task as a playbook run: its options, and a file system that contains the generated playbook. */
 export interface AdhocRun {
   readonly options: AppOptions
   readonly files?: Files
   readonly help?: () => string
 }
 
-/** Whether a command line without a command's name is `ansible`'s: only that one names a module or its arguments. */
+/** Whether a command line without a subcommand is an ad hoc task, which is the case if it has `-m` or `-a`. */
 export function isAdhoc(argv: readonly string[]): boolean {
   try {
     const { values } = parseArguments('tsplay', argv, adhocTable)
@@ -77,7 +77,7 @@ export function isAdhoc(argv: readonly string[]): boolean {
   }
 }
 
-/** @throws InputError for a command line that is not complete */
+/** @throws InputError if the command line is incomplete */
 export function adhocRun(
   argv: readonly string[],
   cwd: string,
@@ -118,7 +118,7 @@ function seconds(option: string, text: string): number {
   throw usage(`${option} must be a number of seconds, not '${text}'`)
 }
 
-/** Values are JSON, which is YAML: whatever they hold, they stay values. */
+/** Generates the playbook. Values are written as JSON, which is valid YAML, so they cannot alter its structure. */
 function playbookText(
   pattern: string,
   module: string,
