@@ -46,7 +46,7 @@ describe('a first server', () => {
     expect(text).toContain(`k3s version ${oldVersion} (standin0)`)
   })
 
-  // As the real v1.34 answers.
+  // The status codes are those of real k3s v1.34.
   it.each([
     ['strangers', '', 'ping 200, readyz 401, api/v1/nodes 401, v1-k3s/config 403, db/info 403'],
     [

@@ -10,17 +10,17 @@ export type Driver = 'systemd' | 'cgroupfs'
 
 const run = promisify(execFile)
 
-/** The driver that k3s picks for its own containerd and kubelet together. */
+/** Returns the driver that k3s chooses for its embedded containerd and kubelet: systemd if it runs as a systemd service. */
 export function ownDriver(env: NodeJS.ProcessEnv = process.env): Driver {
   return env.INVOCATION_ID === undefined ? 'cgroupfs' : 'systemd'
 }
 
-/** The driver named in a containerd configuration, generated or dumped. */
+/** Returns the driver in a containerd configuration, either a file or the output of `containerd config dump`. */
 export function driverInConfig(toml: string): Driver {
   return /^\s*SystemdCgroup\s*=\s*true/m.test(toml) ? 'systemd' : 'cgroupfs'
 }
 
-/** The kubelet's driver: what kubelet-arg says, else k3s's own choice; k3s does not sync it with other runtimes. */
+/** Returns the kubelet's driver: from kubelet-arg, or else k3s's default. k3s does not match it to an external runtime. */
 export function kubeletDriver(config: Config, env: NodeJS.ProcessEnv = process.env): Driver {
   const given = config.list('kubelet-arg').map((arg) => /^(?:--)?cgroup-driver=(.*)$/.exec(arg)?.[1])
   const driver = given.filter((value) => value !== undefined).at(-1)
@@ -30,7 +30,7 @@ export function kubeletDriver(config: Config, env: NodeJS.ProcessEnv = process.e
   return config.bool('docker') || config.has('container-runtime-endpoint') ? 'cgroupfs' : ownDriver(env)
 }
 
-/** The driver the container runtime really uses. @throws when the runtime cannot be asked */
+/** Returns the driver that the container runtime actually uses. @throws Error if the runtime cannot be queried */
 export async function runtimeDriver(config: Config, containerdConfig: string): Promise<Driver> {
   if (config.bool('docker')) {
     const { stdout } = await run('docker', ['info', '-f', '{{.CgroupDriver}}'], { timeout: 10_000 })
@@ -48,7 +48,7 @@ export async function runtimeDriver(config: Config, containerdConfig: string): P
   return driverInConfig(stdout)
 }
 
-/** @throws Fatal when the memory cgroup is missing, in k3s's words. */
+/** @throws Fatal with k3s's message if the memory cgroup is missing */
 export function checkCgroups(): void {
   const v2 = readText('/sys/fs/cgroup/cgroup.controllers')
   if (v2 !== undefined) {
@@ -64,10 +64,10 @@ export function checkCgroups(): void {
     )
 }
 
-/** Whether the host has version 2 alone. A hybrid one counts as version 1, for kubelet too. */
+/** Whether the host uses only cgroup v2. Like the kubelet, this treats hybrid mode as v1. */
 const isUnified = (): boolean => readText('/sys/fs/cgroup/cgroup.controllers') !== undefined
 
-/** Why kubelet does not run here: from v1.35 on it refuses version 1 of control groups, unless it is told otherwise. */
+/** Returns the kubelet's startup error, if any: since v1.35 it rejects cgroup v1 unless `fail-cgroupv1=false` is set. */
 export function cgroupRefusal(
   config: Config,
   release: string = version,

@@ -31,7 +31,7 @@ state = "/run/k3s/containerd"
 ${nvidia()}`
 }
 
-/** NVIDIA's runtime where k3s looks for it, as it is when k3s starts. */
+/** Returns the configuration for the NVIDIA runtime if it is installed at startup in a directory that k3s searches. */
 function nvidia(): string {
   const folders = ['/usr/local/nvidia/toolkit', '/usr/local/nvidia/bin', '/usr/local/bin', '/usr/bin']
   const found = folders
@@ -47,7 +47,7 @@ function nvidia(): string {
 `
 }
 
-/** Fills the few Go template forms that users write: `{{ template "base" . }}` and `{{ .SystemdCgroup }}`. */
+/** Renders the Go template expressions that users commonly write: `{{ template "base" . }}` and `{{ .SystemdCgroup }}`. */
 export function renderTemplate(template: string, baseText: string, systemd: boolean): string {
   return template
     .replace(/\{\{-?\s*template\s+"base"\s+\.\s*-?\}\}/g, () => baseText)
@@ -55,7 +55,7 @@ export function renderTemplate(template: string, baseText: string, systemd: bool
     .replace(/\{\{[^}]*\}\}/g, '')
 }
 
-/** Generates agent/etc/containerd/config.toml, from the user's template where there is one. Returns its path. */
+/** Generates agent/etc/containerd/config.toml, from the user's template if there is one. Returns its path. */
 export function writeContainerdConfig(config: Config, agentDir: string): string {
   const directory = path.join(agentDir, 'etc', 'containerd')
   const template =
@@ -68,7 +68,7 @@ export function writeContainerdConfig(config: Config, agentDir: string): string 
   return file
 }
 
-/** What a started containerd leaves on the host: its socket's place, its log, CNI and registry files. */
+/** Creates the files of a running containerd: a placeholder for its socket, its log and the registry files. */
 export function writeRuntimeFiles(config: Config, agentDir: string): void {
   if (config.bool('docker') || config.has('container-runtime-endpoint')) return
   const socket = hostPath('/run/k3s/containerd/containerd.sock')

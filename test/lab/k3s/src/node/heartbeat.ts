@@ -9,7 +9,7 @@ import { kubeletDriver, runtimeDriver } from './cgroup.js'
 import { nodeAddresses, nodeInfo } from './nodeObject.js'
 import type { KubeletOptions } from './options.js'
 
-/** Tells a server how this node is, and learns which servers and pods there are. */
+/** Sends one heartbeat with the node status, and processes the servers and pods in the reply. */
 export async function beatOnce(
   options: KubeletOptions,
   api: Client,
@@ -35,7 +35,7 @@ export async function beatOnce(
 
 let reported = false
 
-/** The pods that this node runs, for crictl. They outlive a stop of k3s, as containers do. */
+/** Records the pods of this node for crictl. The file survives a stop of k3s, as containers do. */
 function writePods(list: BeatReply['pods']): void {
   const file = hostPath('/run/k3s/standin-pods.json')
   const text = JSON.stringify(list)
@@ -57,7 +57,7 @@ async function describeNode(
     : { ...base, ready: false, reason: 'KubeletNotReady', message: trouble }
 }
 
-/** Why the node is not Ready; undefined when it is. */
+/** Returns the reason why the node is not Ready, or undefined if it is. */
 async function notReady(
   config: Config,
   containerdConfig: string,
@@ -78,7 +78,7 @@ async function notReady(
 
 let known: { at: number; driver: Promise<string> } | undefined
 
-/** Asking docker or containerd costs a process; a few seconds' memory is enough. */
+/** Caches the runtime's driver for five seconds, because each query spawns a process. */
 function cachedRuntimeDriver(config: Config, file: string): Promise<string> {
   if (known === undefined || Date.now() - known.at > 5000)
     known = { at: Date.now(), driver: runtimeDriver(config, file) }

@@ -5,7 +5,7 @@ import { hostPath, readText, writeFile } from '../core/files.js'
 import { Fatal, reason } from '../core/log.js'
 import { addressOf, hostAddress } from './route.js'
 
-/** The node's name: node-name or the host name, lower case, with an id appended on request. */
+/** Returns the node name: node-name or the host name in lower case, plus an ID if with-node-id is set. */
 export function nodeName(config: Config): string {
   const name = (config.str('node-name') ?? os.hostname()).toLowerCase()
   const full = config.bool('with-node-id') ? `${name}-${nodeId()}` : name
@@ -28,12 +28,12 @@ function nodeId(): string {
   return kept('/etc/rancher/node/id', () => randomBytes(4).toString('hex'), 0o600)
 }
 
-/** The secret by which the cluster knows this host again. */
+/** Returns the password that identifies this host to the cluster. It is generated on first use. */
 export function nodePassword(): string {
   return kept('/etc/rancher/node/password', () => randomBytes(16).toString('hex'), 0o600)
 }
 
-/** The address that others use: node-ip, else that of flannel-iface, else that of the interface with the default route. */
+/** Returns the node's address: node-ip, or else the address of flannel-iface or of the interface with the default route. */
 export function nodeIp(config: Config): string {
   const wanted = config.list('node-ip')[0]
   const all = Object.values(os.networkInterfaces()).flatMap((list) =>
@@ -44,7 +44,7 @@ export function nodeIp(config: Config): string {
   return wanted ?? tunnelIp(config)
 }
 
-/** Where flannel's tunnel begins: `node-ip` does not move it. */
+/** Returns the local address of flannel's tunnel, which `node-ip` does not affect. */
 export function tunnelIp(config: Config): string {
   const name = config.str('flannel-iface')
   try {

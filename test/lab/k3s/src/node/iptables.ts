@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import { log, reason } from '../core/log.js'
 
-/** What of a cluster decides which rules a node has. */
+/** The cluster settings that determine the iptables rules of a node. */
 export interface RuleOptions {
   clusterCidr: string
   flannel: boolean
@@ -12,7 +12,7 @@ export interface RuleOptions {
 const comment = (text: string): string => `-m comment --comment "${text}"`
 const fresh = '-m conntrack --ctstate NEW'
 
-/** kube-proxy's and kubelet's chains and rules, without a Service. */
+/** The chains and rules of kube-proxy and the kubelet in a cluster without Services. */
 const kubeProxy = {
   filter: `
 :KUBE-EXTERNAL-SERVICES - [0:0]
@@ -49,7 +49,7 @@ const kubeProxy = {
 `,
 }
 
-/** kube-router's network policies. The last three belong to no chain of its own: only their comment tells of it. */
+/** kube-router's network policy rules. The last three use no kube-router chain, so only their comment identifies them. */
 const accepted = `${comment('KUBE-ROUTER rule to explicitly ACCEPT traffic that comply to network policies')} -m mark --mark 0x20000/0x20000 -j ACCEPT`
 const networkPolicy = `
 :KUBE-NWPLCY-DEFAULT - [0:0]
@@ -78,7 +78,7 @@ const flannel = (cidr: string): { filter: string; nat: string } => ({
 `,
 })
 
-/** The rules that k3s leaves on a node, as `iptables-restore` reads them. */
+/** Returns the rules that k3s creates on a node, in `iptables-restore` format. */
 export function ruleText(options: RuleOptions): string {
   const pods = options.flannel ? flannel(options.clusterCidr.split(',')[0] ?? '') : { filter: '', nat: '' }
   const proxy = options.kubeProxy ? kubeProxy : { filter: '', nat: '' }
@@ -96,13 +96,13 @@ function run(program: string, argv: string[], input = ''): Promise<string> {
     child.stderr.on('data', (data: Buffer) => (error += data.toString()))
     child.once('error', reject)
     child.once('close', (code) => (code === 0 ? resolve(out) : reject(new Error(error.trim()))))
-    // A program that fails may not read to the end.
+    // Ignore EPIPE: a failing program may exit before it has read all input.
     child.stdin.on('error', () => undefined)
     child.stdin.end(input)
   })
 }
 
-/** Makes the rules where they are missing. They outlive k3s, as the interfaces do. */
+/** Creates the rules if they are missing. Like the network interfaces, they remain after k3s stops. */
 export async function makeRules(options: RuleOptions): Promise<void> {
   try {
     if (/^:(KUBE|FLANNEL)-/m.test(await run('iptables-save', []))) return

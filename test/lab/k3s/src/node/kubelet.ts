@@ -13,7 +13,7 @@ import { startNetwork } from './network.js'
 import type { KubeletOptions } from './options.js'
 import { ensureNode, registerUntilDone, writeCertificates } from './registration.js'
 
-/** Serves port 10250: nothing without a client certificate of the cluster. */
+/** Serves the kubelet port 10250, which requires a client certificate from the cluster CA. */
 function serveKubelet(given: Registered): Promise<() => void> {
   const { cert, key } = given.serving
   const server = https.createServer(
@@ -44,7 +44,7 @@ function portsOf(config: Config, { network }: Registered): number[] {
   ]
 }
 
-/** Starts the node: returns when it is registered; heartbeats go on until `stop`. */
+/** Starts the node and resolves once it is registered. Heartbeats continue until the returned function is called. */
 export async function startKubelet(options: KubeletOptions): Promise<() => void> {
   checkCgroups()
   const containerdConfig = writeContainerdConfig(options.config, options.agentDir)

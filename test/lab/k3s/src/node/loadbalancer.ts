@@ -3,12 +3,12 @@ import path from 'node:path'
 import { readText, writeIfChanged } from '../core/files.js'
 import { log } from '../core/log.js'
 
-/** The agent's local load balancer over all servers it knows. */
+/** The agent's local load balancer over all known servers. */
 export interface LoadBalancer {
   port: number
-  /** Takes over the list that a server sent, and keeps it on disk. */
+  /** Replaces the server list with the one that a server sent, and saves it to disk. */
   learn(addresses: string[]): void
-  /** Cuts the connections and begins with another server: the present one does not answer. */
+  /** Closes all connections and switches to the next server. Call it when the current one does not respond. */
   rotate(): void
   stop(): void
 }
@@ -17,7 +17,7 @@ function cacheFile(agentDir: string): string {
   return path.join(agentDir, 'etc', 'k3s-agent-load-balancer.json')
 }
 
-/** The servers known from earlier; empty when there are none. */
+/** Returns the server addresses saved by an earlier run, if any. */
 function cached(agentDir: string): string[] {
   try {
     return (
@@ -43,7 +43,7 @@ function dial(address: string): Promise<net.Socket> {
   })
 }
 
-/** Starts listening on 127.0.0.1. `first` is the address to join, `host:port`. */
+/** Starts listening on 127.0.0.1. `first` is the `host:port` of the server to join. */
 export async function startLoadBalancer(
   first: string,
   agentDir: string,

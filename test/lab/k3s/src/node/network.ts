@@ -8,7 +8,7 @@ import { makeRules, type RuleOptions } from './iptables.js'
 const run = promisify(execFile)
 const vxlanPort = 8472
 
-/** Makes the interfaces that k3s leaves on a host. The kernel holds the UDP port of flannel.1, also after k3s has stopped. */
+/** Creates the interfaces of a k3s node. The kernel keeps the UDP port of flannel.1 open even after k3s has stopped. */
 async function makeLinks(backend: string): Promise<void> {
   const tunnel = backend === 'vxlan' ? `up type vxlan id 1 dstport ${vxlanPort}` : 'type bridge'
   for (const [name, kind] of Object.entries({ cni0: 'type bridge', 'flannel.1': tunnel }))
@@ -17,12 +17,12 @@ async function makeLinks(backend: string): Promise<void> {
     })
 }
 
-/** Which parts of a node's network the cluster has. */
+/** The network components that are enabled in the cluster. */
 export interface NetworkOptions extends Omit<RuleOptions, 'flannel'> {
   backend: string
 }
 
-/** Sets up what flannel, kube-proxy and kube-router would: files, packet filter rules and interfaces. */
+/** Creates the files, iptables rules and interfaces that flannel, kube-proxy and kube-router would create. */
 export async function startNetwork({ backend, ...rules }: NetworkOptions, agentDir: string): Promise<void> {
   const links = process.env.TSPLAY_STANDIN_NO_LINKS === undefined
   if (links) await makeRules({ ...rules, flannel: backend !== 'none' })

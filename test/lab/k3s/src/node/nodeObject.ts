@@ -6,12 +6,12 @@ import { version } from '../core/version.js'
 import { kubeletDriver } from './cgroup.js'
 import { tunnelIp } from './identity.js'
 
-/** Where the stand-in's API finds what a real one asks kubelet for. */
+/** The Node annotation from which the stand-in serves /proxy/configz. A real API server queries the kubelet instead. */
 export const driverAnnotation = 'tsplay.lab/kubelet-cgroup-driver'
 
 const secretFlags = /^--?(token|t|agent-token|datastore-endpoint|etcd-s3-(access|secret)-key|vpn-auth)$/
 
-/** The arguments as k3s.io/node-args keeps them: secrets as stars. */
+/** Masks the secrets in a command line, as in the annotation k3s.io/node-args. */
 export function maskedArgs(argv: readonly string[]): string[] {
   return argv.map((word, i) => {
     const [name = '', value] = word.split('=')
@@ -28,7 +28,7 @@ export function parseTaint(text: string): { key: string; value?: string; effect:
   return { key, ...(value === undefined || value === '' ? {} : { value }), effect }
 }
 
-/** `node-label` of the configuration: k3s sets them at each start. */
+/** Returns the `node-label` settings, which k3s applies on every start. */
 export const configuredLabels = (config: Config): Record<string, string> =>
   Object.fromEntries(
     config.list('node-label').map((text) => text.split(/=(.*)/s).slice(0, 2) as [string, string]),
@@ -39,7 +39,7 @@ function pressure(type: string, reason: string, message: string): Record<string,
   return { type, status: 'False', reason, message, lastHeartbeatTime: now, lastTransitionTime: now }
 }
 
-/** The Node as a kubelet registers it; taints of the configuration count here and never again. */
+/** Builds the Node object that a kubelet registers. Configured taints are applied only at this first registration. */
 export function newNode(
   name: string,
   config: Config,
@@ -87,7 +87,7 @@ export function newNode(
   }
 }
 
-/** What flannel notes on the Node: others send a pod's packets to `public-ip`. */
+/** Returns flannel's Node annotations. Other nodes send pod traffic to `public-ip`. */
 export function flannelAnnotations(config: Config, backend: string): Record<string, string> {
   const prefix = 'flannel.alpha.coreos.com'
   return {
@@ -97,13 +97,13 @@ export function flannelAnnotations(config: Config, backend: string): Record<stri
   }
 }
 
-/** InternalIP, ExternalIP and Hostname of the node. */
+/** Returns the InternalIP, ExternalIP and Hostname addresses of the node. */
 export function nodeAddresses(name: string, ip: string, config: Config): { type: string; address: string }[] {
   const external = config.list('node-external-ip').map((address) => ({ type: 'ExternalIP', address }))
   return [{ type: 'InternalIP', address: ip }, ...external, { type: 'Hostname', address: name }]
 }
 
-/** The versions that a Node shows. */
+/** Returns the `nodeInfo` of the Node status. */
 export function nodeInfo(config: Config): Record<string, string> {
   const osImage = /^PRETTY_NAME="?([^"\n]*)/m.exec(readText('/etc/os-release') ?? '')?.[1] ?? 'Linux'
   const runtime = config.bool('docker') ? 'docker://20.10' : 'containerd://2.1.5-k3s1.33'

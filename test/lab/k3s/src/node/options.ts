@@ -1,19 +1,19 @@
 import type { Config } from '../config/config.js'
 import type { Client } from '../core/client.js'
 
-/** What a kubelet needs to run. */
+/** The options for starting a kubelet. */
 export interface KubeletOptions {
   config: Config
   argv: readonly string[]
   name: string
   ip: string
   agentDir: string
-  /** Where the API and the supervisor answer: the local server or the load balancer. */
+  /** The base URL of the API and the supervisor: the local server or the load balancer. */
   base: string
-  /** A client with the join token, for registration. */
+  /** A client authenticated with the join token, for registration. */
   supervisor: Client
-  /** Called with each heartbeat's list of servers. */
+  /** Called with the list of servers from each heartbeat reply. */
   learn?: (servers: string[]) => void
-  /** Called when the server does not answer. */
+  /** Called when the server does not respond. */
   lost?: () => void
 }

@@ -10,7 +10,7 @@ import { nodePassword } from './identity.js'
 import { configuredLabels, flannelAnnotations, newNode, nodeAddresses } from './nodeObject.js'
 import type { KubeletOptions } from './options.js'
 
-/** Writes what the cluster gave this node: certificates, kubeconfigs and kubelet's settings. */
+/** Writes the certificates issued to this node, its kubeconfigs and the kubelet configuration. */
 export function writeCertificates(options: KubeletOptions, given: Registered): void {
   for (const name of ['', 'etc', 'etc/kubelet.conf.d']) {
     fs.mkdirSync(path.join(options.agentDir, name), { recursive: true })
@@ -46,7 +46,7 @@ const rejected =
   "Node password rejected, duplicate hostname or contents of '/etc/rancher/node/password' may not match " +
   'server node-passwd entry, try enabling a unique node name with the --with-node-id flag'
 
-/** Registers with the cluster, and again and again until it is let in; says why in the journal, as k3s does. */
+/** Registers with the cluster, retrying until it is accepted. Logs each failure, as k3s does. */
 export async function registerUntilDone(options: KubeletOptions): Promise<Registered> {
   const body = { name: options.name, password: nodePassword(), version, addresses: [options.ip] }
   for (;;) {
@@ -61,7 +61,7 @@ export async function registerUntilDone(options: KubeletOptions): Promise<Regist
   }
 }
 
-/** Makes the Node object when it is not there yet; taints count only then. */
+/** Creates the Node, or updates the labels and annotations of an existing one. Taints are set only on creation. */
 export async function ensureNode(options: KubeletOptions, api: Client, backend: string): Promise<void> {
   const { name, ip, config, argv } = options
   const node = newNode(name, config, nodeAddresses(name, ip, config), argv)

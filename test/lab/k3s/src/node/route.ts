@@ -1,7 +1,7 @@
 import os from 'node:os'
 import { readText } from '../core/files.js'
 
-/** The interface of the default route with the least metric, from the text of /proc/net/route. */
+/** Returns the interface of the default route with the lowest metric, given the content of /proc/net/route. */
 export function defaultInterface(routes: string): string | undefined {
   const found = routes
     .split('\n')
@@ -15,11 +15,11 @@ export function defaultInterface(routes: string): string | undefined {
   return found[0]?.[0]
 }
 
-/** The first IPv4 address of an interface. */
+/** Returns the first IPv4 address of an interface. */
 export const addressOf = (name: string): string | undefined =>
   os.networkInterfaces()[name]?.find(({ family, internal }) => family === 'IPv4' && !internal)?.address
 
-/** The address that k3s takes where it is told none. @throws Error on a host without a default route, as k3s does */
+/** Returns the address that k3s uses by default. @throws Error if the host has no default route, as k3s does */
 export function hostAddress(): string {
   const name = defaultInterface(readText('/proc/net/route') ?? '')
   const address = name === undefined ? undefined : addressOf(name)

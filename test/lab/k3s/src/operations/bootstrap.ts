@@ -4,10 +4,10 @@ import { log } from '../core/log.js'
 import { localKv, update } from '../store/store.js'
 import { bootstrapPaths, readShared, type SharedFiles } from './sharedFiles.js'
 
-/** Where the files that all servers share lie in the datastore, encrypted with the token. */
+/** The datastore key of the files that all servers share, which are encrypted with the token. */
 export const bootstrapKey = '/bootstrap'
 
-/** The shared files, encrypted: without the token of that day a snapshot cannot be used. */
+/** The encrypted shared files. A snapshot can be restored only with the token that was valid when it was taken. */
 export interface Sealed {
   salt: string
   iv: string
@@ -27,7 +27,7 @@ export function seal(files: SharedFiles, token: string): Sealed {
   return { salt: text(salt), iv: text(iv), tag: text(cipher.getAuthTag()), data: text(data) }
 }
 
-/** @throws Error in k3s's words when the token is another one */
+/** Decrypts the shared files. @throws Error with k3s's message if the token is wrong */
 export function unseal(sealed: Sealed, token: string): SharedFiles {
   const bytes = (text: string): Buffer => Buffer.from(text, 'base64')
   const decipher = createDecipheriv('aes-256-gcm', keyFrom(token, bytes(sealed.salt)), bytes(sealed.iv))
@@ -43,8 +43,8 @@ const filesNow = ({ config, dirs }: ServerContext): SharedFiles =>
   readShared(dirs.server, bootstrapPaths(config.bool('secrets-encryption')))
 
 /**
- * Stores the shared files in the datastore. What is there already stays, unless `override`: so a key that a server
- * makes at a later start reaches no other.
+ * Stores the shared files in the datastore. Existing data is kept unless `override` is set, so a key that a server generates on
+ * a later start does not reach the other servers.
  */
 export async function saveShared(
   context: ServerContext,
@@ -59,7 +59,7 @@ export async function saveShared(
   })
 }
 
-/** What a joining server is given: from the datastore, else this server's own. */
+/** Returns the shared files for a joining server: from the datastore, or else from this server's disk. */
 export async function sharedFiles(context: ServerContext): Promise<SharedFiles> {
   const sealed = localKv(context.store).data.get(bootstrapKey)?.value as Sealed | undefined
   return sealed === undefined ? filesNow(context) : unseal(sealed, context.token)

@@ -1,14 +1,14 @@
-/** Where snapshots would go beside the disk. */
+/** The S3 settings for snapshots. */
 export interface Bucket {
   endpoint?: string
   bucket?: string
-  /** Name of a Secret that holds the rest. */
+  /** The name of a Secret that contains the other settings. */
   configSecret?: string
 }
 
 /**
- * The stand-in reaches no bucket: each one is away. What k3s says then, after it has tried to find the bucket; in a start with
- * `cluster-reset` it cannot read Secrets.
+ * Returns the error that k3s reports for an unreachable bucket. The stand-in treats every bucket as unreachable, and cannot
+ * read the configuration Secret either.
  */
 export function bucketProblem({ endpoint = 's3.amazonaws.com', bucket = '', configSecret }: Bucket): string {
   if (configSecret !== undefined && bucket === '')
@@ -18,7 +18,7 @@ export function bucketProblem({ endpoint = 's3.amazonaws.com', bucket = '', conf
   return `failed to test for existence of bucket ${bucket}: Get "${url}": dial tcp: lookup ${host}: no such host`
 }
 
-/** What a configuration says of a bucket; undefined where snapshots stay on the host. */
+/** Returns the S3 settings of a configuration, or undefined if S3 is disabled. */
 export function bucketOf(
   config: {
     bool(name: string): boolean

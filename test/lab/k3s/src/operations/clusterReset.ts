@@ -20,7 +20,7 @@ import { serverSecret, writeTokenFiles } from './tokens.js'
 import { writeUsers } from './users.js'
 import { unzipped } from './zip.js'
 
-/** Marks that a reset has begun; another one without a snapshot is refused until it is deleted, or k3s has started. */
+/** The marker file of a reset. It blocks another reset without a snapshot until it is deleted or k3s starts normally. */
 const resetFlag = (dirs: Dirs): string => path.join(dirs.db, 'reset-flag')
 
 function setValue(kv: Kv, key: string, value: unknown): void {
@@ -33,7 +33,7 @@ function refuse(config: Config, dirs: Dirs, from: string | undefined): void {
     throw new Fatal(`${tokenFile} does not exist, please pass --token to complete the restoration`)
 }
 
-/** The state to go on with: that of a snapshot, else this server's own. @throws Error */
+/** Loads the state to continue with: from the snapshot if one is given, or else from this server's datastore. @throws Error */
 function stateOf(config: Config, dirs: Dirs, from: string | undefined): Kv {
   if (from === undefined) {
     if (fs.existsSync(resetFlag(dirs)))
@@ -58,7 +58,7 @@ function stateOf(config: Config, dirs: Dirs, from: string | undefined): Kv {
   return fromSnapshot(decodeSnapshot((from.endsWith('.zip') ? unzipped(content) : content).toString('utf8')))
 }
 
-/** A reset forgets that members were to leave. */
+/** Removes the etcd removal annotations from a Node, because a reset cancels them. */
 function withoutRemoval(node: KubeObject): KubeObject {
   const annotations = { ...node.metadata.annotations }
   delete annotations['etcd.k3s.cattle.io/remove']
@@ -66,7 +66,7 @@ function withoutRemoval(node: KubeObject): KubeObject {
   return { ...node, metadata: { ...node.metadata, annotations } }
 }
 
-/** Puts the datastore of a single member in place of what is there. */
+/** Replaces the datastore with the given state, with this server as its only member. */
 function install(config: Config, dirs: Dirs, kv: Kv, restored: boolean): void {
   const directory = path.join(dirs.db, 'etcd')
   if (restored && fs.existsSync(directory)) {
@@ -87,7 +87,7 @@ function install(config: Config, dirs: Dirs, kv: Kv, restored: boolean): void {
   etcdDisk(dirs.db).install(kv)
 }
 
-/** `k3s server --cluster-reset`: makes this server the only member, from its own data or from a snapshot. */
+/** Implements `k3s server --cluster-reset`: makes this server the only member, using its own data or a snapshot. */
 export async function clusterReset(config: Config, dirs: Dirs): Promise<void> {
   const from = config.str('cluster-reset-restore-path')
   refuse(config, dirs, from)
@@ -98,7 +98,7 @@ export async function clusterReset(config: Config, dirs: Dirs): Promise<void> {
   } catch (error) {
     throw new Fatal(`starting kubernetes: failed to start cluster: start managed database: ${reason(error)}`)
   }
-  // k3s writes the flag before it resets: what is cut off between has old members still.
+  // k3s writes the flag before the reset, so an interrupted reset leaves the flag and the old members.
   writeFile(resetFlag(dirs), '')
   await passFault('cluster-reset')
   install(config, dirs, kv, from !== undefined)
@@ -113,7 +113,7 @@ export async function clusterReset(config: Config, dirs: Dirs): Promise<void> {
   )
 }
 
-/** The cluster's files as they were then; those of now are kept beside them. @throws Fatal for another token */
+/** Restores the shared files from the datastore, after backing up the TLS directory. @throws Fatal if the token is wrong */
 function takeShared(config: Config, dirs: Dirs, sealed: Sealed, secret: string): void {
   let files: ReturnType<typeof unseal>
   try {

@@ -11,7 +11,7 @@ import { type KeyType, keyTypeOf, newKey, readProviders, writeProviders } from '
 import { enter, isKeyed, requireStage, showEncryption } from './encryptionStatus.js'
 import { encryptionFile, readShared } from './sharedFiles.js'
 
-/** One step: a stage to go to, or the switch. */
+/** A request to either advance to a rotation stage, or to enable or disable encryption. */
 export interface EncryptionRequest {
   stage?: 'prepare' | 'rotate' | 'reencrypt_active' | 'rotate_keys'
   enable?: boolean
@@ -19,7 +19,7 @@ export interface EncryptionRequest {
   skip?: boolean
 }
 
-/** All keys by kind. */
+/** The encryption keys, by key type. */
 interface Keys {
   aescbc: Key[]
   secretbox: Key[]
@@ -30,7 +30,7 @@ function keysOf(providers: readonly Provider[]): Keys {
   return { aescbc: of('aescbc'), secretbox: of('secretbox') }
 }
 
-/** Writes the keys, the configured kind first, and has kube-apiserver load them. */
+/** Writes the keys with the configured type first, activates them and saves them to the datastore. */
 async function load(context: ServerContext, keys: Keys, enable: boolean): Promise<void> {
   const type = keyTypeOf(context.config)
   const other: KeyType = type === 'aescbc' ? 'secretbox' : 'aescbc'
@@ -44,7 +44,7 @@ async function load(context: ServerContext, keys: Keys, enable: boolean): Promis
   await saveShared(context, true)
 }
 
-/** Writes every Secret again, and drops the key that no longer encrypts one. */
+/** Rewrites every Secret with the active key. Then removes the old key, unless `skip` is set. */
 async function reencrypt(context: ServerContext, skip: boolean): Promise<void> {
   await sleep(1000)
   const all = listObjects(await context.store.read(), secrets)
@@ -62,7 +62,7 @@ async function reencrypt(context: ServerContext, skip: boolean): Promise<void> {
   await saveShared(context, true)
 }
 
-/** Since v1.33.7+k3s3, v1.34.3+k3s3 and v1.35.0+k3s3 a cluster without a configuration can be given one. */
+/** Whether a release can enable encryption on an existing cluster: since v1.33.7+k3s3, v1.34.3+k3s3 and v1.35.0+k3s3. */
 export function canEnableLater(release: string = version): boolean {
   const first = ['v1.35.0+k3s3', 'v1.34.3+k3s3', 'v1.33.7+k3s3'].find(
     (each) => compareVersions(release, `${each.split('.').slice(0, 2).join('.')}.0`) >= 0,
@@ -116,7 +116,7 @@ async function step(context: ServerContext, { stage, force, skip }: EncryptionRe
   await saveShared(context, true)
 }
 
-/** Runs one `k3s secrets-encrypt` command. @throws Error for a wrong stage or unequal servers */
+/** Handles a `k3s secrets-encrypt` request. @throws Error if the stage is wrong or the servers' configurations differ */
 export async function encryptionRequest(context: ServerContext, request: EncryptionRequest): Promise<null> {
   requireCore()
   await passFault('secrets-encrypt', context.nodeName)

@@ -8,10 +8,10 @@ import { encryptionFile, encryptionStateFile } from './sharedFiles.js'
 
 export type KeyType = 'aescbc' | 'secretbox'
 
-/** The stage at which a change of the key stands, as `secrets-encrypt status` names it. */
+/** A stage of key rotation, as shown by `secrets-encrypt status`. */
 export type Stage = 'start' | 'prepare' | 'rotate' | 'reencrypt_active' | 'reencrypt_finished'
 
-/** Which kind of key a server makes; aescbc unless it is told otherwise. @throws Error */
+/** Returns the configured key type, which defaults to aescbc. @throws Error if it is unsupported */
 export function keyTypeOf(config: Config): KeyType {
   const type = config.str('secrets-encryption-provider') ?? 'aescbc'
   if (type !== 'aescbc' && type !== 'secretbox')
@@ -19,14 +19,14 @@ export function keyTypeOf(config: Config): KeyType {
   return type
 }
 
-/** The providers of this server's encryption configuration; undefined without one. */
+/** Returns the providers in this server's encryption configuration, or undefined if there is no such file. */
 export function readProviders(serverDir: string): Provider[] | undefined {
   const text = readText(path.join(serverDir, encryptionFile))
   if (text === undefined) return undefined
   return (JSON.parse(text) as { resources: { providers: Provider[] }[] }).resources[0]?.providers ?? []
 }
 
-/** Writes the configuration that kube-apiserver reads; the first provider encrypts, all of them decrypt. */
+/** Writes kube-apiserver's encryption configuration. The first provider encrypts, and all of them can decrypt. */
 export function writeProviders(serverDir: string, providers: Provider[]): void {
   const text = JSON.stringify({
     kind: 'EncryptionConfiguration',
@@ -36,7 +36,7 @@ export function writeProviders(serverDir: string, providers: Provider[]): void {
   writeFile(path.join(serverDir, encryptionFile), text)
 }
 
-/** What servers compare: the hash of their configuration. */
+/** Returns the hash of the encryption configuration, which servers compare with each other. */
 export const configHash = (serverDir: string): string =>
   createHash('sha256')
     .update(readText(path.join(serverDir, encryptionFile)) ?? '')
@@ -54,8 +54,8 @@ export const newKey = (name: string): { name: string; secret: string } => ({
 })
 
 /**
- * At a start with `secrets-encryption`: a server that was given no configuration makes a key of its own. Without the setting
- * it knows no key at all.
+ * Loads the encryption keys at startup. With `secrets-encryption`, a server without a configuration file generates its own key.
+ * Without that setting, it loads no keys at all.
  */
 export function loadEncryption(config: Config, serverDir: string): void {
   if (!config.bool('secrets-encryption')) return void useProviders([{ identity: {} }])

@@ -14,7 +14,7 @@ import {
   writeStage,
 } from './encryptionFile.js'
 
-/** What `k3s secrets-encrypt status` is told. */
+/** The response to `k3s secrets-encrypt status`. */
 export interface EncryptionStatus {
   stage: string
   activekey: string
@@ -35,19 +35,19 @@ async function annotate(context: ServerContext, hash: string): Promise<void> {
   }))
 }
 
-/** Shows on this server's Node which configuration it has loaded. */
+/** Annotates this server's Node with the stage and hash of the configuration that it has loaded. */
 export async function showEncryption(context: ServerContext): Promise<void> {
   const hash = readStage(context.dirs.server)
   if (context.config.bool('secrets-encryption') && hash !== undefined) await annotate(context, hash)
 }
 
-/** Notes the stage on the Node, and on the disk unless it is one that does not last. */
+/** Records a stage on the Node and, except for the transient `reencrypt_active`, on disk. */
 export async function enter(context: ServerContext, stage: Stage): Promise<void> {
   await annotate(context, `${stage}-${configHash(context.dirs.server)}`)
   if (stage !== 'reencrypt_active') writeStage(context.dirs.server, stage)
 }
 
-/** @throws Error when servers have loaded different configurations */
+/** @throws Error if the servers have loaded different configurations */
 function compareHashes(context: ServerContext): void {
   const hash = (node: KubeObject | undefined): string | undefined =>
     node?.metadata.annotations?.[hashAnnotation]
@@ -59,7 +59,7 @@ function compareHashes(context: ServerContext): void {
     throw new Error(`hash does not match between ${servers[0]?.metadata.name} and ${other.metadata.name}`)
 }
 
-/** The stage and the hash on this server's own Node. @throws Error */
+/** Returns the stage and hash from this server's Node. @throws Error if they are missing */
 function ownStage(context: ServerContext): { stage: string; hash: string } {
   const { nodeName, store } = context
   const node = getObject(localKv(store), nodes, undefined, nodeName)
@@ -71,7 +71,7 @@ function ownStage(context: ServerContext): { stage: string; hash: string } {
   return { stage, hash }
 }
 
-/** @throws Error unless all servers have loaded this server's configuration, and stand at one of these stages */
+/** @throws Error unless all servers have loaded this server's configuration and are at one of the allowed stages */
 export function requireStage(context: ServerContext, allowed: readonly string[]): void {
   compareHashes(context)
   const { stage, hash } = ownStage(context)
@@ -84,7 +84,7 @@ export function requireStage(context: ServerContext, allowed: readonly string[])
 export const isKeyed = (provider: Provider | undefined): boolean =>
   provider?.aescbc !== undefined || provider?.secretbox !== undefined
 
-/** `k3s secrets-encrypt status`. */
+/** Handles a `k3s secrets-encrypt status` request. */
 export async function encryptionStatus(context: ServerContext): Promise<EncryptionStatus> {
   requireCore()
   await context.store.read()

@@ -22,7 +22,7 @@ async function withClient<T>(
   }
 }
 
-/** The members of the cluster, as a server knows them. */
+/** Fetches the list of etcd members from a server. */
 export async function learnMembers(context: ServerContext, server: string): Promise<Member[]> {
   return withClient(context, server, 'server', async (client) => {
     try {
@@ -36,7 +36,7 @@ export async function learnMembers(context: ServerContext, server: string): Prom
 export const remoteFiles = (context: ServerContext, server: string): Promise<SharedFiles> =>
   withClient(context, server, 'server', (client) => client.call('GET', '/v1-k3s/server-bootstrap'))
 
-/** Compares the values that all servers need alike. Who may not read them as a node skips this. @throws Error */
+/** Compares the critical values with a server's. Skips the check if they cannot be read. @throws Error on a mismatch */
 async function compareConfiguration(context: ServerContext, server: string): Promise<void> {
   const theirs = await withClient(context, server, 'node', (client) =>
     client.call<{ critical: Critical }>('GET', '/v1-k3s/config').catch((error: unknown) => {
@@ -53,7 +53,7 @@ async function compareConfiguration(context: ServerContext, server: string): Pro
     )
 }
 
-/** Validates token and critical values against the cluster, and is given its shared files. @throws Error, at once */
+/** Validates the token and the critical values, then fetches the shared files. @throws Error without retrying */
 export async function joinCluster(context: ServerContext, server: string): Promise<SharedFiles> {
   if (configuredToken(context.config) === undefined) throw new Error('token is required to join a cluster')
   try {

@@ -6,7 +6,7 @@ import { mustReadPair } from '../pki/serverPki.js'
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64')
 
-/** Writes the admin kubeconfig, 0600 or as write-kubeconfig-mode says. */
+/** Writes the admin kubeconfig with the mode from write-kubeconfig-mode, which defaults to 0600. */
 export function writeKubeconfig(context: ServerContext): void {
   const { config, dirs } = context
   const file = config.str('write-kubeconfig') ?? hostPath('/etc/rancher/k3s/k3s.yaml')

@@ -44,7 +44,7 @@ spec:
 const role = (name: string): string =>
   `apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRole\nmetadata:\n  name: ${name}\nrules: []\n`
 
-/** Packaged components: name for `disable` → file → content. */
+/** The manifests of the packaged components, by component name (as in `disable`) and file name. */
 const packaged: Record<string, Record<string, string>> = {
   ccm: { 'ccm.yaml': role('k3s-cloud-controller-manager') },
   coredns: {
@@ -79,7 +79,7 @@ const packaged: Record<string, Record<string, string>> = {
   traefik: { 'traefik.yaml': `${chart('traefik-crd')}---\n${chart('traefik')}` },
 }
 
-/** Writes the packaged components' manifests, and takes away those that are disabled. */
+/** Writes the manifests of the packaged components, and deletes those of disabled ones. */
 export function stageManifests(context: ServerContext): void {
   const directory = path.join(context.dirs.server, 'manifests')
   fs.mkdirSync(directory, { recursive: true, mode: 0o700 })

@@ -18,7 +18,7 @@ import { writeServerFiles } from './serverFiles.js'
 import { bootstrapPaths, reconcile, type SharedFiles } from './sharedFiles.js'
 import { writeUsers } from './users.js'
 
-/** What a server that leads does for the others. */
+/** Returns the handler for requests that other servers forward to the leader. */
 function leaderRoutes(context: ServerContext): (route: string, body: unknown) => Promise<unknown> {
   return async (route, body) => {
     if (route === '/beat') context.beats.set((body as { node: string }).node, Date.now())
@@ -26,7 +26,7 @@ function leaderRoutes(context: ServerContext): (route: string, body: unknown) =>
   }
 }
 
-/** The folders that only root may look into, whatever is in them. */
+/** Creates the server directories with mode 0700. */
 function prepareFolders(serverDir: string): void {
   for (const name of ['', 'etc', 'tls', 'cred'])
     fs.mkdirSync(path.join(serverDir, name), { recursive: true, mode: 0o700 })
@@ -36,7 +36,7 @@ function takeOver({ config, dirs }: ServerContext, files: SharedFiles | undefine
   if (files !== undefined) reconcile(dirs.server, files, bootstrapPaths(config.bool('secrets-encryption')))
 }
 
-/** What a server needs that no other gave it: certificates, users, and a key for Secrets of its own. */
+/** Generates whatever the cluster did not provide: certificates, users and an encryption key. */
 function makeOwnFiles(context: ServerContext): void {
   const { config, dirs } = context
   ensureCas(dirs.tls)
@@ -46,7 +46,7 @@ function makeOwnFiles(context: ServerContext): void {
   loadEncryption(config, dirs.server)
 }
 
-/** A server whose data is in a database outside: the shared files come out of it, unless this is the first. @throws Fatal */
+/** Opens an external datastore, and loads the shared files from it unless this is the first server. @throws Fatal */
 async function openOutside(context: ServerContext, endpoint: string): Promise<Store> {
   const { nodeName, nodeIp } = context
   const store = await openExternal({ endpoint, nodeName, address: nodeIp, handle: leaderRoutes(context) })
@@ -56,7 +56,7 @@ async function openOutside(context: ServerContext, endpoint: string): Promise<St
   return store
 }
 
-/** The shared files as this server's own datastore has them. @throws Error for another token */
+/** Reads the shared files from this server's datastore. @throws Error if the token is wrong */
 function localFiles(context: ServerContext, etcd: boolean): SharedFiles | undefined {
   const disk = etcd ? etcdDisk(context.dirs.db) : sqliteDisk(context.dirs.db)
   if (!disk.exists) return undefined
@@ -68,7 +68,7 @@ function localFiles(context: ServerContext, etcd: boolean): SharedFiles | undefi
   )
 }
 
-/** A member that starts again asks the server that it once joined, and looks into its own data when that does not answer. */
+/** Reconciles the shared files on a restart: with the server that this member joined, or else with its own datastore. */
 async function reconcileMember(context: ServerContext): Promise<void> {
   const server = context.config.str('server')
   const remote =
@@ -91,8 +91,8 @@ async function reconcileMember(context: ServerContext): Promise<void> {
 }
 
 /**
- * Brings the files of this server in line with the cluster's: a new one, a restart, or a join. Returns what starts the
- * datastore; nothing listens before.
+ * Reconciles this server's files with the cluster, for a new cluster, a restart or a join. Returns a function that starts the
+ * datastore. No ports are opened until it is called.
  */
 export async function prepareServer(context: ServerContext): Promise<() => Promise<Store>> {
   const { config, dirs } = context
@@ -109,7 +109,7 @@ export async function prepareServer(context: ServerContext): Promise<() => Promi
     await reconcileMember(context)
   } else takeOver(context, joins ? await joinCluster(context, server) : localFiles(context, false))
   makeOwnFiles(context)
-  // k3s names its member of etcd even if it uses SQLite.
+  // k3s writes an etcd member name even if it uses SQLite.
   if (!restart && !joins) thisMember(dirs.db, context.nodeName, context.nodeIp)
   const learn = server === undefined ? undefined : () => learnMembers(context, server)
   if (joins && config.bool('disable-etcd') && learn !== undefined)

@@ -7,7 +7,7 @@ import { caNames } from '../pki/serverPki.js'
 import { saveShared } from './bootstrap.js'
 import { bootstrapPaths, readShared, type SharedFiles } from './sharedFiles.js'
 
-/** Whether a CA was signed, through others of its own file, by one of those before it. */
+/** Whether a new CA chains to one of the old certificates, possibly through other certificates in its own file. */
 function continues(pem: string, old: string): boolean {
   const trusted = certificatesOf(old)
   const leads = (certificate: X509Certificate, others: X509Certificate[]): boolean =>
@@ -24,7 +24,7 @@ function continues(pem: string, old: string): boolean {
   return first !== undefined && leads(first, others)
 }
 
-/** What is wrong with new authorities and keys, each problem with the file that has it. */
+/** Validates new CAs and keys. Returns the problems, each prefixed with the name of the CA or key. */
 function problems(old: SharedFiles, files: SharedFiles): string[] {
   const content = (list: SharedFiles, name: string): string => list[name]?.content ?? ''
   const found = caNames.flatMap((name) => {
@@ -47,8 +47,8 @@ function problems(old: SharedFiles, files: SharedFiles): string[] {
 }
 
 /**
- * Stores new CAs in the datastore; each server takes them at its next start. What was not sent stays as it is.
- * @throws Error when one does not continue the present one and `force` is not set
+ * Stores new CAs in the datastore, from which each server loads them on its next start. Files that were not sent are unchanged.
+ * @throws Error if a new CA does not chain to the current one, unless `force` is set
  */
 export async function rotateCa(
   context: ServerContext,

@@ -6,7 +6,7 @@ import { datedName } from '../core/files.js'
 import { log } from '../core/log.js'
 import { filesOf } from '../pki/services.js'
 
-/** Keeps a copy of the old files and deletes them; the next start makes new certificates with new keys. */
+/** Backs up and deletes the certificates and keys of the services, so that the next start generates new ones. */
 export async function rotateCertificates(dirs: Dirs, services: readonly string[]): Promise<void> {
   await passFault('cert-rotate')
   const isServer = fs.existsSync(dirs.tls)

@@ -37,7 +37,7 @@ users:
 `
 }
 
-/** The files under server/ that parts of the control plane start with. `port` is kube-apiserver's own. */
+/** Writes the files under server/ that the control plane components need. `port` is kube-apiserver's internal port. */
 export function writeServerFiles(dirs: Dirs, port: number): void {
   for (const [name, stem] of Object.entries(kubeconfigs))
     writeIfChanged(path.join(dirs.server, 'cred', `${name}.kubeconfig`), kubeconfig(dirs, stem, port))

@@ -4,7 +4,7 @@ import { readText } from '../core/files.js'
 import { Fatal, log } from '../core/log.js'
 import { caNames } from '../pki/serverPki.js'
 
-/** Files under `server/` that all servers have alike, with the time at which they were written last, ms since the epoch. */
+/** The files under `server/` that are identical on all servers, each with its modification time in ms since the epoch. */
 export type SharedFiles = Record<string, { time: number; content: string }>
 
 const skewSeconds = 3
@@ -13,7 +13,7 @@ export const passwdFile = 'cred/passwd'
 export const encryptionFile = 'cred/encryption-config.json'
 export const encryptionStateFile = 'cred/encryption-state.json'
 
-/** The files of k3s's ControlRuntimeBootstrap; those of Secrets' encryption only where it is configured. */
+/** Returns the paths of k3s's ControlRuntimeBootstrap, including the encryption files only if encryption is enabled. */
 export function bootstrapPaths(encryption: boolean): string[] {
   return [
     ...always,
@@ -23,7 +23,7 @@ export function bootstrapPaths(encryption: boolean): string[] {
   ]
 }
 
-/** Reads those that are there. */
+/** Reads the shared files, skipping missing ones. */
 export function readShared(serverDir: string, paths: readonly string[]): SharedFiles {
   return Object.fromEntries(
     paths.flatMap((name) => {
@@ -34,7 +34,7 @@ export function readShared(serverDir: string, paths: readonly string[]): SharedF
   )
 }
 
-/** Writes files with the times that they had elsewhere. */
+/** Writes the shared files, preserving their modification times. */
 export function writeShared(serverDir: string, files: SharedFiles, paths: readonly string[]): void {
   for (const [name, { time, content }] of Object.entries(files)) {
     if (!paths.includes(name)) continue
@@ -48,7 +48,7 @@ export function writeShared(serverDir: string, files: SharedFiles, paths: readon
 const isFilled = (directory: string): boolean =>
   fs.existsSync(directory) && fs.readdirSync(directory).length > 0
 
-/** What has to happen with one file: nothing, take it from the datastore, or stop, since this server's is newer. */
+/** Compares a file with the datastore: it is the same, needs an update, or is newer on disk, which stops the server. */
 function compareFile(
   disk: { time: number; content: string } | undefined,
   shared: { time: number; content: string },
@@ -59,8 +59,8 @@ function compareFile(
 }
 
 /**
- * Brings this server's files in line with the datastore's, as k3s does before each start.
- * @throws Fatal when a file here was changed after the datastore's
+ * Updates this server's files from the datastore, as k3s does on every start.
+ * @throws Fatal if a file on disk is newer than the one in the datastore
  */
 export function reconcile(serverDir: string, files: SharedFiles, paths: readonly string[]): void {
   log('info', 'Reconciling bootstrap data between datastore and disk')

@@ -10,18 +10,18 @@ interface Content {
   snapshot: Snapshot
 }
 
-/** The content of a snapshot file. */
+/** Serializes the state as a snapshot file. */
 export function encodeSnapshot(kv: Kv): Buffer {
   return Buffer.from(JSON.stringify({ format, version, snapshot: toSnapshot(kv) } satisfies Content))
 }
 
-/** Reads a snapshot file. @throws Fatal when it is none */
+/** Parses a snapshot file. @throws Fatal if it is invalid */
 export function decodeSnapshot(text: string): Snapshot {
   try {
     const content = JSON.parse(text) as Content
     if (content.format === format) return content.snapshot
   } catch {
-    // falls through to the error below
+    // Invalid JSON is reported below.
   }
   throw new Fatal(
     'starting kubernetes: failed to start cluster: start managed database: snapshot file integrity check failed',

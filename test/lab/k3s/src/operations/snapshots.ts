@@ -9,7 +9,7 @@ import { type Bucket, bucketProblem } from './bucket.js'
 import { encodeSnapshot } from './snapshotFile.js'
 import { zipped } from './zip.js'
 
-/** What `k3s etcd-snapshot` asks of a server. What it leaves out is a default of the command, not the server's configuration. */
+/** A request from `k3s etcd-snapshot`. An omitted `dir` or `name` gets the command's default, not the server's setting. */
 export interface SnapshotRequest {
   operation: 'save' | 'list' | 'delete' | 'prune'
   name?: string[]
@@ -81,14 +81,14 @@ function remove(directory: string, wanted: readonly string[]): SnapshotResult {
   return { deleted }
 }
 
-/** Keeps the newest of the snapshots whose names begin with the base name, whichever server took them. */
+/** Deletes all but the newest snapshots whose names start with `base`, regardless of which server took them. */
 function prune(directory: string, base: string, retention: number): SnapshotResult {
   if (retention < 1) return {}
   const mine = names(directory).filter((name) => name.startsWith(base))
   return remove(directory, mine.sort((a, b) => stampOf(b) - stampOf(a)).slice(retention))
 }
 
-/** Runs a snapshot command on this server. @throws ApiError 400 for a bucket that cannot be reached */
+/** Handles a snapshot request. @throws ApiError 400 for any S3 request, because buckets are unreachable */
 export async function snapshotRequest(
   context: ServerContext,
   request: SnapshotRequest,

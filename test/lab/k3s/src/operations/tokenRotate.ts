@@ -6,7 +6,7 @@ import { saveShared } from './bootstrap.js'
 import { writeTokenFiles } from './tokens.js'
 import { writeUsers } from './users.js'
 
-/** Encrypts the shared files anew. The caller has proved the old token; other servers learn it at their restart. */
+/** Re-encrypts the shared files with a new token. The caller is already authenticated. Other servers need a restart. */
 export async function rotateToken(context: ServerContext, body: { newToken?: string }): Promise<null> {
   await passFault('token-rotate', context.nodeName)
   const given = body.newToken ?? ''

@@ -10,11 +10,11 @@ import { configuredToken } from '../node/access.js'
 import { serverPassword } from './users.js'
 
 /**
- * The cluster's secret for this start: from the configuration, else from the file of an earlier start, else a
- * fresh random one. A CA hash in it counts for who joins; the first server does not look at it. @throws Fatal
+ * Returns the cluster secret: from the configuration, or else from an earlier start, or else a new random one. Ignores a CA hash
+ * in the token, which matters only when joining. @throws Fatal if the token is malformed
  */
 export function serverSecret(config: Config, dirs: Dirs): string {
-  // A reset makes its users before it reads the data, so server/token does not count for it.
+  // A reset creates its users before it reads the datastore, so it uses cred/passwd instead of server/token.
   const kept = config.bool('cluster-reset')
     ? serverPassword(dirs.server)
     : readText(path.join(dirs.server, 'token'))?.trim()

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { readText, writeFile } from '../core/files.js'
 import { passwdFile } from './sharedFiles.js'
 
-/** Writes server/cred/passwd, when it says something else, and the key of ipsec, when there is none. */
+/** Writes server/cred/passwd if its content differs, and generates the IPsec key if it is missing. */
 export function writeUsers(serverDir: string, token: string, agentToken: string | undefined): void {
   const file = path.join(serverDir, passwdFile)
   const field = (text: string): string => (/[",\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text)
@@ -16,6 +16,6 @@ export function writeUsers(serverDir: string, token: string, agentToken: string 
   if (!fs.existsSync(psk)) writeFile(psk, `${randomBytes(48).toString('hex')}\n`, 0o600)
 }
 
-/** The password of the user `server` in server/cred/passwd. */
+/** Returns the password of the user `server` in server/cred/passwd. */
 export const serverPassword = (serverDir: string): string | undefined =>
   /^(.*),server,server,/m.exec(readText(path.join(serverDir, passwdFile)) ?? '')?.[1]

@@ -6,7 +6,7 @@ import { localKv, memberList, update } from '../store/store.js'
 
 const learning = 'this server has not yet been promoted from learner to voting member'
 
-/** Waits until a majority answers and this server may vote; says now and then that it waits. */
+/** Waits until the datastore has a quorum and this server is a voter. Logs periodically while waiting. */
 export async function waitForStore({ store }: ServerContext): Promise<void> {
   for (let turn = 0; ; turn += 1) {
     try {
@@ -21,7 +21,7 @@ export async function waitForStore({ store }: ServerContext): Promise<void> {
   }
 }
 
-/** kube-apiserver is not ready while it cannot read the Secrets: they are encrypted with a key that this server lacks. */
+/** Waits until the Secrets can be decrypted. kube-apiserver does not become ready while it lacks their key. */
 export async function waitForSecrets(context: ServerContext): Promise<void> {
   for (;;) {
     try {
@@ -34,7 +34,7 @@ export async function waitForSecrets(context: ServerContext): Promise<void> {
   }
 }
 
-/** Makes the namespaces that every cluster has. */
+/** Creates the default namespaces. */
 export async function ensureNamespaces(context: ServerContext): Promise<void> {
   for (const name of ['default', 'kube-system', 'kube-public', 'kube-node-lease'])
     await update(context.store, `/registry/namespaces//${name}`, (old) =>

@@ -1,6 +1,6 @@
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 
-/** The check sum of zip files. Node.js has one of its own only since 20.15. */
+/** Computes the CRC-32 checksum. Node.js provides one only since 20.15. */
 function crc32(data: Buffer): number {
   let crc = 0xffffffff
   for (const byte of data) {
@@ -19,11 +19,11 @@ const numbers = (...list: [value: number, bytes: 2 | 4][]): Buffer =>
     }),
   )
 
-/** A zip archive with one file, as k3s makes of a snapshot. */
+/** Creates a zip archive with a single file, as k3s does for a compressed snapshot. */
 export function zipped(name: string, content: Buffer): Buffer {
   const data = deflateRawSync(content)
   const title = Buffer.from(name)
-  // version needed, flags, method (deflate), time, date (1980-01-01), check sum, sizes, lengths of the name and of extra fields
+  // Fields: version needed, flags, method (deflate), time, date (1980-01-01), CRC, both sizes, name length, extra length.
   const facts = numbers(
     [20, 2],
     [0, 2],
@@ -47,7 +47,7 @@ export function zipped(name: string, content: Buffer): Buffer {
   return Buffer.concat([local, central, end])
 }
 
-/** The content of the first file of a zip archive that `zipped` made, or another program. */
+/** Returns the content of the first file in a zip archive, which may also come from another program. */
 export function unzipped(archive: Buffer): Buffer {
   const central = archive.indexOf(Buffer.from('PK\x01\x02'))
   if (archive.readUInt32LE(0) !== 0x04034b50 || central < 0) throw new Error('zip: not a valid zip file')

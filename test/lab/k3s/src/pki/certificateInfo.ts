@@ -10,7 +10,7 @@ export interface Row {
   Issuer: string
   Usages: string[]
   ExpiryTime: string
-  /** Nanoseconds, as Go counts. */
+  /** In nanoseconds, like a Go duration. */
   ResidualTime: number
   Status: 'OK' | 'WARNING' | 'EXPIRED' | 'NOT YET VALID'
 }
@@ -39,7 +39,7 @@ function rowOf(file: string, certificate: X509Certificate, now: number): Row {
   }
 }
 
-/** All certificates of some files, the authorities that follow a leaf included. */
+/** Returns a row for each certificate in the files, including the CAs that follow a leaf. */
 export function certificateRows(stems: readonly string[], now = Date.now()): Row[] {
   return stems.flatMap((stem) =>
     certificatesOf(readText(`${stem}.crt`) ?? '').map((certificate) =>
@@ -49,7 +49,7 @@ export function certificateRows(stems: readonly string[], now = Date.now()): Row
 }
 
 const [day, week, month] = [dayMs, 7 * dayMs, 30 * dayMs]
-/** Up to when a form holds, what it counts, and the form. */
+/** Duration formats: the upper bound and the unit in ms, and the text, where `#` is the count. */
 const spans: [below: number, unit: number, text: string][] = [
   [60_000, 1000, '# seconds'],
   [3_600_000, 60_000, '# minutes'],
@@ -65,7 +65,7 @@ const spans: [below: number, unit: number, text: string][] = [
   [24 * month, 1, '2 years'],
 ]
 
-/** A time span in the words of k3s's table: `1 year`, `11 months`. */
+/** Formats a duration as in k3s's table: `1 year`, `11 months`. */
 export function remaining(nanoseconds: number): string {
   const ms = Math.abs(nanoseconds / 1e6)
   const [, unit, text] = spans.find(([below]) => ms < below) ?? [0, 12 * month, '# years']

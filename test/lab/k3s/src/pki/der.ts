@@ -1,4 +1,4 @@
-/** Just enough DER to write an X.509 certificate, which node:crypto cannot. */
+/** A minimal DER encoder for X.509 certificates, which node:crypto cannot create. */
 
 function length(size: number): Buffer {
   if (size < 0x80) return Buffer.from([size])
@@ -7,7 +7,7 @@ function length(size: number): Buffer {
   return Buffer.from([0x80 | bytes.length, ...bytes])
 }
 
-/** One tagged value. */
+/** Encodes a value with its tag and length. */
 export function tagged(tag: number, ...content: Buffer[]): Buffer {
   const body = Buffer.concat(content)
   return Buffer.concat([Buffer.from([tag]), length(body.length), body])
@@ -20,13 +20,13 @@ export const bits = (content: Buffer): Buffer => tagged(0x03, Buffer.from([0]), 
 export const utf8 = (text: string): Buffer => tagged(0x0c, Buffer.from(text, 'utf8'))
 export const boolean = (value: boolean): Buffer => tagged(0x01, Buffer.from([value ? 0xff : 0]))
 
-/** A positive INTEGER from its big-endian bytes. */
+/** Encodes a positive INTEGER from its big-endian bytes. */
 export function integer(bytes: Buffer): Buffer {
   const first = bytes[0] ?? 0
   return tagged(0x02, first >= 0x80 ? Buffer.concat([Buffer.from([0]), bytes]) : bytes)
 }
 
-/** An OBJECT IDENTIFIER from its dotted form. */
+/** Encodes an OBJECT IDENTIFIER from its dotted form. */
 export function oid(dotted: string): Buffer {
   const [first = 0, second = 0, ...rest] = dotted.split('.').map(Number)
   const bytes = [first * 40 + second]
@@ -39,7 +39,7 @@ export function oid(dotted: string): Buffer {
   return tagged(0x06, Buffer.from(bytes))
 }
 
-/** A GeneralizedTime, or UTCTime before 2050 as RFC 5280 wants it. */
+/** Encodes a date as UTCTime before 2050 and as GeneralizedTime from then on, as RFC 5280 requires. */
 export function time(date: Date): Buffer {
   const text = `${date.toISOString().replace(/[-:T]/g, '').slice(0, 14)}Z`
   return date.getUTCFullYear() < 2050
@@ -47,7 +47,7 @@ export function time(date: Date): Buffer {
     : tagged(0x18, Buffer.from(text))
 }
 
-/** Reads the value at an offset: its first byte, its end and where its content begins. */
+/** Returns the offsets of the start, the content and the end of the value at `offset`. */
 function read(buffer: Buffer, offset: number): { start: number; body: number; end: number } {
   const first = buffer[offset + 1] ?? 0
   if (first < 0x80) return { start: offset, body: offset + 2, end: offset + 2 + first }
@@ -57,11 +57,11 @@ function read(buffer: Buffer, offset: number): { start: number; body: number; en
   return { start: offset, body, end: body + size }
 }
 
-/** The DER of a certificate's subject name, to be repeated as the issuer of what it signs. */
+/** Returns the DER of a certificate's subject, for use as the issuer of the certificates that it signs. */
 export function subjectOf(certificate: Buffer): Buffer {
   const tbs = read(certificate, read(certificate, 0).body)
   let field = read(certificate, tbs.body)
-  // version [0] is optional; then serial, algorithm, issuer, validity stand before the subject
+  // Skip the optional version [0], then the serial number, algorithm, issuer and validity.
   const skip = certificate[field.start] === 0xa0 ? 5 : 4
   for (let i = 0; i < skip; i += 1) field = read(certificate, field.end)
   return certificate.subarray(field.start, field.end)

@@ -11,24 +11,24 @@ import {
 import { isIP } from 'node:net'
 import { bits, boolean, integer, octets, oid, sequence, set, subjectOf, tagged, time, utf8 } from './der.js'
 
-/** A certificate with its private key, both PEM. */
+/** A certificate and its private key, both in PEM format. */
 export interface Pair {
   cert: string
   key: string
 }
 
-/** What a certificate shall say. Without `ca` it signs itself. */
+/** The contents of a certificate to issue. Without `ca`, it is self-signed. */
 export interface Request {
   commonName: string
   organizations?: string[]
   ca?: Pair
   hosts?: string[]
   days: number
-  /** Whether it may sign others; by default only what signs itself. */
+  /** Whether it may sign other certificates. Defaults to true only if it is self-signed. */
   isCa?: boolean
-  /** What a leaf may be used for: by default both. */
+  /** Restricts a leaf to client or server authentication. By default, both are allowed. */
   uses?: 'client' | 'server'
-  /** Keeps this key (k3s renews certificates at start without new keys). */
+  /** An existing key to reuse. k3s renews certificates at startup without changing their keys. */
   key?: string
 }
 
@@ -54,18 +54,18 @@ function extension(id: string, critical: boolean, value: Buffer): Buffer {
   return critical ? sequence(oid(id), boolean(true), octets(value)) : sequence(oid(id), octets(value))
 }
 
-/** The subject key identifier of a certificate; undefined when it has none. */
+/** Returns the subject key identifier of a certificate, or undefined if it has none. */
 function keyIdOf(certificate: Buffer): Buffer | undefined {
   const start = certificate.indexOf(oid('2.5.29.14'))
   if (start < 0) return undefined
-  // behind the five bytes of its name: two octet strings, one in the other
+  // The five bytes of the OID are followed by two nested octet strings.
   const length = certificate[start + 8] ?? 0
   return certificate.subarray(start + 9, start + 9 + length)
 }
 
-/** Which key this is, for an authority, and which one signed it, as Go's library writes both. */
+/** Returns the extensions for the subject key ID (CAs only) and the authority key ID, as Go's library writes them. */
 function keyIds(isCa: boolean, publicKey: Buffer, issuer: Buffer | undefined): Buffer[] {
-  // the key itself stands at the end, 65 bytes of an uncompressed point on P-256
+  // The key is the last 65 bytes: an uncompressed point on P-256.
   const own = createHash('sha1').update(publicKey.subarray(-65)).digest()
   const parent = issuer === undefined ? undefined : keyIdOf(issuer)
   return [
@@ -112,7 +112,7 @@ function keyPem(key: KeyObject): string {
   return key.export({ type: 'pkcs8', format: 'pem' }) as string
 }
 
-/** Makes a certificate: ecdsa P-256, valid from a minute ago for `days`. */
+/** Issues an ECDSA P-256 certificate that is valid for `days`, starting a minute ago. */
 export function issue(wanted: Request): Pair {
   const privateKey =
     wanted.key === undefined

@@ -4,12 +4,12 @@ import path from 'node:path'
 import { readText, writeFile, writeIfChanged } from '../core/files.js'
 import { issue, type Pair } from './issue.js'
 
-/** Leaf certificates live a year; within this many days of the end a start renews them. */
+/** Leaf certificates are valid for a year. A start renews those that expire within `renewWithinDays`. */
 const leafDays = 365
 const renewWithinDays = 120
 const caDays = 3650
 
-/** CA name → files under server/tls, as k3s names them. */
+/** The CAs, by the file stem that k3s uses under server/tls. */
 export const caNames = [
   'server-ca',
   'client-ca',
@@ -19,7 +19,7 @@ export const caNames = [
 ] as const
 export type CaName = (typeof caNames)[number]
 
-/** Leaf certificates of a server: file stem → CA, subject and the --service name of `k3s certificate`. */
+/** The leaf certificates of a server: file stem, CA, subject, and the name for `k3s certificate --service`. */
 export const leaves: {
   file: string
   ca: CaName
@@ -85,14 +85,14 @@ export const leaves: {
   { file: 'etcd/peer-server-client', ca: 'etcd/peer-ca', cn: 'etcd-peer', service: 'etcd', serving: true },
 ]
 
-/** Reads certificate and key of a file stem; undefined when either is missing. */
+/** Reads the certificate and key for a file stem. Returns undefined if either is missing. */
 export function readPair(tlsDir: string, stem: string): Pair | undefined {
   const cert = readText(path.join(tlsDir, `${stem}.crt`))
   const key = readText(path.join(tlsDir, `${stem}.key`))
   return cert === undefined || key === undefined ? undefined : { cert, key }
 }
 
-/** Reads a pair that must be there. */
+/** Like `readPair`, but throws if a file is missing. */
 export function mustReadPair(tlsDir: string, stem: string): Pair {
   const pair = readPair(tlsDir, stem)
   if (pair === undefined) throw new Error(`open ${path.join(tlsDir, stem)}.crt: no such file or directory`)
@@ -104,7 +104,7 @@ function writePair(tlsDir: string, stem: string, pair: Pair): void {
   writeIfChanged(path.join(tlsDir, `${stem}.key`), pair.key, 0o600)
 }
 
-/** Makes the cluster's CAs where they are missing; existing ones (custom CAs too) are kept. */
+/** Creates the cluster's CAs if they are missing. Existing ones, including custom CAs, are kept. */
 export function ensureCas(tlsDir: string): void {
   const stamp = Math.floor(Date.now() / 1000)
   for (const name of caNames)
@@ -126,7 +126,7 @@ function isCurrent(pair: Pair, ca: Pair, hosts: string[]): boolean {
   return hosts.every((host) => names.includes(`:${host}`))
 }
 
-/** Makes or renews a server's leaf certificates; a renewal keeps the key, as a start of k3s does. */
+/** Creates or renews a server's leaf certificates. A renewal keeps the key, as in k3s. */
 export function ensureLeaves(tlsDir: string, hosts: string[]): void {
   for (const leaf of leaves) {
     const ca = mustReadPair(tlsDir, leaf.ca)
@@ -146,7 +146,7 @@ export function ensureLeaves(tlsDir: string, hosts: string[]): void {
           : { uses: 'server' }),
       ...(old === undefined ? {} : { key: old.key }),
     })
-    // As in k3s the authorities follow: who knows the root alone needs what leads to it.
+    // Append the CA chain, as k3s does. A peer that trusts only the root needs the intermediates.
     writePair(tlsDir, leaf.file, { ...pair, cert: pair.cert + ca.cert })
   }
 }

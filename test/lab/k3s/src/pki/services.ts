@@ -19,10 +19,10 @@ const server = [
   'k3s-server',
 ]
 
-/** The names that `k3s certificate --service` takes. */
+/** The names that `k3s certificate --service` accepts. */
 export const serviceNames = { agent, all: [...server, ...agent] }
 
-/** The files of services without their `.crt` and `.key`. The authorities belong to none. */
+/** Returns the certificate paths of the services, without `.crt` or `.key`. The CAs belong to no service. */
 export function filesOf(dirs: { tls: string; agent: string }, services: readonly string[]): string[] {
   return services.flatMap((service) => [
     ...leaves.filter((leaf) => leaf.service === service).map((leaf) => path.join(dirs.tls, leaf.file)),

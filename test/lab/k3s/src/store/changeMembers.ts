@@ -4,7 +4,7 @@ import type { Answer } from './messages.js'
 import type { Raft } from './raft.js'
 import type { Store } from './store.js'
 
-/** Takes a member out, whatever node it is on. */
+/** Removes a member by its ID. */
 export async function removeMember(store: Store, id: string): Promise<void> {
   const kv = await store.read()
   const guards = { [membersKey]: kv.data.get(membersKey)?.mod ?? 0 }
@@ -12,7 +12,7 @@ export async function removeMember(store: Store, id: string): Promise<void> {
   await store.txn({ guards, set: { [membersKey]: rest, [removedKey]: [...removedIds(kv), id] } })
 }
 
-/** Adds a learner at the leader. */
+/** Adds a member as a learner. Runs on the leader. */
 export async function addMember(raft: Raft, member: Member): Promise<Answer> {
   const members = raft.members
   if (members.some((known) => known.id === member.id)) return { ok: true }

@@ -12,7 +12,7 @@ import {
   toSnapshot,
 } from './kv.js'
 
-/** Term and vote must survive a restart, or a server could vote twice in one term. */
+/** Raft's persistent state. Term and vote must survive a restart, or a server could vote twice in one term. */
 export interface HardState {
   term: number
   votedFor: string
@@ -20,24 +20,24 @@ export interface HardState {
 
 const compactBytes = 2 * 1024 * 1024
 
-/** The datastore's files: a snapshot, and a log of the changes after it, each synced before it counts. */
+/** The datastore's files: a snapshot and a write-ahead log of later changes. Each change is synced to disk. */
 export class Disk {
   private fd: number | undefined
   private logged = 0
 
-  /** For etcd: directory `server/db/etcd`. For SQLite: the file `server/db/state.db`. */
+  /** The files are in `server/db/etcd` for etcd, and are `server/db/state.db` and its siblings for SQLite. */
   constructor(
     private readonly snapshotFile: string,
     private readonly walFile: string,
     private readonly hardFile: string,
   ) {}
 
-  /** Whether a datastore has been here before. */
+  /** Whether a datastore exists on disk. */
   get exists(): boolean {
     return fs.existsSync(this.snapshotFile)
   }
 
-  /** Reads the newest state; a torn last line (power cut while writing) is dropped. */
+  /** Loads the latest state. Drops a last line that was only partially written before a power cut. */
   load(): Kv {
     const text = readText(this.snapshotFile)
     const kv = text === undefined ? emptyKv() : fromSnapshot(JSON.parse(text) as Snapshot)
@@ -68,7 +68,7 @@ export class Disk {
     if (this.logged > compactBytes) this.install(kv)
   }
 
-  /** Makes a state the starting point and empties the log. */
+  /** Writes the state as the new snapshot, and truncates the log. */
   install(kv: Kv): void {
     fs.mkdirSync(path.dirname(this.walFile), { recursive: true, mode: 0o700 })
     writeFile(this.snapshotFile, JSON.stringify(toSnapshot(kv)))
@@ -88,7 +88,7 @@ function parseLine(line: string): Change | undefined {
   }
 }
 
-/** Where embedded etcd keeps its files. */
+/** Returns the files of embedded etcd. */
 export function etcdDisk(dbDir: string): Disk {
   const member = path.join(dbDir, 'etcd', 'member')
   return new Disk(
@@ -98,7 +98,7 @@ export function etcdDisk(dbDir: string): Disk {
   )
 }
 
-/** Where the SQLite stand-in keeps its files. */
+/** Returns the files of the SQLite stand-in. */
 export function sqliteDisk(dbDir: string): Disk {
   const file = path.join(dbDir, 'state.db')
   return new Disk(file, `${file}-wal`, `${file}-shm`)

@@ -15,13 +15,13 @@ import {
 import type { Member } from './members.js'
 import type { Store } from './store.js'
 
-/** How a datastore outside the cluster is to be opened. */
+/** The options for opening an external datastore. */
 export interface ExternalOptions {
-  /** `datastore-endpoint` */
+  /** The value of `datastore-endpoint`. */
   endpoint: string
   nodeName: string
   address: string
-  /** Handles what servers ask of the one that leads. */
+  /** Handles requests that servers forward to the leader. */
   handle: (route: string, body: unknown) => Promise<unknown>
 }
 
@@ -30,7 +30,7 @@ const stateKey = `${prefix}state`
 const leaderKey = `${prefix}leader`
 const leaseSeconds = 3
 
-/** The state, those who share it, who leads, and which nodes were heard of, as they lie in the database. */
+/** A local copy of the data in the external database: the state, the servers, the leader and the node heartbeats. */
 class Shared {
   readonly kv: Kv = emptyKv()
   members: Member[] = []
@@ -44,7 +44,7 @@ class Shared {
     private readonly options: ExternalOptions,
   ) {}
 
-  /** Not for longer than a lease lasts: without word from the database, another one may lead. */
+  /** Leadership expires with the lease: without contact to the database, another server may have taken over. */
   get isLeader(): boolean {
     return this.leaderSince > 0 && Date.now() - this.heard < leaseSeconds * 1000
   }
@@ -77,7 +77,7 @@ class Shared {
     await this.options.handle('/beat', { node: key.slice(`${prefix}beats/`.length) })
   }
 
-  /** Changes the state where nobody was faster; else looks again. @throws Conflict, Unavailable */
+  /** Applies a transaction with compare-and-swap, retrying if another server wrote first. @throws Conflict, Unavailable */
   async txn(txn: Txn): Promise<void> {
     for (let attempt = 0; attempt < 20; attempt += 1) {
       const { term, rev } = await this.pull()
@@ -94,7 +94,7 @@ class Shared {
   }
 }
 
-/** Keeps this server among those who share the database, and lets it lead where nobody does. */
+/** Renews this server's lease and registration, and makes it the leader if there is none. Returns the lease. */
 async function takePart(
   gateway: Gateway,
   { nodeName, address }: ExternalOptions,
@@ -107,7 +107,7 @@ async function takePart(
   return kept
 }
 
-/** Opens a datastore that is an etcd outside the cluster, and waits until it answers. */
+/** Opens an external etcd as the datastore, and waits until it responds. */
 export async function openExternal(options: ExternalOptions): Promise<Store> {
   const gateway = etcdGateway(options.endpoint)
   const shared = new Shared(gateway, options)

@@ -1,41 +1,41 @@
 import { reason } from '../core/log.js'
 import { Unavailable } from './kv.js'
 
-/** A key of etcd with the revision that wrote it last; a number beyond what JavaScript counts in is text. */
+/** An etcd key and its value. `mod` is the revision of the last write, as a string because it may exceed 2^53. */
 export interface Found {
   key: string
   value: string
   mod: string
 }
 
-/** What is written under a condition: the revision that a key was last written at, `0` for a key that must not be there. */
+/** A write. If `ifMod` is set, the key's last revision must equal it; `0` means that the key must not exist. */
 export interface Put {
   key: string
   value: string
-  /** A lease: the key goes when nobody keeps that alive. */
+  /** A lease ID. The key is deleted when the lease expires. */
   lease?: string
   ifMod?: string
 }
 
-/** An etcd outside the cluster, over its JSON gateway (https://etcd.io/docs/v3.4/dev-guide/api_grpc_gateway/). */
+/** A client for the JSON gateway of an external etcd (https://etcd.io/docs/v3.4/dev-guide/api_grpc_gateway/). */
 export interface Gateway {
-  /** All keys that begin with a prefix. @throws Unavailable */
+  /** Returns all keys that start with a prefix. @throws Unavailable */
   list(prefix: string): Promise<Found[]>
-  /** Whether the condition held. @throws Unavailable */
+  /** Writes a key, and returns whether the condition was met. @throws Unavailable */
   put(put: Put): Promise<boolean>
-  /** A new lease of so many seconds. @throws Unavailable */
+  /** Creates a lease with the given TTL, and returns its ID. @throws Unavailable */
   grant(seconds: number): Promise<string>
-  /** Whether the lease was still there. @throws Unavailable */
+  /** Renews a lease, and returns whether it still existed. @throws Unavailable */
   keepAlive(lease: string): Promise<boolean>
 }
 
 const encode = (text: string): string => Buffer.from(text, 'utf8').toString('base64')
 const decode = (text: string | undefined): string => Buffer.from(text ?? '', 'base64').toString('utf8')
-/** The first key that no longer begins with a prefix. */
+/** Returns the exclusive end of the key range for a prefix. */
 const behind = (prefix: string): string =>
   prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1)
 
-/** @param endpoints `http://host:2379`, several with commas between them, as `datastore-endpoint` has them */
+/** @param endpoints comma-separated URLs such as `http://host:2379`, as in `datastore-endpoint` */
 export function etcdGateway(endpoints: string): Gateway {
   const call = async <T>(path: string, body: unknown): Promise<T> => {
     let last = ''

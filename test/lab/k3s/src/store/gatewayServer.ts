@@ -11,12 +11,12 @@ const shown = (member: Member): unknown => ({
   ...(member.learner ? { isLearner: true } : {}),
 })
 
-/** An answer of etcd's JSON gateway that is an error. */
+/** Returns an error response in the format of etcd's JSON gateway. */
 const failed = (message: string): unknown => ({ error: message, code: 9, message })
 
 /**
- * etcd's JSON gateway, as far as members go: k3s has it on 127.0.0.1:2382, for holders of etcd's client certificate. It is the
- * way to remove a member that has no Node.
+ * Implements the member API of etcd's JSON gateway, which k3s serves on 127.0.0.1:2382 to clients with etcd's client
+ * certificate. It is needed to remove a member that has no Node.
  */
 export function gatewayRoutes(raft: Raft, remove: (id: string) => Promise<void>): PeerHandler {
   return async (route, body) => {

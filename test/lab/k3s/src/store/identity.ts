@@ -4,14 +4,14 @@ import path from 'node:path'
 import { readText, writeFile } from '../core/files.js'
 import type { Member } from './members.js'
 
-/** Tells clusters apart: after a reset, members of the old one must not talk to the new one. */
+/** The key of the cluster ID. After a reset, it keeps members of the old cluster from talking to the new one. */
 export const clusterKey = '/cluster-id'
 
 export function newClusterId(): string {
   return randomBytes(8).toString('hex')
 }
 
-/** The member's name, kept in the datastore's directory: the node's name and eight hexadecimal digits. */
+/** Returns the member name: the node name and eight hex digits. It is generated once and stored in the etcd directory. */
 function memberName(dbDir: string, nodeName: string): string {
   const file = path.join(dbDir, 'etcd', 'name')
   const known = readText(file)
@@ -22,12 +22,12 @@ function memberName(dbDir: string, nodeName: string): string {
   return name
 }
 
-/** This server as a member, a learner where it joins others. */
+/** Returns the member record of this server. A server that joins a cluster starts as a learner. */
 export function thisMember(dbDir: string, nodeName: string, address: string, learner = false): Member {
   const id = memberName(dbDir, nodeName)
   return { id, name: id, nodeName, address, learner, since: Date.now() }
 }
 
-/** The number by which etcd itself knows a member. */
+/** Derives the numeric ID that etcd uses for a member. */
 export const memberNumber = (id: string): string =>
   createHash('sha256').update(id).digest().readBigUInt64BE().toString()

@@ -7,7 +7,7 @@ import type { Answer } from './messages.js'
 import type { PeerClient } from './peer.js'
 import type { Raft } from './raft.js'
 
-/** What a join needs: where the members are known, and who comes. */
+/** The parameters of a join. `self` is the joining member, and `learn` fetches the current members. */
 export interface Joining {
   dbDir: string
   self: Member
@@ -18,7 +18,7 @@ export interface Joining {
 
 const waits = /too many learner|unhealthy cluster/
 
-/** Becomes a learner and gets the cluster's state; tries until it may. Ends the process where k3s shuts down. */
+/** Joins as a learner and waits for the cluster state, retrying until accepted. Exits on a duplicate name, as k3s does. */
 export async function joinMembers({ dbDir, self, learn, client, raft }: Joining): Promise<void> {
   await passFault('join', self.nodeName)
   const own = `${self.name}=https://${self.address}:2380`
@@ -49,7 +49,7 @@ export async function joinMembers({ dbDir, self, learn, client, raft }: Joining)
   }
 }
 
-/** Asks each member in turn; the leader's word counts, be it a refusal. */
+/** Sends the join request to each member until the leader accepts it. Otherwise, throws the leader's error if there is one. */
 async function askToJoin(members: Member[], client: PeerClient, self: Member): Promise<void> {
   const problems: string[] = []
   for (const member of members) {

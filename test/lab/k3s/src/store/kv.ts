@@ -1,11 +1,11 @@
-/** One stored value with the revisions at which it was made and last changed. */
+/** A stored value, with the revisions at which it was created and last modified. */
 export interface Entry {
   value: unknown
   mod: number
   created: number
 }
 
-/** A change as it is replicated and logged: it follows exactly the state (prevTerm, prevRev). */
+/** A replicated log entry. It applies only to the state at (prevTerm, prevRev). */
 export interface Change {
   term: number
   rev: number
@@ -22,20 +22,20 @@ export interface Snapshot {
   data: Record<string, Entry>
 }
 
-/** A conditional write: every guarded key must still have that `mod` (0: must not exist). */
+/** A conditional write: each key in `guards` must still have the given `mod` revision, where 0 means it must not exist. */
 export interface Txn {
   guards?: Record<string, number>
   set?: Record<string, unknown>
   del?: string[]
 }
 
-/** A guard did not hold: somebody else wrote first. */
+/** A guard failed because of a concurrent write. */
 export class Conflict extends Error {}
 
-/** No quorum, no leader: the request may be tried again later. */
+/** There is no quorum or no leader. The request may be retried later. */
 export class Unavailable extends Error {}
 
-/** The key-value state in memory. */
+/** The in-memory key-value state. */
 export interface Kv {
   term: number
   rev: number
@@ -46,7 +46,7 @@ export function emptyKv(): Kv {
   return { term: 0, rev: 0, data: new Map() }
 }
 
-/** Applies a change in place. The caller has checked that it follows the state. */
+/** Applies a change in place. The caller must first check it with `follows`. */
 export function applyChange(kv: Kv, change: Change): void {
   for (const key of change.del) kv.data.delete(key)
   for (const [key, value] of Object.entries(change.set)) {
@@ -57,7 +57,7 @@ export function applyChange(kv: Kv, change: Change): void {
   kv.rev = change.rev
 }
 
-/** @throws Conflict when a guard does not hold. */
+/** @throws Conflict if a guard fails */
 export function checkGuards(kv: Kv, txn: Txn): void {
   for (const [key, mod] of Object.entries(txn.guards ?? {}))
     if ((kv.data.get(key)?.mod ?? 0) !== mod) throw new Conflict(`the value of ${key} changed meanwhile`)
@@ -71,7 +71,7 @@ export function fromSnapshot(snapshot: Snapshot): Kv {
   return { term: snapshot.term, rev: snapshot.rev, data: new Map(Object.entries(snapshot.data)) }
 }
 
-/** Whether a change is the very next one after a state. */
+/** Whether a change directly follows a state. */
 export function follows(kv: { term: number; rev: number }, change: Change): boolean {
   return change.prevTerm === kv.term && change.prevRev === kv.rev
 }

@@ -5,7 +5,7 @@ import type { Raft } from './raft.js'
 
 const timedOut = 'etcdserver: request timed out'
 
-/** Runs a message at the leader, wherever that is; waits a while for one to be elected. */
+/** Sends a message to the leader, which may be this member. Retries until the request timeout if there is no leader. */
 async function askLeader(raft: Raft, message: Message): Promise<Answer> {
   const { requestMs } = raft.timing
   const end = Date.now() + requestMs
@@ -21,7 +21,7 @@ async function askLeader(raft: Raft, message: Message): Promise<Answer> {
   return answer
 }
 
-/** Makes sure that what is read next is what a majority agreed on. @throws Unavailable */
+/** Waits until the local state is at least as new as the leader's, for a linearizable read. @throws Unavailable */
 export async function barrier(raft: Raft): Promise<void> {
   const answer = await askLeader(raft, { kind: 'read', from: raft.id })
   if (!answer.ok) throw new Unavailable(answer.error ?? timedOut)
@@ -32,7 +32,7 @@ export async function barrier(raft: Raft): Promise<void> {
   }
 }
 
-/** Runs a transaction wherever the leader is. @throws Conflict, Unavailable */
+/** Runs a transaction on the leader. @throws Conflict, Unavailable */
 export async function runTxn(raft: Raft, txn: Txn): Promise<void> {
   const answer = await askLeader(raft, { kind: 'txn', from: raft.id, txn })
   if (answer.ok) return

@@ -1,28 +1,28 @@
 import type { Kv } from './kv.js'
 
-/** A member of the etcd cluster. `address` is the host's IP; peers talk to it on port 2380. */
+/** A member of the etcd cluster. `address` is the host's IP, which peers connect to on port 2380. */
 export interface Member {
   id: string
   name: string
   nodeName: string
   address: string
   learner: boolean
-  /** Milliseconds since the epoch when it was added. */
+  /** The time it was added, in ms since the epoch. */
   since: number
-  /** Set once its Node was seen: when that Node is gone later, the member is removed. */
+  /** True once its Node has existed. If that Node is deleted later, the member is removed. */
   registered?: boolean
 }
 
 export const membersKey = '/members'
 export const removedKey = '/removed-members'
-/** The node whose k3s manages the members of etcd: Kubernetes' lease `k3s-etcd`. */
+/** The key of the Kubernetes lease `k3s-etcd`, whose holder manages the etcd members. */
 export const leaseKey = '/lease/k3s-etcd'
 
 export function membersOf(kv: Kv): Member[] {
   return (kv.data.get(membersKey)?.value as Member[] | undefined) ?? []
 }
 
-/** Ids that were members once: they are told so, and never taken back. */
+/** Returns the IDs of removed members. Their messages are answered with `removed`, and they can never rejoin. */
 export function removedIds(kv: Kv): string[] {
   return (kv.data.get(removedKey)?.value as string[] | undefined) ?? []
 }
@@ -31,20 +31,20 @@ export function votersOf(members: readonly Member[]): Member[] {
   return members.filter((member) => !member.learner)
 }
 
-/** The least number of voters that must agree. */
+/** Returns the minimum number of voters that must agree. */
 export function quorum(voters: number): number {
   return Math.floor(voters / 2) + 1
 }
 
-/** Whether a set of live members holds a quorum of the voters. */
+/** Whether the live members form a quorum of the voters. */
 export function hasQuorum(members: readonly Member[], live: ReadonlySet<string>): boolean {
   const voters = votersOf(members)
   return voters.filter((member) => live.has(member.id)).length >= quorum(voters.length)
 }
 
 /**
- * Why a member may not be added now, in etcd's words; undefined when it may.
- * etcd takes one learner at a time, and none while a voter is down (strict reconfiguration check).
+ * Returns etcd's error message if a member cannot be added now, or undefined if it can.
+ * etcd allows one learner at a time, and none without a quorum of live voters.
  */
 export function refuseAdd(
   members: readonly Member[],
@@ -58,7 +58,7 @@ export function refuseAdd(
   return undefined
 }
 
-/** Why a member may not be removed now; undefined when it may. */
+/** Returns etcd's error message if a member cannot be removed now, or undefined if it can. */
 export function refuseRemove(
   members: readonly Member[],
   live: ReadonlySet<string>,

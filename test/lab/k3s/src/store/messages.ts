@@ -1,7 +1,7 @@
 import type { Change, Snapshot, Txn } from './kv.js'
 import type { Member } from './members.js'
 
-/** What goes over the wire between members; `kind` picks the handler. */
+/** A message between members. `kind` selects the handler. */
 export type Message =
   | { kind: 'append'; term: number; from: string; prevTerm: number; prevRev: number; changes: Change[] }
   | { kind: 'install'; term: number; from: string; snapshot: Snapshot }
@@ -18,17 +18,17 @@ export interface Answer {
   removed?: boolean
 }
 
-/** Sends a message to a member; rejects when it cannot be reached in time. */
+/** Sends a message to a member. Rejects if the member does not respond in time. */
 export type Send = (member: Member, message: Message, timeoutMs: number) => Promise<Answer>
 
 /** Raft's intervals in milliseconds. */
 export interface Timing {
   heartbeatMs: number
-  /** Least silence after which a follower stands for election; the most is twice as long. */
+  /** The minimum election timeout. The actual timeout is random, and up to twice as long. */
   electionMs: number
   /** How long a request waits for a majority. */
   requestMs: number
 }
 
-/** Slow enough for ten hosts on two cores, quick enough for tests. */
+/** Slow enough for ten hosts on two cores, and fast enough for tests. */
 export const labTiming: Timing = { heartbeatMs: 200, electionMs: 1000, requestMs: 3000 }

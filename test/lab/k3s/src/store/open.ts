@@ -18,28 +18,28 @@ import { clientRoutes } from './remote.js'
 import type { Store } from './store.js'
 import { clearTombstone, writeTombstone } from './tombstone.js'
 
-/** How a datastore is to be opened. */
+/** The options for opening a datastore. */
 export interface OpenOptions {
   kind: 'etcd' | 'sqlite'
   dbDir: string
   tlsDir: string
   nodeName: string
-  /** The IP under which peers reach this server. */
+  /** The IP at which peers reach this server. */
   address: string
-  /** Where the members to join can be learned; absent when this server starts the cluster. */
+  /** Fetches the members of the cluster to join. Omitted if this server creates the cluster. */
   join?: () => Promise<Member[]>
-  /** Called once when this server is no member any more. */
+  /** Called once when this server is removed from the cluster. */
   onRemoved: () => void
-  /** Handles what peers ask of the leader beside the datastore. */
+  /** Handles requests to the leader that are not datastore operations. */
   handle: (route: string, body: unknown) => Promise<unknown>
 }
 
-/** Whether embedded etcd has been here before. */
+/** Whether embedded etcd has data on this server. */
 export function etcdExists(dbDir: string): boolean {
   return etcdDisk(dbDir).exists
 }
 
-/** Opens the datastore; a joining server returns once it is a member and has the cluster's state. */
+/** Opens the datastore. For a joining server, resolves once it is a member and has received the cluster state. */
 export async function openStore(options: OpenOptions): Promise<Store> {
   return options.kind === 'sqlite' ? openSqlite(options) : openEtcd(options)
 }
@@ -62,7 +62,7 @@ async function openSqlite(options: OpenOptions): Promise<Store> {
   return facade('sqlite', raft, options.handle, undefined, () => undefined)
 }
 
-/** The first state of a new etcd: empty, or what SQLite held on this server until now. */
+/** Returns the initial state of a new etcd cluster, which is empty or migrated from this server's SQLite data. */
 function initialState(dbDir: string, self: Member): Kv {
   const sqlite = path.join(dbDir, 'state.db')
   const migrate = fs.existsSync(sqlite)
@@ -104,7 +104,7 @@ async function startEtcd(
   const client = peerClient(options.tlsDir)
   let stopServer = (): void => undefined
   let gone = false
-  // etcd ends; k3s goes on without it, and answers nothing any more.
+  // etcd stops, while k3s keeps running without a datastore and can no longer serve requests.
   const removed = (): void => {
     if (gone) return
     gone = true

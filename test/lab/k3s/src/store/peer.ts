@@ -12,7 +12,7 @@ const peerPort = 2380
 const gatewayPort = 2382
 const loopback = '127.0.0.1'
 
-/** Answers one request of a peer: path and JSON body in, JSON out. */
+/** Handles a request from a peer. Receives the path and the parsed JSON body, and returns the response. */
 export type PeerHandler = (route: string, body: unknown) => Promise<unknown>
 
 function listen(server: Server, port: number, address: string): Promise<void> {
@@ -27,17 +27,17 @@ function tls(tlsDir: string, stem: string, caName: 'etcd/peer-ca' | 'etcd/server
   return { cert: presented(pair.cert), key: pair.key, ca: mustReadPair(tlsDir, caName).cert }
 }
 
-/** What answers on etcd's ports. */
+/** The handlers for etcd's ports. */
 export interface PeerHandlers {
-  /** 2380: members' traffic. */
+  /** Port 2380, for traffic between members. */
   peers: PeerHandler
-  /** 2379: clients, and servers without etcd of their own. */
+  /** Port 2379, for clients and for servers without their own etcd. */
   clients: PeerHandler
-  /** 2382, on this host alone: etcd's JSON gateway. */
+  /** Port 2382 on loopback, for etcd's JSON gateway. */
   gateway: PeerHandler
 }
 
-/** Listens on etcd's ports, on this host's own address and inside it; all want a client certificate. */
+/** Listens on etcd's ports, on the host's address and on loopback. All of them require a client certificate. */
 export async function servePeers(
   tlsDir: string,
   address: string,
@@ -78,10 +78,10 @@ export async function servePeers(
   }
 }
 
-/** Calls to other members. */
+/** A client for requests to other members. */
 export interface PeerClient {
   call<T>(address: string, route: string, body: unknown, timeoutMs: number): Promise<T>
-  /** The same on the client port, 2379. */
+  /** Like `call`, but on the client port 2379. */
   ask<T>(address: string, route: string, body: unknown, timeoutMs: number): Promise<T>
   stop(): void
 }

@@ -4,14 +4,14 @@ import type { Answer, Message, Send, Timing } from './messages.js'
 
 const keptChanges = 400
 
-/** What a leader knows of the other members: how far each has come and when it last answered. */
+/** The leader's view of the other members: the revision that each has reached, and when it last responded. */
 export class Progress {
   private readonly matched = new Map<string, number>()
   private readonly acked = new Map<string, number>()
-  /** The number of the newest question that a member has answered. */
+  /** The sequence number of the latest request that each member has answered. */
   private readonly answered = new Map<string, number>()
   private readonly busy = new Set<string>()
-  /** Questions are numbered: clocks cannot tell two of one millisecond apart. */
+  /** The sequence number of the last request. Timestamps could not order two requests within one millisecond. */
   private asked = 0
   private recent: Change[] = []
   leading = false
@@ -23,7 +23,7 @@ export class Progress {
     private readonly timing: Timing,
   ) {}
 
-  /** Begins a term as leader: nothing is known of the peers but that they voted a moment ago. */
+  /** Starts a term as leader. Resets the progress of the peers, and assumes that they are live because they just voted. */
   lead(peers: readonly Member[]): void {
     this.matched.clear()
     this.acked.clear()
@@ -32,7 +32,7 @@ export class Progress {
     this.leading = true
   }
 
-  /** Keeps a change, so that a member which is a little behind need not be sent the whole state. */
+  /** Remembers a recent change, so that a member that is slightly behind does not need a full snapshot. */
   note(change: Change): void {
     this.recent = [...this.recent.slice(1 - keptChanges), change]
   }
@@ -42,7 +42,7 @@ export class Progress {
     return new Set([this.id, ...[...this.acked].filter(([, at]) => at > since).map(([id]) => id)])
   }
 
-  /** Whether a member has the state of a revision on its disk. */
+  /** Whether a member has persisted the given revision. */
   has(id: string, rev: number): boolean {
     return id === this.id || (this.matched.get(id) ?? -1) >= rev
   }
@@ -51,13 +51,13 @@ export class Progress {
     return this.majority((member) => this.has(member.id, rev))
   }
 
-  /** Whether a majority answered within the last `ms`. */
+  /** Whether a majority has responded within the last `ms`. */
   quorumWithin(ms: number): boolean {
     const since = Date.now() - ms
     return this.majority((member) => member.id === this.id || (this.acked.get(member.id) ?? 0) > since)
   }
 
-  /** Becomes true when a majority has answered what it was asked after this call. */
+  /** Returns a predicate that becomes true once a majority has answered a request sent after this call. */
   confirmation(): () => boolean {
     const { asked } = this
     return () =>
@@ -70,8 +70,8 @@ export class Progress {
   }
 
   /**
-   * Brings one member up to date, one exchange at a time. Resolves with an answer that concerns the leader: that
-   * it was removed, or that there is a newer term.
+   * Brings one member up to date, with one request in flight at a time. Resolves with the member's response only if it says that
+   * this leader was removed or that there is a newer term.
    */
   async replicate(peer: Member, term: number): Promise<Answer | undefined> {
     if (this.busy.has(peer.id)) return undefined
@@ -81,7 +81,7 @@ export class Progress {
         const question = ++this.asked
         const answer = await this.send(peer, this.nextMessage(peer, term), this.timing.electionMs * 1.5)
         if (answer.removed === true || (!answer.ok && (answer.term ?? 0) > term)) return answer
-        // a member of another cluster is no peer, and neither is one that could not answer
+        // An error, such as a cluster ID mismatch, does not count as an acknowledgement.
         if (answer.error !== undefined) return undefined
         this.acked.set(peer.id, Date.now())
         this.answered.set(peer.id, question)
@@ -89,7 +89,7 @@ export class Progress {
         if (this.matched.get(peer.id) === this.kv.rev) return undefined
       }
     } catch {
-      // unreachable: the next tick tries again
+      // The peer is unreachable. The next tick retries.
     } finally {
       this.busy.delete(peer.id)
     }

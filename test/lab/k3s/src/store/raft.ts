@@ -15,8 +15,8 @@ import { type Answer, labTiming, type Message, type Send, type Timing } from './
 import { Progress } from './progress.js'
 
 /**
- * Raft, reduced to what the lab needs: the log is the state itself, so that a member which fell behind is given
- * the whole state instead of missing entries. Elections, terms, votes and commit by majority are Raft's.
+ * A simplified Raft for the lab. There is no separate log, so a member that is far behind receives the whole state instead of
+ * the missing entries. Elections, terms, votes and majority commits work as in Raft.
  */
 export class Raft {
   private hard: HardState
@@ -28,7 +28,7 @@ export class Raft {
   private tail: Promise<unknown> = Promise.resolve()
   private timer: NodeJS.Timeout | undefined
   private electing = false
-  /** When this server became leader, ms since the epoch; 0 otherwise. */
+  /** The time this server became leader, in ms since the epoch, or 0 if it is not the leader. */
   leaderSince = 0
 
   constructor(
@@ -55,7 +55,7 @@ export class Raft {
     clearInterval(this.timer)
   }
 
-  /** Ends its part in the cluster for good: nothing is answered any more. */
+  /** Stops taking part in the cluster permanently. */
   retire(): void {
     this.stop()
     this.follow(this.hard.term, '')
@@ -69,17 +69,17 @@ export class Raft {
     return membersOf(this.kv)
   }
 
-  /** The leader as far as this member knows. */
+  /** Returns the current leader, as far as this member knows. */
   leaderMember(): Member | undefined {
     return this.members.find((member) => member.id === this.leader)
   }
 
-  /** Members heard from of late, this one included. Only the leader knows. */
+  /** Returns the IDs of the members that responded recently, including this one. Accurate only on the leader. */
   live(): Set<string> {
     return this.progress.live()
   }
 
-  /** Whether a member has all that this leader has. */
+  /** Whether a member has reached this leader's revision. */
   hasCaughtUp(id: string): boolean {
     return this.progress.has(id, this.kv.rev)
   }
@@ -136,7 +136,7 @@ export class Raft {
     const self = this.members.find((member) => member.id === this.id)
     this.resetDeadline()
     if (self === undefined || self.learner) {
-      // it still asks, since the answer tells a removed member so
+      // A non-voter cannot be elected, but still polls: the response is how a removed member learns of its removal.
       if (this.members.length > 0) await this.poll(true)
       return
     }
@@ -177,7 +177,7 @@ export class Raft {
     return granted >= need && (pre || this.hard.term === term)
   }
 
-  /** Handles what another member sent. */
+  /** Handles a message from another member. */
   async receive(message: Message): Promise<Answer> {
     if (removedIds(this.kv).includes(message.from)) return { ok: false, removed: true }
     switch (message.kind) {
@@ -237,7 +237,7 @@ export class Raft {
     return { ok: true, term: message.term }
   }
 
-  /** As etcd reads unless it is told to trust a lease: a majority confirms, after the question came, who leads. */
+  /** Serves a linearizable read, as etcd does by default: a majority must confirm this leader after the request arrived. */
   private async onRead(): Promise<Answer> {
     await this.tail.catch(() => undefined)
     const confirmed = this.progress.confirmation()
@@ -256,7 +256,7 @@ export class Raft {
     return true
   }
 
-  /** Writes at the leader. Resolves with the revision once a majority of voters has it on disk. */
+  /** Commits a transaction as leader. Resolves with the revision once a majority of voters has persisted it. */
   write(txn: Txn): Promise<number> {
     const done = this.tail.catch(() => undefined).then(() => this.commit(txn))
     this.tail = done.catch(() => undefined)

@@ -11,7 +11,7 @@ interface Pull extends Answer {
   snapshot?: Snapshot
 }
 
-/** What a member offers on its client port to servers that have no etcd of their own. */
+/** Returns the client port handler, which serves the servers that run no etcd themselves. */
 export function clientRoutes(store: Store): PeerHandler {
   return async (route, body) => {
     if (route === '/health') return { ok: true, health: 'true' }
@@ -34,7 +34,7 @@ export function clientRoutes(store: Store): PeerHandler {
   }
 }
 
-/** The datastore of a control-plane-only server (disable-etcd): all of it lies at the members, behind port 2379. */
+/** Opens the datastore of a control-plane-only server (disable-etcd), which accesses the members through port 2379. */
 export async function openRemote(
   tlsDir: string,
   dbDir: string,
@@ -42,7 +42,7 @@ export async function openRemote(
 ): Promise<Store> {
   const client = peerClient(tlsDir)
   const kv = emptyKv()
-  // never started: it only gives controllers the shape they know, and it never leads
+  // This instance is never started and never leads. It only provides the Replica interface that controllers expect.
   const raft = new Raft(
     '',
     kv,

@@ -2,35 +2,35 @@ import { sleep } from '../core/log.js'
 import { Conflict, type Entry, type Kv, type Txn } from './kv.js'
 import type { Member } from './members.js'
 
-/** This server's part in the datastore: its copy of the state, and whether it is the one that works on it. */
+/** This server's copy of the datastore state, and its view of the members and the leadership. */
 export interface Replica {
   readonly kv: Kv
   readonly members: Member[]
   readonly isLeader: boolean
-  /** When this server became leader, ms since the epoch; 0 otherwise. */
+  /** The time this server became leader, in ms since the epoch, or 0 if it is not the leader. */
   readonly leaderSince: number
-  /** Members heard from of late. Only the leader knows. */
+  /** Returns the IDs of the members that responded recently. Accurate only on the leader. */
   live(): Set<string>
-  /** Whether a member has all that this leader has. */
+  /** Whether a member has reached this leader's revision. */
   hasCaughtUp(id: string): boolean
 }
 
-/** What the API server needs of the datastore, whichever kind it is. */
+/** The interface between the API server and any kind of datastore. */
 export interface Store {
   kind: 'etcd' | 'sqlite' | 'external'
-  /** This server's member id. */
+  /** This server's member ID. */
   id: string
   replica: Replica
-  /** The state, after making sure that it is not stale. @throws Unavailable without a quorum. */
+  /** Returns the state after verifying that it is up to date. @throws Unavailable without a quorum */
   read(): Promise<Kv>
-  /** Writes under guards. @throws Conflict, Unavailable */
+  /** Applies a conditional write. @throws Conflict, Unavailable */
   txn(txn: Txn): Promise<void>
-  /** Asks the leader to do something only it can: count heartbeats, add members. */
+  /** Forwards a request that only the leader can handle, such as recording a heartbeat or adding a member. */
   atLeader<T>(route: string, body: unknown): Promise<T>
   stop(): void
 }
 
-/** The local copy of the state, which may be stale; for controllers that look again soon. */
+/** Returns the local copy of the state, which may be stale. That is sufficient for controllers, which poll. */
 export function localKv(store: Store): Kv {
   return store.replica.kv
 }
@@ -40,8 +40,8 @@ export function memberList(store: Store): Member[] {
 }
 
 /**
- * Reads, changes and writes one value; tries again when somebody else was faster. `change` returns the new value,
- * undefined to delete, or the old one to leave it.
+ * Updates one value with read-modify-write, retrying on a conflict. `change` returns the new value, undefined to delete the
+ * key, or the old value to leave it unchanged.
  */
 export async function update<T>(
   store: Store,

@@ -5,12 +5,12 @@ import { Fatal, log } from '../core/log.js'
 
 const file = (dbDir: string): string => path.join(dbDir, 'etcd', 'tombstone')
 
-/** Notes that this server is no member any more. */
+/** Records that this server was removed from the cluster. */
 export const writeTombstone = (dbDir: string): void => writeFile(file(dbDir), '')
 
 /**
- * A removed server that is told of another one gives up its data and joins again; without one it does not start.
- * @throws Fatal
+ * Handles the start of a removed server. If `--server` is set, moves the old data aside so that it can rejoin.
+ * @throws Fatal if `--server` is not set
  */
 export function clearTombstone(dbDir: string, joins: boolean): void {
   if (!fs.existsSync(file(dbDir))) return
