@@ -27,8 +27,8 @@ beforeAll(async () => {
   await Promise.all(everyone.map((name) => lab.fresh(name)))
 })
 
-describe('a first server', () => {
-  it('is ready once its start has returned, and leaves what k3s leaves', async () => {
+describe('the first server', () => {
+  it('is ready when systemctl start returns, and creates the same files as k3s', async () => {
     await install('server-1', 'server', 'cluster-init: true\ntoken: secret\nnode-label: [pool=general]\n')
     expect((await sh('server-1', 'systemctl start k3s')).text).toBe('')
     expect(await kubectl('server-1', 'get --raw /readyz')).toBe('ok')
@@ -60,7 +60,7 @@ describe('a first server', () => {
       'v1-k3s/config 403, v1-k3s/server-bootstrap 200, db/info 200, api/v1/nodes 401',
     ],
     ['a wrong token', '-u node:wrong', 'v1-k3s/config 401'],
-  ])('answers %s as k3s does', async (_who, login, answers) => {
+  ])('responds to %s as k3s does', async (_who, login, answers) => {
     const paths = answers.split(', ').map((answer) => answer.split(' ')[0])
     const { text } = await sh(
       'server-1',
@@ -69,13 +69,13 @@ describe('a first server', () => {
     expect(text.trim().split('\n')).toEqual(answers.split(', '))
   })
 
-  it('lists the members of etcd to whoever asks from the host itself', async () => {
+  it('lists the etcd members to a local client without credentials', async () => {
     expect((await sh('server-1', 'curl -sk https://127.0.0.1:6443/db/info')).text).toMatch(
       /"ID":\d+,"name":"server-1-[0-9a-f]{8}"/,
     )
   })
 
-  it('refuses to start twice on one port', async () => {
+  it('fails to start if its port is in use', async () => {
     const { code, text } = await sh('server-1', 'k3s server 2>&1')
     expect(code).toBe(1)
     expect(text).toContain('bind: address already in use')
@@ -83,7 +83,7 @@ describe('a first server', () => {
 })
 
 describe('joining', () => {
-  it('takes servers one at a time, as learners first', async () => {
+  it('admits servers one at a time, first as learners', async () => {
     write('server-1', faults, JSON.stringify({ knobs: { promotionMs: 2500 } }))
     await Promise.all(
       ['server-2', 'server-3'].map((name) => install(name, 'server', `${joinUrl()}token: secret\n`)),
@@ -97,7 +97,7 @@ describe('joining', () => {
     await sh('server-1', `rm ${faults}`)
   })
 
-  it('takes agents with the secure token, and their labels and taints', async () => {
+  it('admits an agent with the secure token, and applies its labels and taints', async () => {
     const token = (await sh('server-1', 'cat /var/lib/rancher/k3s/server/node-token')).text.trim()
     const config = `${joinUrl()}token: ${token}\nnode-label: [pool=gpu]\nnode-taint: ["gpu=true:NoSchedule"]\n`
     await install('agent-1', 'agent', config)
@@ -123,7 +123,7 @@ describe('joining', () => {
       'token: secret\ncluster-cidr: 10.99.0.0/16\n',
       'critical configuration value mismatch between servers',
     ],
-  ])('refuses a server with %s', async (_what, config, message) => {
+  ])('rejects a server with %s', async (_what, config, message) => {
     await install('agent-2', 'server', joinUrl() + config)
     const { code, text } = await sh('agent-2', 'timeout 10 k3s server 2>&1')
     expect(text).toContain('level=fatal')
@@ -132,14 +132,14 @@ describe('joining', () => {
     await sh('agent-2', 'rm -rf /var/lib/rancher /etc/rancher/node /etc/systemd/system/k3s.service')
   })
 
-  it('shuts down, without an error code, a server with the name of a member', async () => {
+  it('exits with code 0 if a joining server has the name of an existing member', async () => {
     await install('agent-2', 'server', `${joinUrl()}token: secret\nnode-name: server-2\n`)
     const { code, text } = await sh('agent-2', 'timeout 10 k3s server 2>&1')
     expect([code, text]).toEqual([0, expect.stringContaining('duplicate node name found')])
     await sh('agent-2', 'rm -rf /var/lib/rancher /etc/rancher/node /etc/systemd/system/k3s.service')
   })
 
-  it('lets an agent with a wrong token, or a taken name, wait for ever and say why', async () => {
+  it('keeps retrying and logs the reason if an agent has a wrong token or a duplicate name', async () => {
     for (const [config, message] of [
       ['token: wrong\n', 'server is not ready: not authorized'],
       ['token: secret\nnode-name: agent-1\n', 'Node password rejected, duplicate hostname'],
@@ -150,7 +150,7 @@ describe('joining', () => {
     }
   })
 
-  it('takes an agent with a bootstrap token', async () => {
+  it('admits an agent with a bootstrap token', async () => {
     const token = (await sh('server-1', 'k3s token create --ttl 10m')).text.trim()
     await install('agent-2', 'agent', `${joinUrl()}token: ${token}\n`)
     await sh('agent-2', 'rm -rf /etc/rancher/node; systemctl start k3s-agent')
@@ -159,7 +159,7 @@ describe('joining', () => {
 })
 
 describe('a running cluster', () => {
-  it('answers kubectl in its words', async () => {
+  it('produces the same kubectl output as real k3s', async () => {
     expect(await kubectl('server-2', 'get nodes --no-headers -o name')).toBe(
       everyone
         .sort()
@@ -172,7 +172,7 @@ describe('a running cluster', () => {
     expect(await kubectl('server-2', 'get --raw /readyz')).toBe('ok')
   })
 
-  it('changes labels of a registered node from its configuration when it starts', async () => {
+  it('updates the labels of a registered node from its configuration on restart', async () => {
     await sh(
       'agent-1',
       "sed -i 's/pool=gpu/pool=other/' /etc/rancher/k3s/config.yaml; systemctl restart k3s-agent",
@@ -184,7 +184,7 @@ describe('a running cluster', () => {
     )
   })
 
-  it('deploys what lies in server/manifests, and holds back a drain for a budget', async () => {
+  it('deploys server/manifests, and blocks a drain that violates a disruption budget', async () => {
     write('server-1', '/var/lib/rancher/k3s/server/manifests/web.yaml', web)
     await eventually(async () =>
       expect((await kubectl('server-1', 'get pods -l app=web --no-headers')).match(/Running/g)).toHaveLength(
@@ -204,7 +204,7 @@ describe('a running cluster', () => {
     await kubectl('server-1', `uncordon ${node}`)
   })
 
-  it('marks a node with unequal cgroup drivers as not ready and names both', async () => {
+  it('marks a node with mismatched cgroup drivers as not ready, and names both drivers', async () => {
     write(
       'agent-2',
       '/var/lib/rancher/k3s/agent/etc/containerd/config-v3.toml.tmpl',
@@ -220,7 +220,7 @@ describe('a running cluster', () => {
     await eventually(async () => expect(await ready('server-1', 'agent-2')).toBe('True'))
   })
 
-  it('obeys the fault switches', async () => {
+  it('hangs at startup while a fault is injected', async () => {
     write('agent-2', faults, JSON.stringify({ faults: { start: { mode: 'stuck' } } }))
     expect((await sh('agent-2', 'timeout 3 systemctl restart k3s-agent')).code).toBe(124)
     await sh('agent-2', `rm ${faults}`)
@@ -229,7 +229,7 @@ describe('a running cluster', () => {
     )
   })
 
-  it('can be stuck in a drain, which its own timeout ends', async () => {
+  it('ends a stuck drain after --timeout', async () => {
     write('server-1', faults, JSON.stringify({ faults: { drain: { mode: 'stuck' } } }))
     expect(await kubectl('server-1', 'drain agent-1 --ignore-daemonsets --timeout=1s')).toContain(
       'global timeout reached',
@@ -239,7 +239,7 @@ describe('a running cluster', () => {
     await kubectl('server-1', 'uncordon agent-1')
   })
 
-  it('stops when it is told to, and is not killed', async () => {
+  it('stops cleanly on systemctl stop', async () => {
     const { text } = await sh('agent-2', 'systemctl stop k3s-agent; systemctl show -P Result k3s-agent')
     expect(text).toBe('success\n')
     await eventually(async () => expect(await ready('server-1', 'agent-2')).toBe('Unknown'))
@@ -248,7 +248,7 @@ describe('a running cluster', () => {
 })
 
 describe('etcd', () => {
-  it('loses a server whose port 2380 is blocked, and gets it back', async () => {
+  it('makes a server unready while its port 2380 is blocked, and recovers afterwards', async () => {
     const rule = (action: string): string =>
       `for c in INPUT OUTPUT; do for d in sport dport; do iptables ${action} $c -p tcp --$d 2380 -j DROP; done; done`
     await sh('server-2', rule('-A'))
@@ -260,7 +260,7 @@ describe('etcd', () => {
     await eventually(async () => expect(await kubectl('server-2', 'get --raw /readyz')).toBe('ok'))
   })
 
-  it('survives a power cut of the join address; agents go on and even start', async () => {
+  it('survives a power cut of the join server, and agents can still restart', async () => {
     await kubectl('server-2', 'create namespace before')
     await lab.cut('server-1')
     await eventually(async () => expect(await ready('server-2', 'server-1')).toBe('Unknown'), 40_000)
@@ -273,7 +273,7 @@ describe('etcd', () => {
     )
   })
 
-  it('answers nothing without a quorum, and goes on when it is back', async () => {
+  it('is unavailable without a quorum, and recovers when the quorum is back', async () => {
     await Promise.all(
       ['server-2', 'server-3'].map((name) => sh(name, 'systemctl kill -s KILL k3s; systemctl stop k3s')),
     )
@@ -282,7 +282,7 @@ describe('etcd', () => {
     await eventually(async () => expect(await ready('server-1', 'server-3')).toBe('True'))
   })
 
-  it('removes the member of a deleted node, which joins again when k3s is restarted', async () => {
+  it('removes the member of a deleted node, which rejoins when k3s is restarted', async () => {
     await kubectl('server-1', 'delete node server-3')
     await eventually(async () =>
       expect(await journal('server-3')).toContain('This node has been removed from the cluster'),
@@ -304,7 +304,7 @@ describe('etcd', () => {
 })
 
 describe('operations', () => {
-  it('upgrade a server in place; where it has cgroup v1, kubelet must be told so', async () => {
+  it('upgrades a server in place, which needs fail-cgroupv1=false on cgroup v1', async () => {
     replaceBinary('server-1', newVersion)
     if (!existsSync('/sys/fs/cgroup/cgroup.controllers')) {
       await sh('server-1', 'timeout 5 systemctl restart k3s')
@@ -322,7 +322,7 @@ describe('operations', () => {
     expect(await ready('server-1', 'server-2')).toBe('True')
   })
 
-  it('check and rotate certificates', async () => {
+  it('checks and rotates certificates', async () => {
     const { text } = await sh(
       'server-1',
       `k3s certificate check --output table; cd /var/lib/rancher/k3s/server/tls; openssl verify -CAfile server-ca.crt serving-kube-apiserver.crt; openssl x509 -in client-admin.crt -noout -pubkey | sha256sum
@@ -335,12 +335,12 @@ describe('operations', () => {
     expect(await kubectl('server-1', 'get --raw /readyz')).toBe('ok')
   })
 
-  it('take no new CA where there is no directory tls, and say that all went well', async () => {
+  it('rotate-ca reports success even if the path has no tls directory', async () => {
     const { code, text } = await sh('server-1', 'k3s certificate rotate-ca --path=/tmp 2>&1')
     expect([code, text]).toEqual([0, expect.stringMatching(/certificates saved to datastore\n$/)])
   })
 
-  it('rotate the token: a start with the old one is refused', async () => {
+  it('rotates the token, after which a start with the old one fails', async () => {
     expect((await sh('server-1', 'k3s etcd-snapshot save --name old 2>&1')).text).toContain('saved')
     expect((await sh('server-1', 'k3s token rotate --token secret --new-token fresh')).text).toContain(
       'Token rotated',
@@ -354,7 +354,7 @@ describe('operations', () => {
     await eventually(async () => expect(await kubectl('server-2', 'get --raw /readyz')).toBe('ok'))
   })
 
-  it('restore a snapshot with the token of its day', async () => {
+  it('restores a snapshot only with the token that was valid when it was taken', async () => {
     await kubectl('server-1', 'create namespace after')
     await Promise.all(['server-1', 'server-2'].map((name) => sh(name, 'systemctl stop k3s')))
     const reset = `k3s server --cluster-reset --cluster-reset-restore-path=$(echo ${db}/snapshots/old-*)`
@@ -381,7 +381,7 @@ describe('operations', () => {
     await eventually(async () => expect(await voter('server-2')).toBe('True'))
   })
 
-  it('encrypt secrets later with a key for each server, so that others cannot read them', async () => {
+  it('enabling encryption later gives each server its own key, so others cannot read its Secrets', async () => {
     for (const name of ['server-1', 'server-2'])
       await sh(name, "echo 'secrets-encryption: true' >> /etc/rancher/k3s/config.yaml; systemctl restart k3s")
     const secret = '{"apiVersion":"v1","kind":"Secret","metadata":{"name":"one"},"stringData":{"a":"b"}}'
@@ -393,7 +393,7 @@ describe('operations', () => {
     )
   })
 
-  it('encrypt secrets step by step, each server restarted between', async () => {
+  it('rotates encryption keys, and the hashes match again after the other server restarts', async () => {
     for (const name of ['server-2', 'server-1'])
       await sh(name, `systemctl stop k3s; rm -rf ${name === 'server-2' ? db : '/nothing'}`)
     await sh(
@@ -418,7 +418,7 @@ describe('operations', () => {
     await eventually(async () => expect(await status()).toContain('All hashes match'))
   })
 
-  it('turn SQLite into etcd with cluster-init', async () => {
+  it('migrates SQLite to etcd with cluster-init', async () => {
     await Promise.all(
       ['server-1', 'server-2'].map((name) =>
         sh(name, 'systemctl stop k3s; rm -rf /var/lib/rancher/k3s/server'),
@@ -436,8 +436,8 @@ describe('operations', () => {
   })
 })
 
-describe('other shapes of a cluster', () => {
-  it('take a server without etcd, through the client port alone', async () => {
+describe('other cluster topologies', () => {
+  it('a server without etcd needs only the client port', async () => {
     await sh(
       'server-1',
       "echo 'agent-token: for-agents' >> /etc/rancher/k3s/config.yaml; systemctl restart k3s",
@@ -453,7 +453,7 @@ describe('other shapes of a cluster', () => {
     await sh('server-2', 'iptables -D INPUT -p tcp --dport 2380 -j DROP')
   })
 
-  it('take agents by the agent-token, and no server by it', async () => {
+  it('the agent token admits agents, but not servers', async () => {
     await sh('agent-2', 'systemctl stop k3s-agent; rm -rf /var/lib/rancher')
     await install('agent-2', 'agent', `${joinUrl()}token: for-agents\n`)
     await sh('agent-2', 'systemctl start k3s-agent')
@@ -462,7 +462,7 @@ describe('other shapes of a cluster', () => {
     expect((await sh('server-3', 'timeout 10 k3s server 2>&1')).text).toContain('not authorized')
   })
 
-  it('do not lose a server that joins behind a blocked client port, but wait', async () => {
+  it('a joining server retries while the client port is blocked', async () => {
     await sh('server-1', 'iptables -A INPUT -p tcp --dport 2379 -j DROP')
     await install('server-3', 'server', `${joinUrl()}token: secret\nagent-token: for-agents\n`)
     expect((await sh('server-3', 'timeout 8 systemctl start k3s')).code).toBe(124)
