@@ -39,8 +39,8 @@ const mistakes: readonly Mistake[] = [
     'wehn',
     /neither a keyword nor a module[\s\S]*did you mean 'when'/,
   ),
-  task('a keyword of another place', 'debug: { msg: a }\nserial: 1', 'serial', /'serial'/),
-  task('a module misspelt', 'coppy: { content: a, dest: /b }', 'coppy', /did you mean 'copy'/),
+  task('a play keyword on a task', 'debug: { msg: a }\nserial: 1', 'serial', /'serial'/),
+  task('a misspelt module', 'coppy: { content: a, dest: /b }', 'coppy', /did you mean 'copy'/),
   task(
     'a misspelt argument',
     'copy: { content: a, destt: /b }',
@@ -59,7 +59,7 @@ const mistakes: readonly Mistake[] = [
     'present',
     /argument 'state' of 'file'/,
   ),
-  task('a required argument left out', 'template: { src: a.ejs }', 'template', /needs the argument 'dest'/),
+  task('a missing required argument', 'template: { src: a.ejs }', 'template', /needs the argument 'dest'/),
   task('arguments that exclude each other', 'copy: { src: a, content: b, dest: /c }', 'copy', /'copy': /),
   task('two modules', 'debug: { msg: a }\nfail: { msg: b }', 'fail', /has two/),
   task('no module', 'when: true', 'name: planted', /has no module/),
@@ -76,8 +76,13 @@ const mistakes: readonly Mistake[] = [
     'debugger',
     /does not support/,
   ),
-  task('a block misspelt', 'block: [{ debug: { msg: a } }]\nresuce: []', 'resuce', /did you mean 'rescue'/),
-  task('a meta action misspelt', 'meta: flush_handler', 'flush_handler', /not supported/),
+  task(
+    'a misspelt block key',
+    'block: [{ debug: { msg: a } }]\nresuce: []',
+    'resuce',
+    /did you mean 'rescue'/,
+  ),
+  task('a misspelt meta action', 'meta: flush_handler', 'flush_handler', /not supported/),
   // Expressions
   task(
     'JavaScript that does not parse',
@@ -92,7 +97,7 @@ const mistakes: readonly Mistake[] = [
     /vars.NAME !== undefined/,
   ),
   task('an assignment', 'debug: { msg: a }\nwhen: k3s_version = 1', 'k3s_version = 1', /write ===/),
-  task('a condition with brackets', 'debug: { msg: a }\nwhen: <%= true %>', '<%= true', /bare expression/),
+  task('a condition inside a tag', 'debug: { msg: a }\nwhen: <%= true %>', '<%= true', /bare expression/),
   task('Jinja in a role', 'debug: { msg: "{{ k3s_version }}" }', '{{ k3s_version', /<%= k3s_version %>/),
   task(
     'an undefined name in a condition',
@@ -132,7 +137,7 @@ const mistakes: readonly Mistake[] = [
     at: [tasks, '\tdebug'],
     says: /[Tt]ab/,
   },
-  task('a key twice', 'debug: { msg: a }\nname: again', 'name: again', /occurs twice/),
+  task('a duplicate key', 'debug: { msg: a }\nname: again', 'name: again', /occurs twice/),
   {
     what: 'a second document',
     files: { [tasks]: more('---\n- debug: { msg: a }') },
@@ -147,8 +152,8 @@ const mistakes: readonly Mistake[] = [
   ),
   task('a bare tag with a comma in a flow mapping', 'debug: { msg: <%= [1, 2] %> }', '[1, 2]', /quote/),
   task('an unquoted {{ }}', 'debug:\n  msg: {{ k3s_version }}', '{{ k3s', /an unquoted \{\{/),
-  task('an alias of nothing', 'debug: { msg: *none }', '*none', /no anchor is defined for \*none/),
-  task('a tag of YAML that is not known', 'debug: { msg: !vaulted a }', '!vaulted a', /unknown tag !vaulted/),
+  task('an undefined alias', 'debug: { msg: *none }', '*none', /no anchor is defined for \*none/),
+  task('an unknown YAML tag', 'debug: { msg: !vaulted a }', '!vaulted a', /unknown tag !vaulted/),
   task('a version that is a number', 'lineinfile: { path: /a, line: 1.30 }', '1.30', /quote|text|string/),
   task('a mode without a zero', 'file: { path: /a, state: directory, mode: 755 }', '755', /mode/),
   // Missing files, roles and handlers
@@ -158,8 +163,8 @@ const mistakes: readonly Mistake[] = [
     'nowhere.ejs',
     /no file 'nowhere.ejs'/,
   ),
-  task('a file that is not there', 'copy: { src: nowhere, dest: /a }', 'nowhere', /no file 'nowhere'/),
-  task('a script that is not there', 'script: nowhere.sh', 'nowhere.sh', /no file 'nowhere.sh'/),
+  task('a missing file', 'copy: { src: nowhere, dest: /a }', 'nowhere', /no file 'nowhere'/),
+  task('a missing script', 'script: nowhere.sh', 'nowhere.sh', /no file 'nowhere.sh'/),
   task(
     'a missing archive',
     'unarchive: { src: nowhere.tgz, dest: /a }',
@@ -179,7 +184,7 @@ const mistakes: readonly Mistake[] = [
     'firewall, tasks',
     /no file 'uffw'[\s\S]*did you mean 'ufw'/,
   ),
-  play('a role misspelt', 'hosts: server\nroles: [firewal]', 'firewal]', /did you mean 'firewall'/),
+  play('a misspelt role', 'hosts: server\nroles: [firewal]', 'firewal]', /did you mean 'firewall'/),
   play(
     'a missing variable file',
     'hosts: server\nvars_files: [none.yaml]',
@@ -267,8 +272,8 @@ const mistakes: readonly Mistake[] = [
     'cpy',
     /not a module/,
   ),
-  play('a strategy misspelt', 'hosts: server\nstrategy: lineer', 'lineer', /did you mean 'linear'/),
-  play('serial that is no number', 'hosts: server\nserial: "half"', '"half"', /serial/),
+  play('a misspelt strategy', 'hosts: server\nstrategy: lineer', 'lineer', /did you mean 'linear'/),
+  play('a non-numeric serial', 'hosts: server\nserial: "half"', '"half"', /serial/),
   play(
     'a non-numeric max_fail_percentage',
     'hosts: server\nmax_fail_percentage: few',
@@ -276,7 +281,7 @@ const mistakes: readonly Mistake[] = [
     /max_fail_percentage/,
   ),
   {
-    ...play('a group that is nowhere', 'hosts: servers\ntasks: []', 'servers', /did you mean server/),
+    ...play('an unknown group', 'hosts: servers\ntasks: []', 'servers', /did you mean server/),
     exitCode: 6,
   },
   play('no hosts', 'roles: [firewall]', 'name: planted', /needs 'hosts'/),
@@ -295,7 +300,7 @@ const mistakes: readonly Mistake[] = [
   ),
   vars('a version that YAML makes a number', 'k3s_channel: 1.30', '1.30', /quote it/),
   vars('Jinja that does not parse', 'x: "{{ a | }}"', '}}"', /expected a name/),
-  vars('a filter that there is not', 'k3s_node_ip: "{{ token | to_jsn }}"', 'to_jsn', /did you mean to_json/),
+  vars('an unknown filter', 'k3s_node_ip: "{{ token | to_jsn }}"', 'to_jsn', /did you mean to_json/),
   vars(
     'an undefined name in the inventory',
     'k3s_node_ip: "{{ k3s_verson }}"',
