@@ -125,8 +125,8 @@ export interface Module<A = unknown, S = unknown, C = unknown> {
   /** Whether the module waits for the host itself. A failed connection is then an error of the script, not of the task. */
   readonly awaitsHost?: true
   /**
-   * Whether the probe may be sent early, together with those of preceding tasks. Its result is used if none of those tasks changes
-   * anything. The probe must be quick, never wait, and read only state that changes through this host's tasks or manual edits.
+   * Whether the probe may be sent early, together with those of preceding tasks. Its result is used if none of those tasks
+   * changes anything. The probe must be quick, never wait, and read only state that this host's tasks or manual edits change.
    */
   readonly canPrefetch?: true
   /** Whether the probe sends a user-defined request that may have side effects. It never runs early, even in loops or batches. */
@@ -134,8 +134,8 @@ export interface Module<A = unknown, S = unknown, C = unknown> {
   /** @deprecated use `canPrefetch`, which has the same effect */
   readonly readsAhead?: true
   /**
-   * Returns the probed paths, if the probe's result depends only on them and each is a regular file or is missing from an existing
-   * directory. The result then stays valid after other files are written.
+   * Returns the probed paths, if the probe's result depends only on them and each is a regular file or is missing from an
+   * existing directory. The result then stays valid after other files are written.
    */
   filesRead?(state: S): readonly string[] | undefined
   /** Returns all files and directories that `apply` creates or replaces, if it changes nothing else on the host. */

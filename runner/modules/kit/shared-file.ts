@@ -10,7 +10,7 @@ const createEdits = (): Edits => new Map()
 
 /**
  * Wraps a module that edits part of a file. With `delegate_to`, several hosts can edit the same file, and all of them probe it
- * before the first one writes. The edits are therefore serialized, and one that had to wait or finds the file changed probes again.
+ * before the first one writes. The edits are therefore serialized. An edit that waited or finds the file changed probes again.
  */
 export function editsSharedFile<A, S, C>(module: Module<A, S, C>): Module<A, S, C> {
   const applyAgain = async (host: ApplyHost, args: A, attempt: number): Promise<ResultFields> => {
