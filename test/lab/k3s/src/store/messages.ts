@@ -26,7 +26,7 @@ export interface Timing {
   heartbeatMs: number
   /** The minimum election timeout. The actual timeout is random, and up to twice as long. */
   electionMs: number
-  /** How long a request waits for a majority. */
+  /** The time that a request waits for a majority. */
   requestMs: number
 }
 
