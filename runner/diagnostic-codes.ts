@@ -1,17 +1,17 @@
-/** What a code stands for. docs/errors.md and `tsplay explain CODE` are made from it; a test runs each example. */
+/** The documentation of a code, used for docs/errors.md and `tsplay explain CODE`. A test runs each example. */
 export interface CodeDoc {
-  /** What is wrong, in one or two sentences. */
+  /** The problem, in one or two sentences. */
   readonly meaning: string
   readonly solution: string
-  /** Files with the mistake, by name. `site.yaml` is run with `inventory.yaml`. */
+  /** Example files that trigger the problem, by name. `site.yaml` is run with `inventory.yaml`. */
   readonly files: Readonly<Record<string, string>>
-  /** The options of that run. */
+  /** The command-line options of the example. */
   readonly options?: string
-  /** The first line that tsplay prints for it. */
+  /** The first line that tsplay prints for the example. */
   readonly prints: string
 }
 
-/** The kinds of errors and warnings in files and options. Programs read the codes: they keep their names. */
+/** The codes of errors and warnings in files and options. Programs depend on them, so do not rename them. */
 export const diagnosticCodes = {
   yaml: {
     meaning: 'The file is not valid YAML, so nothing in it can be read.',

@@ -1,24 +1,24 @@
 import fs from 'node:fs'
 import { fileURLToPath } from 'node:url'
 
-// Tasks read the files of the controller only through this file. A pod has a part of them, and must not take the rest for absent.
+// Tasks read controller files only through this module. A pod has only some of the files, and must not treat the rest as missing.
 
-/** `link`: the link itself, not its target. `program`: a program runs in the directory, and may read anything. */
+/** The kind of file access. `link` inspects a symlink itself. `program` runs a program that may read the whole directory. */
 export type Use = 'read' | 'status' | 'link' | 'list' | 'write' | 'program'
 
-/** Returns the path to use. Throws an error with the code `refused` if the answer of the disk would be wrong. */
+/** Returns the path to access. Throws an error with the code `refused` if the local disk would give a wrong result. */
 export type Restriction = (path: string, use: Use) => string
 
 export const refused = 'ERR_NOT_SENT'
 
 let restriction: Restriction | undefined
 
-/** Applies to the whole process. */
+/** Sets the restriction for the whole process. */
 export function restrictDisk(next: Restriction | undefined): void {
   restriction = next
 }
 
-/** For a synchronous search that the controller has made too, so that the pod has each file that it finds. */
+/** Runs a synchronous search without the restriction. Use it only if the controller ran the same search and sent the files. */
 export function unrestricted<T>(search: () => T): T {
   const former = restriction
   restriction = undefined
@@ -31,7 +31,7 @@ export function unrestricted<T>(search: () => T): T {
 
 export const checkUse = (path: string, use: Use): string => restriction?.(path, use) ?? path
 
-/** Also asynchronous functions throw at once, so that no `.catch()` takes a refusal for a missing file. */
+/** Adds the restriction to a function. Async ones also throw synchronously, so `.catch()` cannot mistake it for ENOENT. */
 function guarded<F extends (...args: never[]) => unknown>(original: F, use: Use): F {
   const call = (path: unknown, ...rest: unknown[]) => {
     const named = path instanceof URL ? fileURLToPath(path) : Buffer.isBuffer(path) ? String(path) : path
@@ -62,7 +62,7 @@ function withGuards<T extends object>(module: T): T {
   ) as T
 }
 
-/** `node:fs/promises` and `node:fs` for the code of roles. */
+/** The restricted versions of `node:fs/promises` and `node:fs` that role code receives. */
 export const guardedPromises = withGuards(fs.promises)
 export const guardedFs = Object.defineProperty(withGuards(fs), 'promises', { value: guardedPromises })
 

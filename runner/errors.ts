@@ -2,7 +2,7 @@ import type { DiagnosticCode } from './diagnostic-codes.js'
 import { type ExitCode, exitCodes } from './exit-codes.js'
 import { codeFrame, formatPosition, type Span, withoutValue } from './source.js'
 
-/** One error: what, where, and what to do about it. */
+/** An error or warning, with its location and a hint for fixing it. */
 export interface Diagnostic {
   readonly code: DiagnosticCode
   readonly message: string
@@ -10,31 +10,31 @@ export interface Diagnostic {
   readonly hint?: string | undefined
   /** A warning is shown and does not stop the run. */
   readonly severity?: 'error' | 'warning'
-  /** An error that is only a warning because no host may reach its task. */
+  /** Marks an error that was downgraded to a warning because its task may never run. */
   readonly failsTask?: true
 }
 
-/** Reports errors as warnings about a task that fails if a host reaches it. */
+/** Wraps `report` to downgrade errors to warnings, for a task that fails only if a host reaches it. */
 export const deferred =
   (report: Report): Report =>
   (problem) =>
     report(problem.severity === 'warning' ? problem : { ...problem, severity: 'warning', failsTask: true })
 
-/** Collects errors, so that all of them are shown at once. */
+/** Collects diagnostics, so that all of them can be shown at once. */
 export type Report = (diagnostic: Diagnostic) => void
 
-/** What is shown of a diagnostic. */
+/** A diagnostic prepared for display. */
 export interface ShownDiagnostic {
   readonly code: DiagnosticCode
   readonly severity: 'error' | 'warning'
   readonly message: string
-  /** `file:line:col` */
+  /** The position, as `file:line:col`. */
   readonly at?: string | undefined
   readonly hint?: string | undefined
 }
 
 export function shownParts({ code, span, severity = 'error', ...texts }: Diagnostic): ShownDiagnostic {
-  // Only what is said of YAML itself quotes a value that nobody asked for.
+  // Only YAML diagnostics quote values from the file unprompted, so only they need redacting.
   const shown = (text: string) => (code.startsWith('yaml') ? withoutValue(text, span) : text)
   return {
     code,
@@ -46,8 +46,8 @@ export function shownParts({ code, span, severity = 'error', ...texts }: Diagnos
 }
 
 /**
- * `file:line:col: error: message [code]`, as compilers print it, a code frame, and the hint. An error of the command line has no
- * code: its message names the option.
+ * Formats a diagnostic like a compiler: `file:line:col: error: message [code]`, then a code frame and the hint.
+ * Command-line errors omit the code, because their message names the option.
  */
 export function formatDiagnostic(diagnostic: Diagnostic): string {
   const { code, severity, message, at, hint } = shownParts(diagnostic)
@@ -57,7 +57,7 @@ export function formatDiagnostic(diagnostic: Diagnostic): string {
     .join('\n')
 }
 
-/** Bad input, found before any host was touched (exit 1, or 6 where no host matched). */
+/** Invalid input, detected before any host was changed. The exit code is 1, or 6 if no host matched. */
 export class InputError extends Error {
   constructor(
     readonly diagnostics: readonly Diagnostic[],
@@ -68,7 +68,7 @@ export class InputError extends Error {
   }
 }
 
-/** The user answered a question with Ctrl-C. */
+/** The user pressed Ctrl-C at a prompt. */
 export class Interrupted extends InputError {
   constructor() {
     super([{ code: 'option', message: 'interrupted' }], exitCodes.interrupted)
@@ -77,7 +77,7 @@ export class Interrupted extends InputError {
   }
 }
 
-/** The name out of `known` that `wanted` was probably meant to be (edit distance of at most a third). */
+/** Returns the closest name in `known`, if its edit distance is at most a third of the length of `wanted`. */
 export function didYouMean(wanted: string, known: Iterable<string>): string | undefined {
   let best: string | undefined
   let bestDistance = Math.max(1, Math.floor(wanted.length / 3)) + 1
@@ -90,7 +90,7 @@ export function didYouMean(wanted: string, known: Iterable<string>): string | un
   return best
 }
 
-/** How many letters two names share at their beginning and at their end. */
+/** Returns the combined length of the common prefix and suffix of two names. */
 function ends(a: string, b: string): number {
   const most = Math.min(a.length, b.length)
   let head = 0
@@ -100,7 +100,7 @@ function ends(a: string, b: string): number {
   return head + tail
 }
 
-/** Damerau–Levenshtein (adjacent transpositions count one): typing errors are mostly swaps. */
+/** Returns the Damerau–Levenshtein distance. A swap of adjacent letters, a common typo, counts as one edit. */
 export function editDistance(a: string, b: string): number {
   let previous: number[] = []
   let current = Array.from({ length: b.length + 1 }, (_, j) => j)
@@ -119,7 +119,7 @@ export function editDistance(a: string, b: string): number {
   return current[b.length]!
 }
 
-/** A wrong option. */
+/** Creates the error for an invalid command line. */
 export function usage(message: string, hint?: string): InputError {
   return new InputError([{ code: 'option', message, hint }])
 }

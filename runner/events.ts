@@ -1,16 +1,16 @@
 import type { ShownDiagnostic } from './errors.js'
 
-/** The text of a file, or any before and after that a person can read. */
+/** A human-readable before and after state, such as the text of a file. */
 export interface Difference {
-  /** What is different: a path, a unit, a rule. */
+  /** The thing being changed, such as a path, a unit or a rule. */
   readonly subject: string
   readonly before: string
   readonly after: string
 }
 
 /**
- * What became of one task on one host. `locked`: another run is changing the host. `unknown` exists in check mode only: it
- * depends on an earlier task.
+ * The status of one task on one host. `locked` means that another run is changing the host. `unknown` occurs only in check
+ * mode, when the result depends on an earlier task.
  */
 export type TaskStatus = 'ok' | 'changed' | 'skipped' | 'failed' | 'unreachable' | 'locked' | 'unknown'
 
@@ -22,24 +22,24 @@ export interface TaskInfo {
   /** The file or role that an include runs. */
   readonly includes?: string | undefined
   readonly role?: string | undefined
-  /** `file:line:col` of the task. */
+  /** The task's position, as `file:line:col`. */
   readonly at: string
   readonly handler: boolean
 }
 
-/** One item of a loop, or the whole task where there is no loop. */
+/** The result of one loop item, or of the whole task if it has no loop. */
 export interface ItemResult {
   readonly label?: string | undefined
   readonly status: TaskStatus
-  /** Why it was skipped, failed, unreachable, locked or is unknown; one line. */
+  /** A one-line reason for a skipped, failed, unreachable, locked or unknown status. */
   readonly message?: string | undefined
   readonly hint?: string | undefined
-  /** What changed, or would change: short phrases. */
+  /** Short phrases that describe the applied or predicted changes. */
   readonly summary: readonly string[]
   readonly differences: readonly Difference[]
-  /** What a task has to tell people (`debug`). */
+  /** Output for the user, as from `debug`. */
   readonly says?: unknown
-  /** What the module returned: `rc`, `stdout`, … */
+  /** The module's return values, such as `rc` and `stdout`. */
   readonly result: Readonly<Record<string, unknown>>
 }
 
@@ -47,13 +47,13 @@ export interface HostTaskResult {
   readonly host: string
   readonly delegate?: string | undefined
   readonly status: TaskStatus
-  /** It failed, and `ignore_errors` or a rescue takes it. */
+  /** True if the task failed but its error is ignored. */
   readonly ignored: boolean
   readonly items: readonly ItemResult[]
   readonly durationMs: number
 }
 
-/** Ansible's recap counters of one host, and those of statuses that it does not have: `locked` and `unknown`. */
+/** The recap counters of one host: Ansible's, plus `locked` and `unknown`. */
 export interface HostStats {
   ok: number
   changed: number
@@ -66,23 +66,23 @@ export interface HostStats {
   unknown: number
 }
 
-/** Values of `set_stats` by name. */
+/** The values from `set_stats`, by name. */
 export interface CustomData {
   readonly run: Readonly<Record<string, unknown>>
   readonly hosts: Readonly<Record<string, Readonly<Record<string, unknown>>>>
 }
 
-/** A section of `set_summary`, which ends the output of a run. */
+/** A section from `set_summary`, printed at the end of a run. */
 export interface Summary {
   readonly title: string
   readonly lines: readonly string[]
-  /** The same for programs. */
+  /** The same information in machine-readable form. */
   readonly data?: unknown
 }
 
 /**
- * Everything that a run has to say, in the order it happened. The union is versioned as `v` in machine-readable
- * outputs: fields are added within a version, never changed.
+ * The events that a run emits, in order. Machine-readable outputs carry the version of this union as `v`. Within a version,
+ * fields may be added but never change.
  */
 export type RunEvent =
   | {
@@ -90,14 +90,14 @@ export type RunEvent =
       readonly check: boolean
       readonly diff: boolean
       readonly playbooks: readonly string[]
-      /** `I/N` of `--shard`. */
+      /** The value of `--shard`, as `I/N`. */
       readonly shard?: string | undefined
     }
   | {
       readonly type: 'play_started'
       readonly play: string
       readonly hosts: readonly string[]
-      /** In a shard: the position of the play in the playbook, from 0. */
+      /** The zero-based position of the play in the playbook. Set only in a sharded run. */
       readonly index?: number | undefined
     }
   | {
@@ -119,7 +119,7 @@ export type RunEvent =
       readonly task: TaskInfo
       readonly host: string
       readonly left: number
-      /** Until the next attempt. */
+      /** The delay before the next attempt. */
       readonly delayMs: number
       readonly message: string
     }
@@ -129,7 +129,7 @@ export type RunEvent =
       readonly type: 'message'
       readonly level: 'info' | 'warning' | 'error'
       readonly text: string
-      /** An error or a warning about a file, in its parts. */
+      /** The structured form of an error or warning about a file. */
       readonly diagnostic?: ShownDiagnostic | undefined
     }
   | { readonly type: 'play_finished'; readonly play: string; readonly durationMs: number }
@@ -137,23 +137,23 @@ export type RunEvent =
       readonly type: 'run_finished'
       readonly stats: Readonly<Record<string, HostStats>>
       readonly exitCode: number
-      /** Hosts that did not fail have nothing left to do: no play was cut short for all. */
+      /** True if no play was aborted, so hosts that did not fail have nothing left to do. */
       readonly complete?: boolean | undefined
-      /** The command that does what is left, where something is. */
+      /** The command that runs the remaining work, if there is any. */
       readonly next?: string | undefined
       readonly durationMs: number
       readonly check: boolean
-      /** What `set_stats` was told: of the run, and of single hosts. */
+      /** The data from `set_stats`, for the run and per host. */
       readonly custom?: CustomData | undefined
       readonly summaries?: readonly Summary[] | undefined
     }
 
 export const eventVersion = 1
 
-/** A reporter shows events: a pure consumer. `close` is awaited before the process ends. */
+/** Displays events without affecting the run. `close` is awaited before the process exits. */
 export interface Reporter {
   handle(event: RunEvent): void
-  /** Nothing is drawn from when this resolves until what it gives is called: a person is asked. */
+  /** Pauses the output for a prompt. Resolves to the function that resumes it. */
   suspend?(): Promise<() => void>
   close?(): Promise<void> | void
 }

@@ -1,4 +1,4 @@
-/** What `tsplay` exits with. docs/exit-codes.md and the end of `tsplay --help` are made from this. */
+/** The exit codes of `tsplay`. docs/exit-codes.md and the end of `tsplay --help` are generated from them. */
 export const exitCodes = {
   ok: 0,
   badInput: 1,
@@ -25,16 +25,16 @@ export const exitMeanings: Readonly<Record<ExitCode, string>> = {
   130: 'interrupted',
 }
 
-/** If several apply, the first of these is the one. */
+/** If several exit codes apply, the earliest in this list is used. */
 export const exitPrecedence: readonly ExitCode[] = [130, 70, 2, 5, 4, 3]
 
 type Counters = Readonly<Record<'failed' | 'locked' | 'unreachable' | 'changed' | 'unknown', number>>
 
-/** Whether a host has left something to do: what `--limit @failed` stands for. */
+/** Whether a host failed, was unreachable or was locked. `--limit @failed` selects these hosts. */
 export const hasFailed = (host: Pick<Counters, 'failed' | 'locked' | 'unreachable'>): boolean =>
   host.failed > 0 || host.unreachable > 0 || host.locked > 0
 
-/** The exit code of a run that finished, by what its hosts counted. */
+/** Computes the exit code of a finished run from its hosts' counters. */
 export function exitCodeOf(hosts: Iterable<Counters>, options: { readonly failOnChange: boolean }): ExitCode {
   const all = [...hosts]
   const any = (counter: keyof Counters): boolean => all.some((host) => host[counter] > 0)

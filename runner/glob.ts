@@ -23,7 +23,7 @@ export function globRegExp(pattern: string, any = '.'): RegExp {
 
 const literal = (char: string): string => `\\u{${char.codePointAt(0)!.toString(16)}}`
 
-/** A reversed range such as `9-0` has no members. */
+/** Translates the members of a character class. A reversed range such as `9-0` matches nothing. */
 const members = (set: string): string =>
   set.replace(/(.)(?:-(.))?/gsu, (_, from: string, to: string = from) =>
     from.codePointAt(0)! <= to.codePointAt(0)! ? `${literal(from)}-${literal(to)}` : '',
@@ -40,7 +40,7 @@ export function expandGlob(path: string): string[] {
   return expandGlob(dirname(path)).flatMap((folder) => globIn(folder, basename(path)))
 }
 
-/** The same within one directory, whose own name is literal. */
+/** Expands a wildcard pattern within one directory. The directory's name is taken literally. */
 export function globIn(folder: string, pattern: string): string[] {
   if (!hasGlob(pattern)) return [join(folder, pattern)]
   const rule = globRegExp(pattern)

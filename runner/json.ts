@@ -1,8 +1,8 @@
-/** The limits of YAML and JSON. They bound memory and the depth of recursion. */
+/** Limits for YAML and JSON input, which bound memory use and recursion depth. */
 export const maxDepth = 100
 export const maxLength = 20_000_000
 
-/** The text may be valid JSON, but exceeds a limit. */
+/** Thrown if the text exceeds a limit, even if it is valid JSON. */
 export class JsonLimitError extends SyntaxError {}
 
 /** @throws JsonLimitError */
@@ -20,7 +20,7 @@ export function checkJsonLimits(text: string, longest = maxLength): void {
   }
 }
 
-/** JSON that tsplay has not written itself. @throws SyntaxError, also if it exceeds a limit */
+/** Parses JSON from an external source. @throws SyntaxError if it is invalid or exceeds a limit */
 export function parseLimitedJson(text: string, longest = maxLength): unknown {
   checkJsonLimits(text, longest)
   return JSON.parse(text)

@@ -1,6 +1,6 @@
 /**
- * Ends the process once its output is written: whatever is still open, such as a file that is being read or a program that
- * does not answer, cannot keep a finished run from ending.
+ * Flushes the output and exits. Exiting explicitly means that open handles, such as a pending read or a hung child process,
+ * cannot keep a finished run alive.
  */
 export async function exitWith(code: number): Promise<never> {
   await Promise.all([process.stdout, process.stderr].map(written))

@@ -4,7 +4,7 @@ import { type CommandName, commandTable } from './command-table.js'
 
 type Table = Readonly<Record<string, OptionRow>>
 
-/** Options in groups with a title, a line for each option. */
+/** Formats groups of options, with a title per group and a line per option. */
 export function optionLines(groups: Readonly<Record<string, Table>>): string {
   const left = (name: string, { short, value }: OptionRow): string =>
     `  ${short ? `-${short}, ` : '    '}--${name}${value ? ` ${value}` : ''}`
@@ -20,13 +20,13 @@ export function optionLines(groups: Readonly<Record<string, Table>>): string {
     .join('\n\n')
 }
 
-/** Fits a text into a terminal of 80 columns; further lines are indented like the first. */
+/** Wraps text for an 80-column terminal, and indents continuation lines to match the first. */
 function wrapped(text: string, indent: number): string {
   const line = new RegExp(`(.{1,${80 - indent}})(?: |$)`, 'g')
   return [...text.matchAll(line)].map(([, words]) => words).join(`\n${' '.repeat(indent)}`)
 }
 
-/** The page of `tsplay --help`, made from the table of options. */
+/** Generates `tsplay --help` from the option table. */
 export function helpPage(): string {
   return `Usage: tsplay -i INVENTORY [OPTIONS] PLAYBOOK...
 
@@ -62,7 +62,7 @@ programs and plugins, vault password scripts, the TypeScript of all roles, Pytho
 plugins, and lookups such as pipe in the names of imports. So does --syntax-check.
 `
 
-/** The page of a command that has no other. */
+/** Generates the help for a subcommand that has no dedicated help page. */
 export function commandHelp(name: CommandName): string {
   const [words, meaning] = commandTable[name]
   return `Usage: ${`tsplay ${name} ${words}`.trim()}\n\n${meaning[0]!.toUpperCase()}${meaning.slice(1)}.\n${name === 'compat' ? compatNote : ''}`

@@ -1,20 +1,20 @@
 import { exitCodes } from '../exit-codes.js'
 
-/** What the process gives a run to be interrupted by. */
+/** The signals that interrupt a run. */
 export interface Interrupts {
-  /** What a signal does; called where Ctrl-C was the answer to a question. */
+  /** Acts like SIGINT. Called when the user presses Ctrl-C at a prompt. */
   readonly interrupt: () => void
-  /** Start nothing new but `always` sections. */
+  /** When aborted, only `always` sections may still start. */
   readonly stop: AbortSignal
-  /** Kill the running tasks; `always` sections still run. */
+  /** When aborted, running tasks are killed, but `always` sections still run. */
   readonly kill: AbortSignal
-  /** Kill everything. */
+  /** When aborted, everything is killed. */
   readonly abort: AbortSignal
 }
 
-/** How long running tasks may take after SIGTERM: whoever sent it mostly sends SIGKILL soon after. */
+/** The grace period for running tasks after SIGTERM. It is short because SIGKILL usually follows soon. */
 const termGraceMs = 5000
-/** However a run hangs, it is over this long after the second signal. */
+/** The process exits this long after the second signal, even if the run hangs. */
 const abortGraceMs = 12_000
 
 /** Signals that interrupt a run. */
@@ -22,14 +22,14 @@ const interrupting = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 type InterruptingSignal = (typeof interrupting)[number]
 
 /**
- * The first signal lets running tasks finish and `always` sections run; after SIGTERM the tasks have a few seconds for it. The
- * second one kills what runs, the third one ends the process at once. A closed terminal (SIGHUP) counts as a first signal.
+ * Installs the signal handlers. The first signal lets running tasks finish (within a few seconds for SIGTERM) and `always`
+ * sections run. The second kills running tasks, and the third exits immediately. SIGHUP only ever counts as a first signal.
  */
 export function listenForInterrupts(warn: (text: string) => void): Interrupts {
   const [stop, kill, abort] = [new AbortController(), new AbortController(), new AbortController()]
   let count = 0
   const interrupt = (signal: InterruptingSignal = 'SIGINT'): void => {
-    // A terminal that closes may send it more than once.
+    // A closing terminal may send SIGHUP more than once.
     if (signal === 'SIGHUP' && count > 0) return
     count++
     if (count === 1) {

@@ -5,7 +5,7 @@ import { readVersion } from '../version.js'
 import { runCommand } from './commands/index.js'
 import { type RunRequest, startRun } from './start-run.js'
 
-/** argv in, exit code out. Errors go to stderr; only bugs get a stack trace. */
+/** Runs a command line and returns the exit code. Errors go to stderr, and only bugs print a stack trace. */
 export async function main(argv: readonly string[]): Promise<number> {
   try {
     ensureHome()
@@ -20,7 +20,7 @@ export async function main(argv: readonly string[]): Promise<number> {
   }
 }
 
-/** A uid without a passwd entry has no home directory unless HOME names one. Container runtimes give it `/`. */
+/** Sets HOME to `/`, as container runtimes do, if it is unset and the UID has no passwd entry. */
 function ensureHome(): void {
   try {
     homedir()
@@ -34,7 +34,7 @@ function bugText(error: unknown): string {
   return `this is a bug in tsplay, please report it:\n${text}\n`
 }
 
-/** What a command does not need is not loaded. */
+/** Dispatches a command line. Imports are dynamic, so each command loads only the code it needs. */
 async function command(argv: readonly string[]): Promise<number> {
   if (argv[0] === '--pod') return startPod(argv.slice(1))
   const code = await runCommand(argv)
@@ -53,7 +53,7 @@ async function command(argv: readonly string[]): Promise<number> {
 
 async function startPod(argv: readonly string[]): Promise<number> {
   const { listenForInterrupts } = await import('./interrupts.js')
-  // Without `kill`, running tasks have the whole grace period of the pod.
+  // Omit `kill`, so that running tasks can use the pod's whole grace period.
   const { kill: _kill, ...interrupts } = listenForInterrupts(() => undefined)
   return (await import('../app/kubernetes/pod.js')).runPod(argv, interrupts)
 }
@@ -62,7 +62,7 @@ async function readRun(argv: readonly string[]): Promise<RunRequest> {
   if (argv[0] === 'unlock')
     return { options: (await import('./commands/unlock.js')).unlockOptions(argv.slice(1)) }
   if (argv[0] === 'adhoc') return (await import('./commands/adhoc.js')).adhocRun(argv.slice(1), process.cwd())
-  // `ansible` has no name for it: -m or -a tell.
+  // Like `ansible`, accept an ad hoc task without a subcommand. `-m` or `-a` identifies it.
   if (argv.some((word) => /^(?:-[A-Za-z]*[ma]|--module-name|--args)/.test(word))) {
     const { adhocRun, isAdhoc } = await import('./commands/adhoc.js')
     if (isAdhoc(argv)) return adhocRun(argv, process.cwd())

@@ -1,4 +1,4 @@
-/** `| head` closes the pipe, and a closed terminal takes no output: that is no error, and the exit code stays what it is. */
+/** Ignores write errors from a closed pipe (`| head`) or terminal, so that they do not change the exit code. */
 export function ignoreClosedPipes(): void {
   for (const stream of [process.stdout, process.stderr])
     stream.on('error', (error: NodeJS.ErrnoException) => {

@@ -13,7 +13,7 @@ function headerAt(path: string): PlaybookHeader | undefined {
   return first?.kind === 'mapping' ? readHeader(first, ignore) : undefined
 }
 
-/** The header of the playbook that a run with this name would use. A playbook without one has an empty description. */
+/** Finds a playbook as a run would and returns its header. A playbook without a header gets an empty description. */
 export function findHeader(name: string, cwd: string): PlaybookHeader | undefined {
   const files = diskFiles()
   const path = playbookFolders(cwd, files)
@@ -22,7 +22,7 @@ export function findHeader(name: string, cwd: string): PlaybookHeader | undefine
   return path === undefined ? undefined : (headerAt(path) ?? { description: '', options: new Map() })
 }
 
-/** The shipped playbooks with their summaries. A file without a header is a part of others. */
+/** Lists the shipped playbooks with their summaries. Files without a header are internal parts and are omitted. */
 export function shippedPlaybooks(): [name: string, summary: string][] {
   const files = diskFiles()
   const folder = shippedFolder('playbooks', files)

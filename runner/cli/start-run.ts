@@ -3,15 +3,15 @@ import type { AppOptions } from '../app/options/options.js'
 import type { Files } from '../syntax/files.js'
 import { wantsColour } from './colour.js'
 
-/** What a command line runs, and files that only it has. */
+/** A run parsed from the command line. `files` is set if the run needs in-memory files. */
 export interface RunRequest {
   readonly options: AppOptions
   readonly files?: Files | undefined
-  /** The page of `--help`, where it has its own. */
+  /** The command's own `--help` page, if it has one. */
   readonly help?: (() => string) | undefined
 }
 
-/** With `argv`, a run that fails prints the command that continues it. */
+/** Starts a run in this process. If `argv` is given, a failed run prints the command that continues it. */
 export async function startRun({ options, files }: RunRequest, argv?: readonly string[]): Promise<number> {
   const { runApp } = await import('../app/run.js')
   const { listenForInterrupts } = await import('./interrupts.js')

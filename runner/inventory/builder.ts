@@ -19,9 +19,9 @@ interface DraftGroup {
   span?: Span | undefined
 }
 
-/** An inventory while its files are read, one after another: hosts and groups of the same name are united. */
+/** An inventory under construction. Hosts and groups with the same name in different files are merged. */
 export interface Draft {
-  /** The file that each host was first named in, by host. */
+  /** The file that first defined each host. */
   readonly origins: Map<string, string>
   readonly hosts: Map<string, DraftHost>
   readonly groups: Map<string, DraftGroup>
@@ -66,8 +66,8 @@ export function addHost(draft: Draft, group: string, name: string): DraftHost {
 }
 
 /**
- * What holds for every inventory: groups without a parent are below `all`, hosts of no other group are in `ungrouped`,
- * no group is below itself, and a name that both a host and a group have is warned of.
+ * Finalizes an inventory. Puts parentless groups under `all` and groupless hosts into `ungrouped`, reports group cycles,
+ * and warns if a host and a group have the same name.
  */
 export function finish(
   draft: Draft,
@@ -106,12 +106,12 @@ function reportCycle(draft: Draft, report: Report): boolean {
   return true
 }
 
-/** One way from a group back to itself. Groups may be nested deeper than functions can call themselves. */
+/** Finds a cycle among the groups. The search is iterative, because deep nesting could overflow the call stack. */
 function findCycle({ groups }: Draft): string[] | undefined {
   const childrenOf = (name: string) => [...(groups.get(name)?.children ?? [])].reverse()
   const done = new Set<string>()
   for (const first of groups.keys()) {
-    // The way down to where the search stands, with the children that are left at each group.
+    // The current search path, and the unvisited children of each group on it.
     const names = done.has(first) ? [] : [first]
     const left = new Map(names.map((name) => [name, childrenOf(name)]))
     while (names.length > 0) {
@@ -131,10 +131,10 @@ function findCycle({ groups }: Draft): string[] | undefined {
   return undefined
 }
 
-/** The longest way from `all` to each group. */
+/** Returns the length of the longest path from `all` to each group. */
 function depthsOf({ groups }: Draft): Map<string, number> {
   const depths = new Map<string, number>()
-  /** How many parents of a group are not counted yet. */
+  /** The number of unprocessed parents of each group. */
   const left = new Map([...groups].map(([name, { parents }]) => [name, parents.size]))
   const ready = [...groups.keys()].filter((name) => left.get(name) === 0)
   for (const name of ready) {

@@ -1,16 +1,16 @@
 import { isIPv6 } from 'node:net'
 import { expandRanges, RangeSyntaxError } from './ranges.js'
 
-/** What a host key of an inventory stands for. */
+/** A parsed host entry of an inventory. */
 export interface HostKey {
   readonly names: readonly string[]
-  /** From `host:port`. */
+  /** The port from `host:port`. */
   readonly port?: number | undefined
 }
 
 /**
- * Read a host key: a name, a range of names, either with `:port`; an IPv6 address bare, or in brackets with a port.
- * @throws RangeSyntaxError that says what is wrong
+ * Parses a host entry: a name or a range, optionally with `:port`. An IPv6 address needs brackets if it has a port.
+ * @throws RangeSyntaxError if the entry is invalid
  */
 export function readHostKey(key: string): HostKey {
   const { pattern, port } = splitPort(key)
@@ -22,7 +22,7 @@ export function readHostKey(key: string): HostKey {
   return { names, port }
 }
 
-/** Node.js compiles its regular expression for IPv6 at the first call, which takes milliseconds: without a colon there is no need. */
+/** Checks for a colon first, because Node.js takes milliseconds to compile its IPv6 regular expression on first use. */
 export const isIPv6Address = (key: string): boolean => key.includes(':') && isIPv6(key)
 
 function splitPort(key: string): { pattern: string; port?: number } {
@@ -41,8 +41,8 @@ function readPort(text: string): number {
 }
 
 /**
- * Why a host or a group cannot have this name: it would not be a word of a pattern, or it would leave the folder when
- * it becomes a file name.
+ * Validates a host or group name, and returns the problem if there is one. A name must be usable as a term in a pattern,
+ * and must not escape its directory when it is used as a file name.
  */
 export function nameProblem(name: string): string | undefined {
   if (name === '') return 'the name is empty'

@@ -17,11 +17,11 @@ interface Section {
   readonly kind: SectionKind
 }
 
-/** A name that was used before a section declared it. */
+/** A group that was referenced before a section declared it. */
 interface Pending {
   readonly span: Span
   readonly message: string
-  /** The groups that it is a child of from its section on, which decides the order of their children. */
+  /** The parents to link it to once it is declared. Linking at that point determines the order of their children. */
   readonly parents: string[]
 }
 
@@ -29,7 +29,7 @@ interface Ini {
   readonly file: SourceFile
   readonly draft: Draft
   readonly report: Report
-  /** Groups that exist: declared by `[g]` or `[g:children]`, or known from an earlier source. */
+  /** The groups declared by `[g]` or `[g:children]`, or by an earlier source. */
   readonly declared: Set<string>
   readonly pending: Map<string, Pending>
 }
@@ -37,8 +37,8 @@ interface Ini {
 const sectionForm = /^\[([^:\]\s]+)(?::(\w+))?\]\s*(?:#.*)?$/
 
 /**
- * Read an inventory in Ansible's INI form into the draft: lines before the first section name hosts of no group;
- * `[g]` holds hosts, `[g:children]` groups, `[g:vars]` variables. Values are Python literals, or text.
+ * Parses an inventory in Ansible's INI format into the draft. `[g]` lists hosts, `[g:children]` groups and `[g:vars]` variables.
+ * Lines before the first section are ungrouped hosts. Values are Python literals or plain strings.
  */
 export function readIniInventory(file: SourceFile, draft: Draft, report: Report): void {
   const ini: Ini = { file, draft, report, declared: new Set(draft.groups.keys()), pending: new Map() }
@@ -149,7 +149,7 @@ function readVariable(group: string, text: string, span: Span, { draft, report }
     vars.set(key, variable)
 }
 
-/** The words of a host line, which Ansible reads with shlex; or what is wrong with it. */
+/** Splits a host line like shlex, as Ansible does. Returns an error message if the line is malformed. */
 function wordsOf(text: string): ShellWord[] | string {
   try {
     return readShellWords(text, { comments: true })

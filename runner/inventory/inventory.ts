@@ -3,7 +3,7 @@ import type { Layer, Variable } from '../vars/layers.js'
 
 export interface InventoryHost {
   readonly name: string
-  /** The groups that name it themselves. */
+  /** The groups that list the host directly. */
   readonly groups: ReadonlySet<string>
   /** Variables from inventory files. */
   readonly vars: ReadonlyMap<string, Variable>
@@ -13,49 +13,49 @@ export interface Group {
   readonly name: string
   readonly parents: ReadonlySet<string>
   readonly children: ReadonlySet<string>
-  /** The hosts that it names itself, in the order of the files. */
+  /** The hosts that the group lists directly, in file order. */
   readonly hosts: ReadonlySet<string>
-  /** The longest way down from `all`, which has 0. */
+  /** The length of the longest path from `all`, which has depth 0. */
   readonly depth: number
-  /** `ansible_group_priority`: among groups of the same depth the higher one wins. */
+  /** The `ansible_group_priority`. Among groups of the same depth, the higher one wins. */
   readonly priority: number
   readonly vars: ReadonlyMap<string, Variable>
 }
 
-/** A host that a run adds, or puts into groups (`add_host`, `group_by`). */
+/** A host or group membership that `add_host` or `group_by` adds at run time. */
 export interface Addition {
   readonly host: string
   readonly groups: readonly string[]
-  /** What the groups are below, where they are not yet; without any, `all`. */
+  /** The parents to add the groups to. If empty, new groups go under `all`. */
   readonly parents: readonly string[]
   readonly vars: ReadonlyMap<string, unknown>
 }
 
-/** All hosts and groups, with the variables that belong to them. */
+/** All hosts and groups, with their variables. */
 export interface Inventory {
   readonly hosts: ReadonlyMap<string, InventoryHost>
   readonly groups: ReadonlyMap<string, Group>
-  /** The folder of the first inventory file; the working directory where there is none. */
+  /** The directory of the first inventory file, or the working directory if there is none. */
   readonly dir: string
-  /** The file, or program, that a host was first named in; nothing for a host of a list. */
+  /** Returns the file or program that first defined a host, or undefined for a host from an inline list. */
   fileOf(host: string): string | undefined
-  /** The hosts of a group and of all groups below, in the order of the files. */
+  /** Returns the hosts of a group and its descendants, in file order. */
   hostsOf(group: string): readonly string[]
-  /** The groups that a host is in, sorted, without `all`. */
+  /** Returns the sorted names of a host's groups, without `all`. */
   groupNames(host: string): readonly string[]
-  /** The variables of a host in Ansible's order of precedence. `localhost` is there even where no file names it. */
+  /** Returns a host's variable layers in Ansible's precedence order. Works for `localhost` even if no file lists it. */
   layersFor(host: string): readonly Layer[]
-  /** The variables that a group has itself, from inventory files and `group_vars`. */
+  /** Returns a group's own variables, from inventory files and `group_vars`. */
   groupLayers(group: string): readonly Layer[]
 }
 
-/** An inventory that can change while a run goes on. */
+/** An inventory that can change during a run. */
 export interface LoadedInventory extends Inventory {
-  /** The same with more in it, in the place of this one. Mistakes of `group_vars` of new groups are reported. */
+  /** Returns an extended inventory that replaces this one. Errors in the `group_vars` of new groups are reported. */
   grown(additions: readonly Addition[], report: Report): LoadedInventory
-  /** Its sources read anew, from the disk as `files` sees it; programs are run again. */
+  /** Reloads all sources, and runs inventory programs again. */
   reread(report: Report): LoadedInventory
 }
 
-/** Names of the controller itself: a pattern may name them although no inventory does. */
+/** The names of the controller. A pattern can use them even if no inventory lists them. */
 export { localNames } from '../transport/transport.js'

@@ -2,9 +2,9 @@ import { InputError } from '../errors.js'
 import { exitCodes } from '../exit-codes.js'
 
 /**
- * `--limit` with its `@file` terms replaced by what the files hold, one pattern a line (a list of hosts to retry).
- * An empty file is an error: what was to be limited must not run everywhere.
- * @param read the text of a file; `undefined` where it cannot be read
+ * Replaces each `@file` term in `--limit` with the patterns in that file, one per line, such as a list of hosts to retry.
+ * An empty file is an error, because a run that was meant to be limited must not run on all hosts.
+ * @param read returns the text of a file, or undefined if it cannot be read
  * @throws InputError for a file that cannot be read or is empty
  */
 export function expandLimit(limit: string, read: (path: string) => string | undefined): string {

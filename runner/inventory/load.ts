@@ -20,22 +20,22 @@ import { createInventory } from './view.js'
 import { readYamlInventory } from './yaml-source.js'
 
 export interface InventoryOptions {
-  /** What `-i` was given, in order: files, folders, or lists of hosts with a comma (`host1,host2,`). */
+  /** The `-i` values in order: files, directories, or comma-separated host lists (`host1,host2,`). */
   readonly sources: readonly string[]
-  /** The names that are skipped in a directory, in place of the usual endings. */
+  /** Matches the files to skip in a directory. Replaces the default list of extensions. */
   readonly ignored?: RegExp | undefined
-  /** Ansible's setting `precedence`. */
+  /** Ansible's `precedence` setting. */
   readonly precedence?: readonly string[] | undefined
   readonly files: Files
   readonly report: Report
-  /** The playbook's folder, whose `group_vars` and `host_vars` hold too. */
+  /** The playbook's directory, whose `group_vars` and `host_vars` also apply. */
   readonly playbookDir?: string | undefined
   readonly plugins?: InventoryPlugins | undefined
 }
 
 /**
- * Read all sources into one inventory; for the same key a later source wins. A source that is missing or cannot be used
- * is an error, never skipped. Mistakes are reported.
+ * Loads all sources into one inventory. If several define the same key, the later one wins.
+ * A missing or unusable source is reported as an error, never skipped.
  */
 export function loadInventory(options: InventoryOptions): LoadedInventory {
   const { sources, files, report } = options
@@ -48,7 +48,7 @@ export function loadInventory(options: InventoryOptions): LoadedInventory {
   return assemble(draft, dirs, options)
 }
 
-/** What was read, with the variables of the files beside it. */
+/** Builds the inventory from the draft and the adjacent `group_vars` and `host_vars`. */
 function assemble(draft: Draft, dirs: readonly string[], options: InventoryOptions): LoadedInventory {
   const { files, report, playbookDir } = options
   const { hosts, groups } = finish(draft, report)
@@ -117,7 +117,7 @@ function readHostList(source: string, draft: Draft, report: Report): void {
   }
 }
 
-/** Read a file, or the files of a folder; gives the folder that its `group_vars` stand in. */
+/** Loads a file, or all files in a directory. Returns the directory in which to look for `group_vars`. */
 function readPath(source: string, draft: Draft, options: InventoryOptions): string {
   const { files, report } = options
   if (!files.isDirectory(source)) {
@@ -131,11 +131,11 @@ function readPath(source: string, draft: Draft, options: InventoryOptions): stri
   return source
 }
 
-/** Names that Ansible passes over in a folder of inventories: always, and unless ansible.cfg names other endings. A backup of a state has former hosts. */
+/** Names that are always skipped in an inventory directory. Terraform state backups are included, as they list old hosts. */
 const neverRead = /^\.|^(?:host_vars|group_vars|vars_plugins)$|\.tfstate(?:\.\d+)?\.backup$/
 export const ignoredEndings = /(?:~|\.(?:pyc|pyo|swp|bak|rpm|md|txt|rst|orig|cfg|retry))$/
 
-/** The inventories of a folder and of those in it, by name. */
+/** Lists the inventory files in a directory and its subdirectories, sorted by name. */
 function inventoryFiles(dir: string, files: Files, ignored = ignoredEndings): string[] {
   const entries = (files.list(dir) ?? []).filter(({ name }) => !neverRead.test(name) && !ignored.test(name))
   return entries
@@ -195,8 +195,8 @@ function readYamlFile(file: SourceFile, draft: Draft, options: InventoryOptions)
 }
 
 /**
- * Ansible tries YAML first, for files whose ending allows it, and INI after. Here one look decides, so that a mistake
- * in either is told in the words of that format.
+ * Detects the INI format from the extension and the first line. Ansible tries YAML and then INI. Deciding up front lets
+ * errors be reported in terms of the right format.
  */
 function isIni({ path, text }: SourceFile): boolean {
   const first = text.split('\n').find((line) => /^\s*[^#;\s]/.test(line)) ?? ''

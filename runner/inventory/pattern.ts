@@ -5,17 +5,16 @@ import { isIPv6Address } from './host-key.js'
 import { type Inventory, localNames } from './inventory.js'
 
 export interface PatternOptions {
-  /** `--limit`: a second pattern; only hosts that both name are left. */
+  /** The `--limit` pattern. Only hosts that match both patterns are returned. */
   readonly limit?: string | undefined
-  /** Receives each name of the pattern that is no host and no group. Without it, such a name is an error. */
+  /** Called for each name that is neither a host nor a group. If omitted, such a name is an error. */
   readonly onUnknown?: Report | undefined
 }
 
 /**
- * The hosts that a pattern names, in the inventory's order for each of its terms (Ansible's rules): terms are joined
- * with `,` or `:`; first all plain ones are united, then `&` keeps, then `!` removes. A name that is no host and no
- * group is an error; a wildcard that matches nothing is not. Only `&` and `!` start from all hosts; a pattern of no terms,
- * such as an expression that gives an empty list, names none.
+ * Returns the hosts that match a pattern, in inventory order for each term. As in Ansible, terms are separated by `,` or `:`.
+ * Plain terms are combined first, then `&` terms intersect and `!` terms exclude. Without plain terms, it starts from all hosts.
+ * An unknown name is an error, but a wildcard without matches is not. An empty pattern matches no hosts.
  * @throws InputError
  */
 export function resolvePattern(
@@ -30,8 +29,8 @@ export function resolvePattern(
 }
 
 /**
- * Cut a pattern into its terms; brackets and IPv6 addresses stay whole. A colon also ends a regular expression, as in Ansible, unless
- * commas separate the terms.
+ * Splits a pattern into its terms, keeping brackets and IPv6 addresses intact. As in Ansible, a colon also ends a regular
+ * expression, unless the terms are separated by commas.
  */
 export function splitPattern(pattern: string): string[] {
   const hasCommas = pattern.includes(',')
@@ -100,7 +99,7 @@ function unknownName(inventory: Inventory, name: string): Diagnostic {
   return { code: 'pattern', message: `no host or group is called ${name}`, hint }
 }
 
-/** A test for names: `~` a regular expression from the start on, else shell wildcards. */
+/** Returns a predicate for names. `~` starts a regular expression anchored at the beginning; anything else is a glob. */
 function matcher(pattern: string, report: Report): (name: string) => boolean {
   try {
     const regexp = pattern.startsWith('~') ? new RegExp(`^(?:${pattern.slice(1)})`, 's') : globRegExp(pattern)

@@ -13,11 +13,11 @@ import { groupLayerName, type VarsFolders } from './vars-files.js'
 type Values = Readonly<Record<string, unknown>>
 type ByName = Readonly<Record<string, Values>>
 
-/** The inventory and vars plugins of the user's Ansible. Both methods start Python, and may throw a PluginError. */
+/** The inventory and vars plugins of the user's Ansible. `read` and `variables` start Python and may throw a PluginError. */
 export interface InventoryPlugins {
-  /** Ansible's settings name vars plugins. */
+  /** Whether Ansible's settings enable vars plugins. */
   readonly hasVarsPlugins: boolean
-  /** The answer of the plugin, as an inventory program would give it; undefined if there is no such plugin. */
+  /** Returns the plugin's output in the format of an inventory program, or undefined if the plugin is not installed. */
   read(source: {
     name: string
     path: string
@@ -40,7 +40,7 @@ interface Surroundings {
   readonly report: Report
 }
 
-/** Runs the plugin that a file configures. It sees what earlier sources gave, as `constructed` needs. Its answer is data. */
+/** Runs the plugin that a file configures, and treats its output as data. It sees earlier sources, as `constructed` needs. */
 export function readPlugin(
   name: string,
   span: Span,
@@ -79,7 +79,7 @@ export function readPlugin(
   }
 }
 
-/** Only templates of files may be rendered: all other values are marked as data. */
+/** Serializes variables for a plugin. Constants are marked unsafe, so only templates from files can be rendered. */
 const written = (vars: ReadonlyMap<string, Variable>): Values =>
   Object.fromEntries(
     [...vars].map(([name, { value }]) => [
@@ -88,7 +88,7 @@ const written = (vars: ReadonlyMap<string, Variable>): Values =>
     ]),
   )
 
-/** What vars plugins give for each of these directories. Nothing, and no Python, unless the project has such plugins. */
+/** Runs the vars plugins for each directory. Python is started only if the project has such plugins. */
 export function readVarsPlugins(
   folders: readonly (readonly [string, VarsFolders['place']])[],
   known: Readonly<Record<'hosts' | 'groups', ReadonlyMap<string, unknown>>>,

@@ -14,9 +14,9 @@ import { groupNameProblem, readPriority } from './group-names.js'
 import { nameProblem } from './host-key.js'
 import { isObject, isTerraform, type Json, translateTerraform } from './terraform.js'
 
-/** How long an inventory program may take for one answer, in milliseconds. */
+/** The timeout for one call of an inventory program. */
 const timeoutMs = 60_000
-/** The longest answer, in bytes. */
+/** The maximum size of a program's output. */
 const maxBytes = 50 * 1024 * 1024
 
 interface Program {
@@ -27,7 +27,7 @@ interface Program {
   readonly hosts: Set<string>
 }
 
-/** Is the file executable, and no text that merely has the permission? An interpreter's line or ELF says so. */
+/** Whether the file is executable and starts with a shebang or an ELF header. The permission alone is not enough. */
 export function isProgram(path: string, files: Files): boolean {
   if (!files.isExecutable?.(path)) return false
   const start = Buffer.alloc(4)
@@ -41,23 +41,22 @@ export function isProgram(path: string, files: Files): boolean {
 }
 
 /**
- * Run an inventory program with `--list`, and with `--host` for each host unless `_meta` is in the answer (Ansible's
- * contract). It runs without a shell, without input and for a bounded time. What it says is data: a value with
- * `{{ … }}` or `<%= %>` is taken literally.
+ * Runs an inventory program as Ansible does: with `--list`, then with `--host` for each host unless the output has `_meta`.
+ * It runs without a shell or stdin, and with a timeout. Its output is data, so `{{ … }}` and `<%= %>` are not evaluated.
  */
 export function readProgram(path: string, files: Files, draft: Draft, report: Report): void {
   const answer = ask({ path, files, draft, report, hosts: new Set() }, ['--list'])
   if (answer) (isTerraform(answer) ? readTerraform : readAnswer)(answer, path, files, draft, report)
 }
 
-/** The outputs or the state of Terraform, from a file or a program. They are data, too. */
+/** Loads Terraform outputs or state, from a file or a program. The values are data and are never evaluated. */
 export function readTerraform(json: Json, path: string, files: Files, draft: Draft, report: Report): void {
   const result = translateTerraform(json)
   if ('answer' in result) readAnswer(result.answer, path, files, draft, report)
   else for (const problem of result.problems) report({ code: 'inventory', message: `${path}: ${problem}` })
 }
 
-/** The answer to `--list`, of a program or of a plugin. */
+/** Loads the `--list` output of a program or plugin. */
 export function readAnswer(answer: Json, path: string, files: Files, draft: Draft, report: Report): void {
   const program: Program = { path, files, draft, report, hosts: new Set() }
   const { _meta: meta, ...groups } = answer
@@ -110,7 +109,7 @@ function fail({ report }: Program, message: string, hint?: string): undefined {
   report({ code: 'inventory', message, hint: hint === '' ? undefined : hint })
 }
 
-/** A list is the group's hosts; an object without `hosts`, `vars` and `children` is one host's variables. */
+/** Loads a group. A list is the group's hosts. An object without `hosts`, `vars` or `children` is one host's variables. */
 function readGroup(name: string, body: unknown, program: Program): undefined {
   const problem = groupNameProblem(name)
   if (problem) return fail(program, `${program.path}: ${problem}`)
@@ -180,7 +179,7 @@ function setVariables(
   }
 }
 
-/** Values are data, but may contain vaulted text in Ansible's JSON form. */
+/** Wraps a value as data. It may contain vaulted text in Ansible's JSON format. */
 function compileValue(value: unknown, { path, files, report }: Program): Compiled {
   const text = JSON.stringify(value)
   if (!text.includes('"__ansible_')) return constant(value)

@@ -1,10 +1,10 @@
-/** A text is no Python literal. */
+/** Thrown if the text is not a Python literal. */
 class NoLiteral extends Error {}
 
 /**
- * The value of a text as `ast.literal_eval` reads it: what Ansible does to every value of an INI inventory. Numbers,
- * strings, `True`, `False`, `None`, lists, tuples and dictionaries; a comment may follow. Anything else stays the text
- * that it is, as in Ansible. Whole numbers that JavaScript cannot hold, sets, bytes and complex numbers stay text, too.
+ * Parses text like `ast.literal_eval`, which Ansible applies to every value of an INI inventory. Supports numbers, strings,
+ * `True`, `False`, `None`, lists, tuples, dictionaries and a trailing comment. As in Ansible, other text is returned unchanged.
+ * Unsafe integers, sets, bytes and complex numbers also stay text.
  */
 export function pythonLiteral(text: string): unknown {
   try {
@@ -15,7 +15,7 @@ export function pythonLiteral(text: string): unknown {
   }
 }
 
-/** Deeper than any inventory; below it the stack is safe. */
+/** The nesting limit. It is deeper than any real inventory, and shallow enough not to overflow the stack. */
 const maxDepth = 100
 
 const numberForm =
@@ -39,7 +39,7 @@ class Reader {
     return value
   }
 
-  /** Values up to `close`; a comma makes them a tuple. Without `close`, up to the end. */
+  /** Parses values up to `close`, or to the end of the text. A comma makes them a tuple. */
   private list(close: string | undefined): unknown {
     const items: unknown[] = []
     let commas = 0
@@ -104,7 +104,7 @@ class Reader {
     if (found === undefined) return undefined
     const isWhole = /^(?:0[xXoObB]|[\d_]+$)/.test(found)
     const value = Number(found.replaceAll('_', ''))
-    // Python 3 refuses 0644: it stays text.
+    // Python 3 rejects leading zeros, so 0644 stays text.
     if ((isWhole && !Number.isSafeInteger(value)) || /^0[\d_]*[1-9][\d_]*$/.test(found)) throw new NoLiteral()
     this.at += found.length
     this.space()
@@ -119,7 +119,7 @@ class Reader {
     return found === 'None' ? null : found === 'True'
   }
 
-  /** Strings that stand side by side are one. */
+  /** Parses adjacent string literals and concatenates them. */
   private strings(): string {
     let text = this.string()
     if (text === undefined) throw new NoLiteral()
@@ -168,7 +168,7 @@ class Reader {
     return true
   }
 
-  /** White space, and a comment at the end. */
+  /** Skips whitespace and a trailing comment. */
   private space(): void {
     while (/[ \t\f]/.test(this.text[this.at] ?? '')) this.at++
     if (this.text[this.at] === '#') this.at = this.text.length

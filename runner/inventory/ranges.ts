@@ -1,16 +1,18 @@
-/** The most hosts that one key may stand for. */
+/** The maximum number of hosts that one entry may expand to. */
 const maxHosts = 100_000
 
 const letters = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'
 
-/** A host range cannot be expanded. */
+/** Thrown if a host range cannot be expanded. */
 export class RangeSyntaxError extends Error {}
 
 /**
- * The names that a host pattern such as `node[01:50]` stands for, all its ranges expanded from left to right, by
- * Ansible's rules: bounds belong to the range; zero padding is the begin's and wants an end of the same length; a
- * missing begin is 0; letters run a to z, then A to Z; `[begin:end:step]`; a numeric range that ends before it begins
- * is empty.
+ * Expands the `[begin:end]` and `[begin:end:step]` ranges in a host pattern such as `node[01:50]`, from left to right.
+ * The rules are Ansible's:
+ * - Both bounds are inclusive, and a missing `begin` is 0.
+ * - A zero-padded `begin` sets the width, and `end` must have the same length.
+ * - Letters run from a to z, then from A to Z.
+ * - A descending numeric range is empty.
  * @throws RangeSyntaxError
  */
 export function expandRanges(pattern: string): string[] {

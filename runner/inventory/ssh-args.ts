@@ -4,14 +4,14 @@ import { standing, valueProblem } from '../transport/ssh/config/keywords.js'
 import { configLine } from '../transport/ssh/config/lines.js'
 import { type ConfigLine, ConnectError } from '../transport/transport.js'
 
-/** The ssh arguments of an inventory as the lines of ssh_config that they stand for, in order. */
+/** The ssh arguments of an inventory, converted to the equivalent ssh_config lines, in order. */
 export interface SshArgs {
   readonly lines: readonly ConfigLine[]
-  /** -F */
+  /** The value of `-F`. */
   readonly configFile: string | undefined
 }
 
-/** Flags that stand for a keyword with their value, and those that stand for a keyword alone. */
+/** Flags that take a value, with their ssh_config keywords. `bare` has the flags without a value. */
 const valued: Readonly<Record<string, string>> = {
   i: 'identityfile',
   p: 'port',
@@ -27,15 +27,15 @@ const bare: Readonly<Record<string, readonly [keyword: string, value: string]>> 
   4: ['addressfamily', 'inet'],
   6: ['addressfamily', 'inet6'],
 }
-/** Flags that only tune OpenSSH's own process; `-S` and `-E` have a value. */
+/** Flags that only affect the OpenSSH process itself. `-S`, `-E` and `-e` take a value. */
 const harmless = /^-[CqTtxvnk]+$/
 const harmlessValued = /^-[SEe]/
 
 const known = new Map<string, SshArgs>()
 
 /**
- * Read `ansible_ssh_common_args` and its kin. What tsplay cannot do as OpenSSH does is refused by name: to pass over a
- * keyword could connect somewhere else. Many hosts share one text, so what was read is kept.
+ * Parses `ansible_ssh_common_args` and similar variables. Unsupported arguments are rejected, because ignoring one could
+ * connect to the wrong machine. The result is cached, since many hosts share the same text.
  * @throws EvaluationError
  */
 export function parseSshArgs(text: string): SshArgs {

@@ -12,7 +12,7 @@ import { localNames } from './inventory.js'
 import { parseSshArgs, type SshArgs } from './ssh-args.js'
 import { readBoolean, readSecret, readText, toPort } from './values.js'
 
-/** What options and keywords say of a connection; a variable of the host wins over them (Ansible's rule). */
+/** Connection settings from options and keywords. As in Ansible, host variables override them. */
 export interface TargetOptions {
   readonly user?: string | undefined
   readonly port?: unknown
@@ -23,15 +23,15 @@ export interface TargetOptions {
   readonly sshExtraArgs?: string | undefined
   readonly sshArgs?: string | undefined
   readonly hostKeyPolicy?: HostKeyPolicy | undefined
-  /** False where ansible.cfg turns checking off for hosts that do not say. */
+  /** False if ansible.cfg disables host key checking. A host variable can override it. */
   readonly checksHostKeys?: boolean
   readonly connectTimeoutMs?: number | undefined
 }
 
 /**
- * Where and as whom to connect for a host, from its variables (`ansible_host`, `ansible_port`, `ansible_user`, …). What
- * neither they nor the options say is left to ~/.ssh/config.
- * @throws EvaluationError if a variable cannot be used
+ * Builds the connection target of a host from its variables (`ansible_host`, `ansible_port`, `ansible_user`, …).
+ * Settings that neither the variables nor the options define are left to ~/.ssh/config.
+ * @throws EvaluationError if a variable is invalid
  */
 export function targetOf(name: string, scope: Scope, options: TargetOptions = {}): Target {
   const args = sshArgs(scope, options)
@@ -54,14 +54,14 @@ export function targetOf(name: string, scope: Scope, options: TargetOptions = {}
   }
 }
 
-/** An IPv6 address may stand in brackets, as it does before a port. */
+/** Strips the brackets around an IPv6 address. */
 function bareAddress(address: string): string {
   return /^\[([0-9A-Fa-f:.]+(?:%[\w.-]+)?)\]$/.exec(address)?.[1] ?? address
 }
 
 export { becomeMethods }
 
-/** What options and keywords say of becoming another user. */
+/** Become settings from options and keywords. */
 export interface BecomeOptions {
   readonly become?: boolean | undefined
   readonly user?: string | undefined
@@ -70,8 +70,8 @@ export interface BecomeOptions {
 }
 
 /**
- * Whom to become, if anybody: `ansible_become`, `_user`, `_method` and `_password` of the host win over keywords.
- * @throws EvaluationError for a method that is not supported
+ * Returns the become settings, or undefined if become is off. The host's `ansible_become…` variables override keywords.
+ * @throws EvaluationError for an unsupported method
  */
 export function becomeOf(scope: Scope, options: BecomeOptions = {}): Become | undefined {
   if (!(readBoolean(scope, 'ansible_become') ?? options.become)) return undefined
@@ -118,7 +118,7 @@ function identityFiles(scope: Scope, options: TargetOptions): string[] {
   return own === undefined ? [] : [own]
 }
 
-/** `ansible_host_key_checking: false` is Ansible's way to say "off". An option of this run wins. */
+/** Returns the host key policy. `ansible_host_key_checking: false` means `off`, and the command line overrides it. */
 function policyOf(scope: Scope, options: TargetOptions): HostKeyPolicy | undefined {
   if (options.hostKeyPolicy) return options.hostKeyPolicy
   const checking = readBoolean(scope, 'ansible_ssh_host_key_checking', 'ansible_host_key_checking')

@@ -1,5 +1,5 @@
 import { parseLimitedJson } from '../json.js'
-/** Translates the outputs or the state of Terraform and OpenTofu to the answer of an inventory program. */
+// Translates Terraform or OpenTofu outputs or state into the output format of an inventory program.
 
 export type Json = Readonly<Record<string, unknown>>
 
@@ -16,7 +16,7 @@ interface Group {
 interface Found {
   readonly groups: Map<string, Group>
   readonly hostvars: Map<string, Json>
-  /** They name places, never values. */
+  /** Error messages. They mention locations, never values. */
   readonly problems: string[]
 }
 
@@ -32,7 +32,7 @@ export function isTerraform(json: Json): boolean {
   )
 }
 
-/** The document in the text of a file; `undefined` if it is anything else. */
+/** Parses a file's text as Terraform JSON. Returns undefined if it is anything else. */
 export function terraformIn(text: string): Json | undefined {
   // `output -json` prints this for a configuration without outputs.
   if (/^\s*\{\s*\}\s*$/.test(text)) return {}
@@ -41,12 +41,12 @@ export function terraformIn(text: string): Json | undefined {
     const json = parseLimitedJson(text) as Json
     return isTerraform(json) ? json : undefined
   } catch {
-    // The reader of YAML reports the position, or the limit.
+    // Leave it to the YAML parser to report the syntax error or the exceeded limit.
     return undefined
   }
 }
 
-/** Reads the output `inventory`, and the resources `ansible_host` and `ansible_group` of a state. */
+/** Translates the `inventory` output and, in a state, the `ansible_host` and `ansible_group` resources. */
 export function translateTerraform(json: Json): { answer: Json } | { problems: readonly string[] } {
   const isState = typeof json.lineage === 'string'
   const pull = 'use the output of `output -json` or `state pull`'
@@ -74,7 +74,7 @@ function groupOf(name: string, { groups }: Found): Group {
   return group
 }
 
-/** Null is how Terraform omits a value. */
+/** Returns a value as a map. Terraform uses null for an omitted value, so null becomes an empty map. */
 function mapOf(value: unknown, place: string, found: Found): Json {
   if (isObject(value)) return value
   if (value !== null && value !== undefined) found.problems.push(`${place} must be a map`)
@@ -83,7 +83,7 @@ function mapOf(value: unknown, place: string, found: Found): Json {
 
 function addHost(name: unknown, group: string, vars: Json, place: string, found: Found): void {
   if (typeof name !== 'string' || name === '') found.problems.push(`${place} has a host without a name`)
-  // SSH would then try the name of the host, which may be another machine.
+  // Without an address, SSH would connect to the host's name, which may resolve to a different machine.
   else if (vars.ansible_host === null || vars.ansible_host === '')
     found.problems.push(`${place}: ansible_host of ${name} is empty. Check that the machine has an address`)
   else {
@@ -92,7 +92,7 @@ function addHost(name: unknown, group: string, vars: Json, place: string, found:
   }
 }
 
-/** Groups as in a YAML inventory. A list is short for the hosts of a group. Returns their names. */
+/** Loads groups structured like a YAML inventory, and returns their names. A list is shorthand for a group's hosts. */
 function readGroups(value: unknown, parent: string, found: Found): string[] {
   return Object.entries(mapOf(value, parent, found)).map(([name, body]) => {
     const [place, group] = [`${parent}.${name}`, groupOf(name, found)]
@@ -118,10 +118,10 @@ function readResource({ mode, type, name, instances }: Json, found: Found): void
     found.problems.push(`${place} is not read: move the value to vars of the host or the group`)
     return
   }
-  // A deposed instance has been replaced, and waits for its deletion.
+  // Skip deposed instances, which have been replaced and are waiting to be destroyed.
   for (const { attributes } of objects(instances).filter(({ deposed }) => deposed === undefined)) {
     const { groups, children, ...given } = mapOf(attributes, place, found)
-    // The second names are those of the provider nbering/ansible.
+    // The fallback attribute names are those of the nbering/ansible provider.
     const name = given.name ?? given.inventory_hostname ?? given.inventory_group_name
     const vars = mapOf(given.variables ?? given.vars, `${place}.variables`, found)
     if (type === 'ansible_host')

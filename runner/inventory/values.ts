@@ -1,7 +1,7 @@
 import { EvaluationError, type Scope } from '../expression/index.js'
 import { Secret } from '../secrets/secret.js'
 
-/** The first of several names of a variable that is set to something (Ansible has aliases for most). */
+/** Returns the first of these variables that has a non-empty value. Most connection variables have aliases. */
 function read(scope: Scope, names: readonly string[]): { name: string; value: unknown } | undefined {
   for (const name of names) {
     const value = scope.lookup(name)?.value
@@ -10,7 +10,7 @@ function read(scope: Scope, names: readonly string[]): { name: string; value: un
   return undefined
 }
 
-/** @throws EvaluationError if it is set, and is no text (a number is taken as text) */
+/** Reads a string variable, converting numbers. @throws EvaluationError for any other type */
 export function readText(scope: Scope, ...names: string[]): string | undefined {
   const found = read(scope, names)
   if (!found) return undefined
@@ -19,13 +19,13 @@ export function readText(scope: Scope, ...names: string[]): string | undefined {
   throw new EvaluationError(`${found.name} must be text`)
 }
 
-/** @throws EvaluationError if it is set, and is no text */
+/** Reads a password variable. @throws EvaluationError if it is not a string or an integer */
 export function readSecret(scope: Scope, ...names: string[]): Secret | undefined {
   const found = read(scope, names)
   if (!found) return undefined
   if (found.value instanceof Secret) return found.value
   if (typeof found.value === 'string') return new Secret(found.value)
-  // YAML and INI read a password of digits as a number.
+  // YAML and INI parse an all-digit password as a number.
   if (Number.isSafeInteger(found.value)) return new Secret(String(found.value))
   throw new EvaluationError(`${found.name} must be text`, undefined, 'quote it')
 }
@@ -35,7 +35,7 @@ const words: ReadonlyMap<string, boolean> = new Map([
   ...['no', 'false', 'off', '0'].map((word) => [word, false] as const),
 ])
 
-/** Text counts too, because `-e name=value` gives nothing else. @throws EvaluationError for anything else */
+/** Reads a boolean variable. Accepts strings such as `yes`, since `-e name=value` yields strings. @throws EvaluationError */
 export function readBoolean(scope: Scope, ...names: string[]): boolean | undefined {
   const found = read(scope, names)
   if (!found) return undefined
@@ -45,7 +45,7 @@ export function readBoolean(scope: Scope, ...names: string[]): boolean | undefin
   throw new EvaluationError(`${found.name} must be true or false`)
 }
 
-/** A port out of a number or text. @throws EvaluationError */
+/** Parses a port from a number or a string. @throws EvaluationError */
 export function toPort(value: unknown, what: string): number {
   const port = typeof value === 'string' && /^[0-9]+$/.test(value) ? Number(value) : value
   if (typeof port === 'number' && Number.isInteger(port) && port >= 1 && port <= 65_535) return port

@@ -4,10 +4,10 @@ import type { DirectoryEntry, Files } from '../syntax/files.js'
 import type { Layer, LayerName } from '../vars/layers.js'
 import { loadVariables } from '../vars/load.js'
 
-/** Where a pair of `group_vars` and `host_vars` stands. */
+/** The location of the `group_vars` and `host_vars` directories. */
 type Place = 'inventory' | 'playbook'
 
-/** The variables of the files beside an inventory or a playbook. */
+/** The variables from the `group_vars` and `host_vars` next to an inventory or playbook. */
 export interface VarsFolders {
   readonly place: Place
   readonly groups: ReadonlyMap<string, readonly Layer[]>
@@ -21,17 +21,17 @@ interface Known {
   readonly report: Report
 }
 
-/** The endings that a file of variables may have, in the order in which they are tried. */
+/** The allowed extensions of a variable file, in the order they are tried. */
 const endings = ['', '.yml', '.yaml', '.json']
 
-/** These files are read in addition and last, as the vars plugin of community.sops does. */
+/** Files with these extensions are loaded in addition, and last, as the community.sops vars plugin does. */
 const sopsEndings = ['.sops.yaml', '.sops.yml', '.sops.json']
 const hasSopsEnding = (path: string): boolean => sopsEndings.some((ending) => path.endsWith(ending))
 
 export const groupLayerName = (place: Place, group: string): LayerName =>
   group === 'all' ? `${place}-group-vars-all` : `${place}-group-vars-files`
 
-/** Read `group_vars/` and `host_vars/` of a folder, for the groups and hosts that there are. */
+/** Loads a directory's `group_vars/` and `host_vars/` for the known groups and hosts. */
 export function readVarsFolders(dir: string, place: Place, known: Known): VarsFolders {
   const groupLayer = (name: string): LayerName => groupLayerName(place, name)
   const hosts = new Set([...known.hosts.keys(), 'localhost'])
@@ -64,7 +64,7 @@ function readFolder(
   return found
 }
 
-/** Ansible takes the first that is there; a second one would never be read, so it is warned of. */
+/** Returns the files for a name. Ansible uses only the first matching entry, so any others cause a warning. */
 function pathsFor(dir: string, name: string, entries: Map<string, DirectoryEntry>, known: Known): string[] {
   const [first, ...others] = endings.flatMap((ending) => entries.get(name + ending) ?? [])
   if (!first) return []
@@ -78,7 +78,7 @@ function pathsFor(dir: string, name: string, entries: Map<string, DirectoryEntry
   return first.isDirectory ? filesBelow(join(dir, first.name), known.files) : [join(dir, first.name)]
 }
 
-/** The files of a folder of variables, those of the folders in it too, by name; hidden ones and copies of editors are left out. */
+/** Lists the variable files in a directory recursively, by name. Skips hidden files and editor backups. */
 export function filesBelow(dir: string, files: Files): string[] {
   const entries = (files.list(dir) ?? []).filter(({ name }) => !name.startsWith('.') && !name.endsWith('~'))
   return entries.flatMap(({ name, isDirectory }) => {

@@ -3,7 +3,7 @@ import type { Layer, Variable } from '../vars/layers.js'
 import { type Group, type Inventory, type InventoryHost, localNames } from './inventory.js'
 import type { VarsFolders } from './vars-files.js'
 
-/** The finished inventory: what is asked of it is computed once. */
+/** Creates the final inventory, whose lookups are cached. */
 export function createInventory(
   hosts: ReadonlyMap<string, InventoryHost>,
   groups: ReadonlyMap<string, Group>,
@@ -37,7 +37,7 @@ function cached<T>(compute: (name: string) => T): (name: string) => T {
   }
 }
 
-/** A group's own hosts, then those of its children, level by level (Ansible's order). */
+/** Returns a group's hosts in Ansible's order: its own first, then those of its descendants, breadth-first. */
 function orderedHosts(name: string, groups: ReadonlyMap<string, Group>): string[] {
   const seen = new Set([name])
   const found = new Set<string>()
@@ -49,7 +49,7 @@ function orderedHosts(name: string, groups: ReadonlyMap<string, Group>): string[
   return [...found]
 }
 
-/** A host's groups and all above them, in the order in which their variables are merged: later ones win. */
+/** Returns a host's groups and their ancestors, in the order their variables are merged. Later groups win. */
 function mergeOrder(
   host: string,
   hosts: ReadonlyMap<string, InventoryHost>,
@@ -90,7 +90,7 @@ function layersOf(
     groups_plugins_inventory: ofGroups('inventory', others),
     groups_plugins_play: ofGroups('playbook', others),
   }
-  // Among layers of one name, the later wins.
+  // Give all layers the same name, so that their order alone decides which one wins.
   const reordered = precedence
     ?.flatMap((source) => sources[source] ?? [])
     .map(({ vars }): Layer => ({ name: 'inventory-group-vars', vars }))
@@ -102,7 +102,7 @@ function layersOf(
   ]
 }
 
-/** A group's own variables, without those of the groups above it. */
+/** Returns a group's own variables, without those of its ancestors. */
 function layersOfGroup(name: string, group: Group | undefined, folders: readonly VarsFolders[]): Layer[] {
   return [
     { name: 'inventory-group-vars', vars: group?.vars ?? new Map() },
@@ -110,7 +110,7 @@ function layersOfGroup(name: string, group: Group | undefined, folders: readonly
   ]
 }
 
-/** `localhost` without an entry in an inventory is the controller itself. */
+/** Returns the variables of an implicit host. `localhost` uses a local connection unless the inventory lists it. */
 function implicitVars(name: string): ReadonlyMap<string, Variable> {
   if (!localNames.has(name)) return new Map()
   const origin = { layer: 'inventory-host-vars', note: `${name}, implicit` } as const

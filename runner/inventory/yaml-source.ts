@@ -9,7 +9,7 @@ import { groupNameProblem, readPriority, warnOfGroupName } from './group-names.j
 import { type HostKey, nameProblem, readHostKey } from './host-key.js'
 import { RangeSyntaxError } from './ranges.js'
 
-/** Read an inventory in Ansible's YAML form (JSON too) into the draft. */
+/** Parses an inventory in Ansible's YAML or JSON format into the draft. */
 export function readYamlInventory(root: Node, draft: Draft, report: Report): void {
   const mapping = asMapping(root, 'an inventory', report)
   for (const entry of mapping?.entries ?? []) readGroup(entry, draft, report)
@@ -35,7 +35,7 @@ function readGroup({ key: name, keySpan, value }: MappingEntry, draft: Draft, re
   }
 }
 
-/** A mapping of entries; a bare string is one entry without a body (as Ansible reads it). */
+/** Returns the entries of a mapping. As in Ansible, a bare string is one entry without a value. */
 function entriesOf(node: Node, what: string, report: Report): readonly MappingEntry[] {
   if (node.kind === 'scalar' && typeof node.value === 'string')
     return [{ key: node.value, keySpan: node.span, value: { ...node, value: null, raw: '' } }]

@@ -1,6 +1,6 @@
 /**
- * What the code of playbooks and roles imports from `tsplay`. It gets the program's own copy, because schemas and failures are
- * recognized by their class.
+ * The API that playbook and role code imports from `tsplay`. The import resolves to the running program's own copy, because
+ * schemas and failures are recognized by their class.
  */
 export { z } from 'zod'
 export { pure } from '../expression/functions.js'

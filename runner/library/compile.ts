@@ -10,10 +10,10 @@ import * as api from './api.js'
 import type { CodeFile } from './find.js'
 import * as kit from './kit.js'
 
-/** Runs a file when it is first called, and returns its exports. */
+/** Returns a file's exports. The file is executed on the first call. */
 export type Loader = () => Readonly<Record<string, unknown>>
 
-/** The source of an array with a loader for each file. */
+/** Generates the source code of an array with one loader per file. */
 export const loadersSource = (found: readonly CodeFile[]): string =>
   `[${found.map(({ path }) => `() => require(${JSON.stringify(path)})`).join(',\n')}]`
 
@@ -28,8 +28,8 @@ const provided: Readonly<Record<string, unknown>> = {
 }
 
 /**
- * Bundles the files with their imports, without checking types. Their `__filename` is that of the first one.
- * @param shipped the directory that `tsplay/roles` stands for
+ * Bundles the files and their imports, without type checking. All files see the first file's path as `__filename`.
+ * @param shipped the directory that `tsplay/roles` resolves to
  * @throws InputError for syntax errors and missing imports
  */
 export function compile(found: readonly CodeFile[], shipped: string, files: Files): readonly Loader[] {

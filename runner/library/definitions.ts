@@ -10,7 +10,7 @@ const isKind = {
   facts: (value: object) => 'script' in value,
 }
 
-/** The exported functions by their names. A module or fact group has the name of its file. */
+/** Returns a file's definitions by name. Functions use their export names; modules and fact groups use the file name. */
 export function definitionsIn({ kind, name, load }: Code): (readonly [name: string, definition: unknown])[] {
   const exported = load()
   if (kind === 'functions') return Object.entries(exported).filter(([, value]) => typeof value === 'function')

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 
-/** A hash of the paths and contents of the matching files below some directories of `root`. Missing directories are ignored. */
+/** Hashes the paths and contents of the matching files in these subdirectories of `root`. Ignores missing directories. */
 export function digestOfFiles(root: string, directories: readonly string[], names: RegExp): string {
   const hash = createHash('sha256')
   const add = (dir: string): void => {
@@ -17,6 +17,6 @@ export function digestOfFiles(root: string, directories: readonly string[], name
   return hash.digest('hex')
 }
 
-/** A hash of the YAML files and templates of the package's roles and playbooks. */
+/** Hashes the YAML files and templates of the shipped roles and playbooks. */
 export const shippedDigest = (root: string): string =>
   digestOfFiles(root, ['playbooks', 'roles'], /\.(?:ya?ml|ejs|j2)$/)

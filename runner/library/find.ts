@@ -1,7 +1,7 @@
 import { dirname, resolve } from 'node:path'
 import type { Files } from '../syntax/files.js'
 
-/** The directories of a role that hold modules, functions and fact groups. */
+/** The role subdirectories that contain modules, functions and fact groups. */
 export const kinds = ['library', 'functions', 'facts'] as const
 
 export interface CodeFile {
@@ -19,14 +19,14 @@ export interface Project {
   readonly files: Files
 }
 
-/** The modules in `library/` next to the playbooks and in the current directory, and the code of all roles but the shipped ones. */
+/** Finds a project's code: `library/` next to the playbooks and in the current directory, and the code of its roles. */
 export function findProjectCode(
   { playbooks = [], cwd, rolePaths = [], files }: Project,
   shipped: string,
 ): CodeFile[] {
   const named = playbooks.flatMap((name) => [resolve(cwd, name), resolve(cwd, 'playbooks', name)])
   const playbookDirs = named.filter((path) => files.isFile(path)).map((path) => dirname(path))
-  // In the order of the role search: of two roles with one name, the first is used.
+  // Follow the role search order, so that the first of two roles with the same name is used.
   const folders = new Set([
     ...playbookDirs.map((dir) => resolve(dir, 'roles')),
     ...rolePaths,
@@ -48,7 +48,7 @@ export const rolesIn = (folder: string, files: Files): string[] =>
 export const findRoleCode = (folder: string, role: string, files: Files): CodeFile[] =>
   kinds.flatMap((kind) => codeIn(`${folder}/${role}`, kind, files, role))
 
-/** Files whose names begin with a dot or `_` hold shared code. */
+/** Lists the code files of one kind. Files whose names start with `.` or `_` contain shared code and are skipped. */
 function codeIn(dir: string, kind: CodeFile['kind'], files: Files, role?: string): CodeFile[] {
   const pattern = kind === 'library' ? /^([^._][^.]*)\.(?:ts|js|mjs)$/ : /^([^._][^.]*)\.ts$/
   const folder = resolve(dir, kind)

@@ -1,4 +1,4 @@
-/** What the shipped roles import from `tsplay/kit`. Unlike `tsplay`, it may change in any release. */
+/** The API that the shipped roles import from `tsplay/kit`. Unlike `tsplay`, it may change in any release. */
 
 export { existsSync, readdir, readdirSync, readFileSync, stat, statSync } from '../disk.js'
 export { didYouMean } from '../errors.js'

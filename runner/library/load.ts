@@ -15,8 +15,8 @@ import { shippedFolder } from './shipped-folder.js'
 import { verifyCode } from './verify.js'
 
 /**
- * The modules, functions and fact groups of the shipped roles and of a project. Those of a copied role replace the shipped ones.
- * @throws InputError with every mistake in them
+ * Loads the modules, functions and fact groups of the shipped roles and the project. A copy of a shipped role overrides it.
+ * @throws InputError with all errors in that code
  */
 export function loadLibrary(project: Project): Library {
   const folder = shippedFolder('roles', diskFiles())
@@ -28,7 +28,7 @@ export function loadLibrary(project: Project): Library {
 
 export const shippedLibrary = (): Library => createLibrary(loadShipped(shippedFolder('roles', diskFiles())))
 
-/** The last compilation of the shipped roles, by the hash of their source. */
+/** The most recent compilation of the shipped roles, with the hash of their source. */
 let compiled = precompiled
 
 function loadShipped(folder: string): readonly Code[] {
@@ -43,7 +43,7 @@ function loadShipped(folder: string): readonly Code[] {
   return withLoaders(compiled.loaders)
 }
 
-/** Each file is a bundle of its own, with its own `__dirname`. */
+/** Compiles each project file as a separate bundle, so that each has the correct `__dirname`. */
 function loadProject(found: readonly CodeFile[], shipped: string, files: Files): readonly Code[] {
   const problems: Diagnostic[] = []
   const code = found.flatMap((file) => {
@@ -64,7 +64,7 @@ function once<T>(create: () => T): () => T {
   return () => (value ??= create())
 }
 
-/** Files run when something of them is first used. Of two definitions with one name, the later one counts. */
+/** Creates a library that executes each file on first use. If two definitions have the same name, the later one wins. */
 function createLibrary(code: readonly Code[]): Library {
   const ofKind = (kind: Code['kind']) => code.filter((file) => file.kind === kind)
   const byName = <T>(kind: Code['kind']) => new Map(ofKind(kind).flatMap(definitionsIn) as [string, T][])

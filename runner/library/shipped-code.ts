@@ -4,7 +4,7 @@ import { diskFiles } from '../syntax/files.js'
 import { digestOfFiles } from './digest.js'
 import { type CodeFile, findRoleCode, kinds, rolesIn } from './find.js'
 
-/** The code of the shipped roles in a stable order, and the hash of its source. */
+/** Returns the code files of the shipped roles in a stable order, and the hash of their source. */
 export function findShippedCode(folder: string): {
   readonly found: readonly CodeFile[]
   readonly digest: string
@@ -15,7 +15,7 @@ export function findShippedCode(folder: string): {
   return { found: found.sort((a, b) => (a.path < b.path ? -1 : 1)), digest: digestOf(folder, roles) }
 }
 
-/** Leaves out the copies of shipped roles whose code is unchanged: compiling them would give the shipped code. */
+/** Filters out unmodified copies of shipped roles, since compiling them would only reproduce the shipped code. */
 export function withoutUnchanged(found: readonly CodeFile[], shipped: string): readonly CodeFile[] {
   const folders = new Map(
     found.flatMap(({ role, path }) => (role ? [[role, dirname(dirname(dirname(path)))]] : [])),
@@ -27,7 +27,7 @@ export function withoutUnchanged(found: readonly CodeFile[], shipped: string): r
   return found.filter((file) => !unchanged.some(([role]) => role === file.role))
 }
 
-/** A hash of the names and contents of the files in the code directories of these roles. */
+/** Hashes the names and contents of the files in the code directories of these roles. */
 function digestOf(folder: string, roles: readonly string[]): string {
   const directories = roles.flatMap((role) => [...kinds, 'lib'].map((dir) => `${role}/${dir}`))
   return digestOfFiles(folder, directories, /\.(?:ts|js|mjs|json)$/)

@@ -12,8 +12,9 @@ const nouns = { library: 'module', functions: 'function', facts: 'fact group' }
 type Report = (message: string, hint?: string) => void
 
 /**
- * Runs the files and checks what they export. A name has one meaning: only the copy of a shipped role may define its names again.
- * @throws InputError with every mistake
+ * Executes the files and validates their exports. Names must be unique, except that a copy of a shipped role may redefine
+ * that role's names.
+ * @throws InputError with all errors
  */
 export function verifyCode(code: readonly Code[], shipped: readonly Code[], files: Files): void {
   const problems: Diagnostic[] = []
@@ -45,7 +46,7 @@ function isReserved(name: string, { kind, role }: Code, shipped: readonly Code[]
     : findModule(name) !== undefined || findControl(name) !== undefined
 }
 
-/** Returns the names that the file defines. */
+/** Validates one file and returns the names that it defines. */
 function verifyFile(file: Code, report: Report): readonly string[] {
   const { kind, name, path } = file
   let definitions: ReturnType<typeof definitionsIn>

@@ -1,6 +1,6 @@
 /**
- * An action plugin runs inside Ansible's engine, which tsplay does not have. These ones only call their module, unless the task has
- * one of the listed arguments.
+ * Action plugins run inside Ansible's engine, so tsplay cannot run them. The plugins listed here only call their module,
+ * unless the task uses the argument that their function returns.
  */
 const thinActions: readonly (readonly [RegExp, (given: readonly string[]) => string | undefined])[] = [
   [/^ansible\.builtin\.(?:command|dnf)$/, () => undefined],
@@ -11,7 +11,7 @@ const thinActions: readonly (readonly [RegExp, (given: readonly string[]) => str
   [/^kubernetes\.core\./, (given) => given.find((key) => key === 'template')],
 ]
 
-/** Why the module alone cannot do what its action plugin would do with these arguments; undefined if it can. */
+/** Returns why the module cannot replace its action plugin for these arguments, or undefined if it can. */
 export function actionProblem(name: string, given: readonly string[]): string | undefined {
   const handled = thinActions.find(([pattern]) => pattern.test(name))?.[1]
   if (!handled) return `${name} is an action plugin, which runs only inside Ansible`

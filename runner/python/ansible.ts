@@ -14,15 +14,15 @@ export interface AnsibleOptions {
   readonly pluginPaths?: PluginPaths | undefined
 }
 
-/** The user's ansible-core, and its settings for the Python of hosts. */
+/** The user's ansible-core version, and its settings for finding Python on hosts. */
 interface Installation {
   readonly version: string
-  /** `interpreter_python`: a path, or `auto…`. */
+  /** The `interpreter_python` setting: a path or `auto…`. */
   readonly interpreter: string
   readonly candidates: readonly string[]
 }
 
-/** What a plugin may ask while it runs. */
+/** The callbacks that a plugin can invoke while it runs. */
 type Questions = Readonly<Record<string, (argument: string) => unknown>>
 
 interface Reply {
@@ -32,7 +32,7 @@ interface Reply {
   readonly argument: string
 }
 
-/** The Python programs ship as source, next to this file. */
+/** Returns the path of a Python helper. The helpers ship as source, next to this file. */
 export const programPath = (name: 'controller.py' | 'host.py'): string =>
   resolve(dirname(shippedFolder('roles', diskFiles())), 'runner/python', name)
 
@@ -41,7 +41,7 @@ export const installAnsible = (): string =>
     ? 'install ansible-core, and unset TSPLAY_ANSIBLE_PLAYBOOK'
     : 'install ansible-core on the controller, for example with: pipx install --include-deps ansible'
 
-/** The user's ansible-core for one run. Nothing is searched or started before the first request. */
+/** Access to the user's ansible-core for one run. It is located and started lazily, on the first request. */
 export class Ansible {
   readonly #folders = new Set<string>()
   readonly #playbookDirs = new Set<string>()
@@ -60,7 +60,7 @@ export class Ansible {
     return this.#program.path !== undefined
   }
 
-  /** The Python of the controller. @throws PluginError */
+  /** The controller's Python interpreter. @throws PluginError */
   get interpreter(): string {
     if (!this.isInstalled) throw new PluginError('ansible-playbook is not in PATH', installAnsible())
     this.#interpreter ??= interpreterOf(this.#program!.path!)
@@ -72,19 +72,19 @@ export class Ansible {
     return this.#start().installation!
   }
 
-  /** Grows when plugins may have been added: what was not found before may be found now. */
+  /** Increases whenever plugins may have been added, so that failed lookups can be retried. */
   get generation(): number {
     return this.#folders.size
   }
 
-  /** The directory of a playbook or role, which may have `library`, `filter_plugins` and so on. */
+  /** Registers a playbook or role directory, which may contain `library`, `filter_plugins` and similar. */
   addFolder(folder: string, kind: 'playbook' | 'role'): void {
     if (!this.#folders.has(folder)) this.own.add(folder)
     this.#folders.add(folder)
     if (kind === 'playbook') this.#playbookDirs.add(folder)
   }
 
-  /** Calls a function of controller.py. @throws PluginError, and what the answer to a question throws */
+  /** Calls a function in controller.py. @throws PluginError, or any error thrown by a callback in `questions` */
   request<T>(name: string, values: object, questions: Questions = {}): T {
     const running = this.#start()
     const folders = [...this.#folders].slice(running.folders)
@@ -115,7 +115,7 @@ export class Ansible {
 
   #exchange(process: LineProcess, request: string, values: object, questions: Questions = {}): unknown {
     const all: Questions = { ...questions, decrypt: (text) => this.#decrypt(text) }
-    // The plugin gets no answer then, and ends in its own way. The first error is the cause.
+    // If a callback throws, the plugin gets an empty reply and continues. Afterwards, the first error is rethrown.
     const errors: unknown[] = []
     let line = toJson({ request, with: values })
     for (;;) {

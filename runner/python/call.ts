@@ -12,14 +12,14 @@ import { toJson } from './json.js'
 import type { PythonModule } from './modules.js'
 import { type ModuleResult, readResult } from './result.js'
 
-/** How a task calls its module. */
+/** The options for calling a Python module. */
 export interface CallOptions {
   readonly checkMode: boolean
   readonly diff: boolean
   readonly noLog: boolean
-  /** `ansible_python_interpreter` of the host. */
+  /** The host's `ansible_python_interpreter`. */
   readonly interpreter: string | undefined
-  /** The host is `localhost`, and not in the inventory: Ansible uses its own Python there. */
+  /** True for the implicit `localhost`, where Ansible uses its own Python interpreter. */
   readonly isController: boolean
   readonly store: RunStore
   /** Receives the values of the arguments that the module declares `no_log`. */
@@ -44,7 +44,7 @@ $interpreter -c "$program" "$archive" "$entry"`,
 )
 
 interface Packed {
-  /** A zip of the module and its imports, in base64. */
+  /** A base64-encoded zip of the module and its imports. */
   readonly archive: string
   readonly entry: string
 }
@@ -52,11 +52,11 @@ interface Packed {
 const createState = () => ({
   program: readFileSync(programPath('host.py'), 'utf8'),
   packed: new Map<string, Packed>(),
-  /** Where a module is on a host, by host, user and module. */
+  /** The remote path of each uploaded archive, keyed by host, user and module. */
   sent: new Map<string, Promise<string>>(),
 })
 
-/** Runs a module once. Its code is sent once for each host and user, and goes with the connection. @throws ModuleFailure, HostError */
+/** Runs a module. Its code is uploaded once per host and user, and removed on disconnect. @throws ModuleFailure, HostError */
 export async function callModule(
   { python }: PythonModule,
   host: ApplyHost,
@@ -127,6 +127,6 @@ const internalArguments = (name: string, version: string, { checkMode, diff, noL
   _ansible_no_log: noLog,
   _ansible_module_name: name,
   _ansible_version: version,
-  // The module makes a private directory there if it needs one. A become user may have no home.
+  // The module creates a private directory there if needed. Use /tmp because a become user may have no home directory.
   _ansible_remote_tmp: '/tmp',
 })

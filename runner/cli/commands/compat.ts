@@ -17,12 +17,12 @@ import type { Ask } from '../../transport/transport.js'
 import { parseArguments } from '../arguments.js'
 import type { CommandWorld } from './options.js'
 
-/** The options of a run that decide what is read. */
+/** The run options that affect which files are loaded. */
 const table = Object.fromEntries(
   Object.entries(optionTable).filter(([name]) => /^inventory$|extra-vars$|vault/.test(name)),
 ) as typeof optionTable
 
-/** `tsplay compat PLAYBOOK`: will it run? Exit code 0 if nothing blocks it, else 1. @throws InputError for a wrong option */
+/** Checks whether playbooks will run. Exits with 1 if anything blocks them. @throws InputError for an invalid option */
 export async function compatCommand(
   argv: readonly string[],
   { stdout, cwd, ask }: CommandWorld & { readonly ask: Ask },

@@ -23,7 +23,7 @@ import { findHeader, shippedPlaybooks } from '../playbook-docs.js'
 import { adhocTable } from './adhoc.js'
 import type { CommandWorld } from './options.js'
 
-/** The scripts ask `tsplay completion --for WORDS`, the last of which is not finished: a word and its meaning a line. */
+/** Each script calls `tsplay completion --for WORDS`, which completes the last word and prints one candidate per line. */
 const scripts = {
   bash: `_tsplay() {
   local line
@@ -67,7 +67,7 @@ Print a completion script for your shell. To load it at every start:
   tsplay completion fish > ~/.config/fish/completions/tsplay.fish
 `
 
-/** `tsplay completion SHELL`. @throws InputError for a shell that is not known */
+/** Implements `tsplay completion SHELL`. @throws InputError for an unknown shell */
 export function completionCommand(argv: readonly string[], world: CommandWorld): ExitCode {
   const [shell, ...words] = argv
   if (shell === '--for') {
@@ -86,9 +86,9 @@ export function completionCommand(argv: readonly string[], world: CommandWorld):
 
 type Candidate = readonly [word: string, meaning?: string | undefined]
 
-/** What may stand in place of the last word; nothing where it is the name of a file. */
+/** Returns the completions for the last word. An empty list makes the shell complete file names. */
 export function candidates(written: readonly string[], world: CommandWorld): Candidate[] {
-  // bash makes words of their own of `=`.
+  // bash passes `=` as a separate word.
   const words = written.filter((word) => word !== '=')
   const current = words.at(-1) ?? ''
   const isAdhoc = words[0] === 'adhoc'
@@ -100,7 +100,7 @@ export function candidates(written: readonly string[], world: CommandWorld): Can
     : current.startsWith('-')
       ? Object.entries(table).map(([name, { help }]): Candidate => [`--${name}`, help])
       : operands(words, world)
-  // Of a list, the last word is completed.
+  // In a comma-separated list, complete only the last item.
   const list = option && /^(limit|tags|skip-tags)$/.test(option) ? (/^.*,/.exec(started)?.[0] ?? '') : ''
   const rest = started.slice(list.length)
   return found
@@ -108,7 +108,7 @@ export function candidates(written: readonly string[], world: CommandWorld): Can
     .map(([word, meaning]) => [`${prefix}${list}${word}`, meaning] as const)
 }
 
-/** The option that the next word belongs to. */
+/** Returns the name of the option in `word`, if that option takes a value. */
 function optionNamed(
   word: string | undefined,
   table: Readonly<Record<string, OptionRow>>,
@@ -128,7 +128,7 @@ const choices: Readonly<Record<string, readonly string[]>> = {
   report: ['html=', 'junit=', 'trace='],
 }
 
-/** Completion runs no code of the project: its modules are known by the names of their files. */
+/** Lists the module names. Completion must not run project code, so project modules are identified by file name. */
 function moduleNames({ cwd }: CommandWorld): readonly string[] {
   const files = diskFiles()
   const own = findProjectCode({ cwd, files }, shippedFolder('roles', files))
@@ -161,7 +161,7 @@ function operands(words: readonly string[], world: CommandWorld): Candidate[] {
   return command !== undefined && Object.hasOwn(commandTable, command) ? [] : playbooks(world.cwd)
 }
 
-/** Those of the current folder, of ./playbooks and those that ship, as a run finds them. */
+/** Lists the playbooks that a run would find: in the current directory, in ./playbooks, and the shipped ones. */
 function playbooks(cwd: string): Candidate[] {
   const namesIn = (folder: string): string[] => {
     try {
@@ -174,7 +174,7 @@ function playbooks(cwd: string): Candidate[] {
   return [...new Map([...shippedPlaybooks(), ...own])]
 }
 
-/** The options that the playbooks on the command line declare. */
+/** Lists the options declared by the playbooks on the command line. */
 const playbookOptions = (words: readonly string[], { cwd }: CommandWorld): Candidate[] =>
   orNone(() =>
     namedPlaybooks(words)
@@ -195,7 +195,7 @@ function hosts(words: readonly string[], world: CommandWorld): Candidate[] {
   return orNone(() => {
     const usual = readAnsibleSettings(process.env, world.cwd).options.inventory ?? []
     const sources = inventories(words).length > 0 ? inventories(words) : [usual].flat().map(String)
-    // Inventory programs and plugins do not run.
+    // Never run inventory programs or plugins during completion.
     const files = { ...namesOnly(diskFiles()), isExecutable: () => false }
     const inventory = loadInventory({ sources, files, report: () => undefined })
     if (inventory.hosts.size === 0) return []
@@ -206,7 +206,7 @@ function hosts(words: readonly string[], world: CommandWorld): Candidate[] {
   })
 }
 
-/** The tags in the named playbooks, and in the files and roles that these mention. */
+/** Lists the tags in the named playbooks, and in the files and roles that they reference. */
 function tags(words: readonly string[], { cwd }: CommandWorld): Candidate[] {
   const files = diskFiles()
   const roleFolders = [join(cwd, 'roles'), shippedFolder('roles', files)]
@@ -238,7 +238,7 @@ function tags(words: readonly string[], { cwd }: CommandWorld): Candidate[] {
   })
 }
 
-/** Files that cannot be read have nothing to propose. */
+/** Returns no candidates if `find` throws, for example on an unreadable file. */
 function orNone(find: () => Candidate[]): Candidate[] {
   try {
     return find()

@@ -6,12 +6,12 @@ import { type ExitCode, exitCodes } from '../../exit-codes.js'
 import { parseArguments } from '../arguments.js'
 import type { CommandWorld } from './options.js'
 
-/** What asks for another output, not for another run. */
+/** Options that select a mode of operation, and are not listed as settings. */
 const notSettings = /^(help|version|list-\w+|syntax-check|start-at-task|step)$/
 
 /**
- * `tsplay config [OPTIONS]`: every setting that a run with these options would have here, and where it comes from.
- * @throws InputError for an option that a run refuses
+ * Implements `tsplay config [OPTIONS]`: prints the effective value and the origin of every setting.
+ * @throws InputError for an invalid option
  */
 export function configCommand(
   argv: readonly string[],
@@ -47,7 +47,7 @@ function journalOrigin(env: NodeJS.ProcessEnv): string {
   return env.TSPLAY_JOURNAL ? 'TSPLAY_JOURNAL' : env.XDG_STATE_HOME ? 'XDG_STATE_HOME' : 'default'
 }
 
-/** What holds where nothing is said; the rest is up to ssh_config and the inventory. */
+/** The defaults to show for unset options. Other unset options are left to ssh_config and the inventory. */
 const fallbacks: Readonly<Record<string, string>> = {
   timeout: '20',
   connection: 'ssh',
@@ -56,7 +56,7 @@ const fallbacks: Readonly<Record<string, string>> = {
   'become-method': 'sudo',
 }
 
-/** Variables may be secrets, so only their number is shown. */
+/** Formats a setting's value. Extra variables may be secret, so only their count is shown. */
 function shown(name: string, value: unknown): string {
   if (name === 'extra-vars') return `${value instanceof Map ? value.size : (value as unknown[]).length} given`
   if (value === undefined && Object.hasOwn(fallbacks, name)) return fallbacks[name]!

@@ -10,9 +10,9 @@ import { diskFiles } from '../../syntax/files.js'
 import { findHeader, playbookText, shippedPlaybooks } from '../playbook-docs.js'
 
 /**
- * `tsplay doc NAME…`: the purpose and the options of playbooks and modules. Without a name, all of them in a line each.
+ * Implements `tsplay doc NAME…`: prints the documentation of playbooks and modules, or a one-line index if no name is given.
  * @returns the exit code
- * @throws InputError for a name that is neither
+ * @throws InputError for an unknown name
  */
 export async function runDoc(
   names: readonly string[],

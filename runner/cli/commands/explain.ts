@@ -30,10 +30,13 @@ const options = {
 } as const
 
 /**
- * `tsplay explain -i … HOST NAME [PLAYBOOK]`: a variable's value on a host, which definition won and where it stands,
- * and which ones it hides. With a playbook, its plays' variables and the files beside it count, too, and roles whose tasks
- * see another value are told of, each by its name; `--role` asks for one of them. With `-e`, those of the command line.
- * `tsplay explain CODE`: what the code of an error or a warning means.
+ * Implements `tsplay explain`, which has two forms.
+ *
+ * `-i … HOST NAME [PLAYBOOK]` prints a variable's value on a host, the definition that wins, and those that it overrides.
+ * With a playbook, it also considers the play variables and the adjacent variable files, and lists each role that sees a
+ * different value. `--role` selects one role, and `-e` adds extra variables.
+ *
+ * `CODE` explains the code of an error or warning.
  * @throws InputError
  */
 export async function explainCommand(argv: readonly string[], world: CommandWorld): Promise<ExitCode> {
@@ -80,7 +83,7 @@ export async function explainCommand(argv: readonly string[], world: CommandWorl
   return exitCodes.ok
 }
 
-/** The entry of docs/errors.md, without Markdown. */
+/** Formats an entry of docs/errors.md as plain text. */
 function explainCode({ meaning, solution, files, options, prints }: CodeDoc): string {
   const text = `${meaning}\n${solution}`.replace(/\[([^\]]+)\]\(([^)]+)\)/g, '$1 (docs/$2)')
   const example = Object.entries(files).map(
@@ -89,7 +92,7 @@ function explainCode({ meaning, solution, files, options, prints }: CodeDoc): st
   return `${text}\n${example.join('')}\n${options ? `With ${options}:\n` : ''}${prints}\n`
 }
 
-/** What the tasks of a role see beside the play's variables, for each place that the role has in a play. */
+/** Returns the role name and the role-level layers of each task that belongs to a role. */
 function rolesOf(nodes: readonly PlanNode[]): { role: string; layers: readonly Layer[] }[] {
   return nodes.flatMap(tasksOf).flatMap(({ role, layers }) => {
     const own = layers.filter((layer) => roleLayers.has(layer.name))
@@ -124,7 +127,7 @@ function ofRole<View extends { readonly role: string | undefined }>(
 
 type PlayVariables = Pick<Play, 'layers' | 'secrets' | 'nodes' | 'handlers'>
 
-/** Without a playbook, as if a play had no variables of its own. */
+/** Loads the inventory and the plays. Without a playbook, it returns one play that has no variables. */
 async function load(
   sources: readonly string[],
   playbook: string | undefined,
@@ -148,13 +151,13 @@ async function load(
   return plan
 }
 
-/** Nothing where no definition of the variable is in sight. */
+/** Formats a variable's value and definitions. Returns undefined if the scope does not define it. */
 function describe(name: string, scope: HostScope, isSecret: boolean): string | undefined {
   const found = scope.explain(name)
   if (!found) return undefined
   const isHidden = isSecret || [found.winner, ...found.hidden].some(isVaulted)
   const value = (text: () => string): string => (isHidden ? '(secret)' : text())
-  // A role that is read several times defines its variables several times, at the same place.
+  // Deduplicate by location, because a role that is loaded several times defines its variables each time.
   const hidden = new Map(found.hidden.map((variable) => [placeOf(variable), variable]))
   hidden.delete(placeOf(found.winner))
   const lines = [

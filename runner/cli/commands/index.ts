@@ -11,7 +11,7 @@ type Command = (argv: readonly string[]) => Promise<number> | number
 const world = () => ({ stdout: process.stdout, stderr: process.stderr, cwd: process.cwd() })
 const asking = async () => ({ ...world(), ask: (await import('../../app/prompt.js')).askTerminal })
 
-/** Commands that are no runs; each is loaded when it is asked for. */
+/** The subcommands other than runs. Each one is loaded on demand. */
 const commands: Partial<Record<CommandName, Command>> = {
   inventory: async (argv) => (await import('./inventory.js')).inventoryCommand(argv, world()),
   explain: async (argv) => (await import('./explain.js')).explainCommand(argv, world()),
@@ -32,12 +32,12 @@ const commands: Partial<Record<CommandName, Command>> = {
   },
 }
 
-/** Those whose own code answers to --help. */
+/** The subcommands that handle `--help` themselves. */
 const withHelp: readonly string[] = ['adhoc', 'init', 'vault', 'doc', 'schema', 'completion']
 
 /**
- * The command that a command line begins with, if it does.
- * @throws InputError for a word that was probably meant to be a command
+ * Returns the subcommand that a command line starts with, if any.
+ * @throws InputError if the first word looks like a misspelled subcommand
  */
 function commandOf([name, ...argv]: readonly string[]): CommandName | undefined {
   if (name === undefined || !/^[a-z]+$/.test(name)) return undefined
@@ -52,9 +52,9 @@ const asksForHelp = (argv: readonly string[]): boolean =>
   argv.some((word) => word === '--help' || word === '-h')
 
 /**
- * Runs the command that a command line begins with.
- * @returns its exit code; nothing where the command line is a run
- * @throws InputError for a word that was probably meant to be a command
+ * Runs the subcommand that a command line starts with.
+ * @returns its exit code, or undefined if the command line is a run
+ * @throws InputError if the first word looks like a misspelled subcommand
  */
 export async function runCommand(words: readonly string[]): Promise<number | undefined> {
   const name = commandOf(words)

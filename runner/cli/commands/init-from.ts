@@ -6,7 +6,7 @@ import { usage } from '../../errors.js'
 import { shippedFolder } from '../../library/shipped-folder.js'
 import { diskFiles, type Files, withFile } from '../../syntax/files.js'
 
-/** The options that the written inventory keeps, with their variables. Passwords are not among them. */
+/** The options that are saved in the generated inventory, with their variable names. Passwords are never saved. */
 const variableOfOption = {
   user: 'ansible_user',
   'private-key': 'ansible_ssh_private_key_file',
@@ -17,7 +17,7 @@ const variableOfOption = {
 
 type Values = Parameters<typeof readOptions>[0]
 
-/** The run of `tsplay init --from [USER@]HOST[:PORT]`, with an inventory of that one server. @throws InputError */
+/** Builds the run for `tsplay init --from [USER@]HOST[:PORT]`, with an inventory of just that server. @throws InputError */
 export function initRun(
   from: string,
   path: string,
@@ -44,7 +44,7 @@ export function initRun(
     ),
     ...(port !== undefined && { ansible_port: Number(port) }),
   }
-  // Its directory does not exist, so no group_vars of another inventory apply.
+  // Use a nonexistent directory, so that the group_vars of another inventory cannot apply.
   const inventory = resolve('/init --from/inventory.yaml')
   const text = JSON.stringify({
     all: { vars: port === undefined ? {} : { ansible_port: Number(port) } },

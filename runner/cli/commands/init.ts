@@ -57,7 +57,7 @@ interface InitWorld extends CommandWorld {
   readonly run?: (request: ReturnType<typeof initRun>) => Promise<number>
 }
 
-/** `tsplay init`: an inventory that is ready for preflight.yaml. @throws InputError; a file that exists stays as it is */
+/** Implements `tsplay init`: writes an inventory that is ready for preflight.yaml. @throws InputError if the file exists */
 export async function initCommand(
   argv: readonly string[],
   { stdout, stderr, cwd, ask, run }: InitWorld,
@@ -118,7 +118,7 @@ export async function initCommand(
 
 const kubeadm = 'distribution: kubeadm'
 
-/** The variables for the distribution and its release. */
+/** Returns the inventory lines that set the distribution and its release. */
 async function releaseLines(
   given: Readonly<Partial<Record<'distribution' | 'k3s-version' | 'kubeadm-version', string | undefined>>>,
   askRelease: () => Promise<string>,

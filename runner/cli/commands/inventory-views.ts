@@ -5,7 +5,7 @@ import { sortedEntries, toPythonText } from './python.js'
 
 type Values = Record<string, unknown>
 
-/** What a variable holds, templates as they are written: `ansible-inventory` evaluates none, either. */
+/** Returns a variable's value. Templates are left unevaluated, as in `ansible-inventory`. */
 function written({ value }: Variable): unknown {
   return value.constant ? value.constant.value : value.written
 }
@@ -18,7 +18,7 @@ function valuesOf(names: Iterable<string>, find: (name: string) => Variable | un
   return Object.fromEntries(pairs)
 }
 
-/** The variables of a host, all layers merged. */
+/** Returns the variables of a host, with all layers merged. */
 export function hostValues(inventory: Inventory, host: string): Values {
   const scope = createScope(inventory.layersFor(host), new Map())
   return valuesOf(scope.names(), (name) => scope.explain(name)?.winner)
@@ -31,7 +31,7 @@ function groupValues(inventory: Inventory, group: string): Values {
   return priority === 1 ? values : { ...values, ansible_group_priority: priority }
 }
 
-/** `--list`: each group with its hosts and children, and every host's variables under `_meta`. */
+/** Builds the `--list` output: each group with its hosts and children, and the host variables under `_meta`. */
 export function listView(inventory: Inventory, hosts: readonly string[]): Values {
   const wanted = new Set(hosts)
   const view: Values = {}
@@ -44,11 +44,11 @@ export function listView(inventory: Inventory, hosts: readonly string[]): Values
   const hostvars = hosts
     .map((host) => [host, hostValues(inventory, host)] as const)
     .filter(([, values]) => Object.keys(values).length > 0)
-  // As ansible-core 2.19 names the way in which it writes values.
+  // `profile` is the name that ansible-core 2.19 uses for this serialization format.
   return { ...view, _meta: { hostvars: Object.fromEntries(hostvars), profile: 'inventory_legacy' } }
 }
 
-/** `--list --yaml`: the same as a tree; a host's variables stand at its first place. */
+/** Builds the `--list --yaml` output as a tree. A host's variables appear only at its first occurrence. */
 export function yamlView(inventory: Inventory, hosts: readonly string[]): Values {
   const wanted = new Set(hosts)
   const seen = new Set<string>()
@@ -69,11 +69,11 @@ export function yamlView(inventory: Inventory, hosts: readonly string[]): Values
 
 export interface GraphOptions {
   readonly hosts: readonly string[]
-  /** Show variables, too. */
+  /** Whether to show variables too. */
   readonly vars: boolean
 }
 
-/** `--graph`: the tree below a group, as lines. */
+/** Formats the `--graph` output: the tree below a group. */
 export function graphView(inventory: Inventory, start: string, { hosts, vars }: GraphOptions): string {
   const wanted = new Set(hosts)
   const line = (text: string, depth: number): string => (depth > 0 ? `${'  |'.repeat(depth)}--${text}` : text)

@@ -22,7 +22,7 @@ const options = {
 } as const
 
 /**
- * `tsplay inventory -i … --list | --graph [group] | --host H`: what was read, in the form of `ansible-inventory`.
+ * Implements `tsplay inventory`, which prints the inventory in the formats of `ansible-inventory`.
  * @throws InputError
  */
 export function inventoryCommand(argv: readonly string[], world: CommandWorld): ExitCode {
@@ -51,14 +51,14 @@ function groupNamed(name: string, inventory: Inventory): string {
   throw usage(`there is no group ${name}`, meant && `did you mean ${meant}?`)
 }
 
-/** The one host that a pattern names. */
+/** Resolves a pattern that must match exactly one host. */
 function hostNamed(pattern: string, inventory: Inventory): string {
   const [host, ...others] = resolvePattern(inventory, pattern)
   if (host !== undefined && others.length === 0) return host
   throw usage(`--host ${pattern} matches ${others.length === 0 ? 'no host' : 'more than one host'}`)
 }
 
-/** Members by name, as Ansible prints them. */
+/** Sorts object keys recursively, as Ansible does in its output. */
 function sorted(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(sorted)
   if (typeof value !== 'object' || value === null) return value

@@ -12,15 +12,15 @@ const options = {
   journal: { type: 'string' },
 } as const
 
-/** Where runs are recorded unless an option says: `TSPLAY_JOURNAL`, or a folder of the user's state. */
+/** The command's environment. `journal` is the default journal directory, which `--journal` overrides. */
 export interface JournalWorld extends CommandWorld {
   readonly journal: string
   readonly colour: boolean
 }
 
 /**
- * `tsplay journal [RUN]`: what a run did, the last one unless named, as it told it then, and where it stopped; `--list`
- * names those that are recorded, the latest first.
+ * Implements `tsplay journal [RUN]`: replays the output of a run, by default the last one, and shows where it stopped.
+ * `--list` lists the recorded runs, newest first.
  * @throws InputError
  */
 export function journalCommand(argv: readonly string[], world: JournalWorld): ExitCode {
@@ -55,7 +55,7 @@ function titleOf(events: readonly JournalEvent[]): string {
 const hasEnded = (events: readonly JournalEvent[]): boolean =>
   events.some((event) => event.type === 'run_finished')
 
-/** Where a run is, or was when it was killed. */
+/** Describes the position of a run that is still going or was killed. */
 function lastWords(events: readonly JournalEvent[]): string {
   const at = events.findLastIndex((event) => event.type === 'task_started')
   const started = events[at]

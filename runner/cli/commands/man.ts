@@ -3,7 +3,7 @@ import { exitMeanings } from '../../exit-codes.js'
 import { readVersion } from '../../version.js'
 import { commandTable } from '../command-table.js'
 
-/** The man page, made from the tables of the help. */
+/** Generates the man page from the same tables as the help. */
 export function manPage(): string {
   const commands = Object.entries(commandTable).map(([name, [words, meaning]]) =>
     entry(bold(`tsplay ${name}`) + (words && ` ${roff(words)}`), meaning),
@@ -35,7 +35,7 @@ ${codes.join('')}`
 const entry = (head: string, text: string): string => `.TP\n${head}\n${roff(text)}\n`
 const bold = (text: string): string => `\\fB${roff(text)}\\fR`
 
-/** Text that roff prints as it is. */
+/** Escapes text for roff. */
 const roff = (text: string): string =>
   text
     .replaceAll('\\', '\\e')

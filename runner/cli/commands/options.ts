@@ -9,14 +9,14 @@ import { Keyring } from '../../secrets/vault/keyring.js'
 import { diskFiles, type Files } from '../../syntax/files.js'
 import { namesOnly } from '../../vars/load.js'
 
-/** What a sub-command needs of the process. */
+/** The process environment of a subcommand. */
 export interface CommandWorld {
   readonly stdout: { write(text: string): unknown }
   readonly stderr: { write(text: string): unknown }
   readonly cwd: string
 }
 
-/** Load inventories; warnings go to stderr. @throws InputError with every mistake */
+/** Loads inventories and prints warnings to stderr. @throws InputError with all errors */
 export function readInventories(
   sources: readonly string[],
   { stderr, cwd }: Pick<CommandWorld, 'stderr' | 'cwd'>,
@@ -39,18 +39,18 @@ export function readInventories(
   return inventory
 }
 
-/** The user's Ansible for a sub-command. Its process, if one is needed, ends with the command. */
+/** Creates the Python helper for a subcommand. Its process starts on demand and exits with the command. */
 export const pythonFor = (files: Files, cwd: string): Python =>
   createPython({ ...readAnsibleSettings(process.env, cwd), cwd, files })
 
-/** The disk, with vaulted files in clear where their password is in a file. */
+/** Returns the file system, which decrypts vaulted files using the passwords available from files. */
 export const filesWith = (vault: VaultSources, cwd: string): Files =>
   vaultedFiles(
     diskFiles(),
     new Keyring(keysOfFiles({ ...readAnsibleSettings(process.env, cwd).options, ...vault })),
   )
 
-/** Warnings go to stderr. @throws InputError with all of it where there is a mistake */
+/** Prints warnings to stderr. @throws InputError with all diagnostics if any of them is an error */
 export function refuse(found: readonly Diagnostic[], { stderr }: Pick<CommandWorld, 'stderr'>): void {
   if (found.some(({ severity }) => severity !== 'warning')) throw new InputError(found)
   if (found.length > 0) stderr.write(`${new InputError(found).message}\n`)

@@ -1,4 +1,4 @@
-/** A value as Python's `json.dumps(value, indent=4, sort_keys=True, ensure_ascii=False)` prints it. */
+/** Formats a value like Python's `json.dumps(value, indent=4, sort_keys=True, ensure_ascii=False)`. */
 export function toPythonJson(value: unknown, indent = ''): string {
   const inner = `${indent}    `
   if (Array.isArray(value)) {
@@ -12,12 +12,12 @@ export function toPythonJson(value: unknown, indent = ''): string {
   return `{\n${lines.join(',\n')}\n${indent}}`
 }
 
-/** An object's members by name, as Python sorts text: JavaScript would put `80` before `443`. */
+/** Returns an object's entries sorted as strings, like Python. JavaScript's own key order puts `80` before `443`. */
 export function sortedEntries(value: object): [string, unknown][] {
   return Object.entries(value).sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0))
 }
 
-/** A value as Python's `str()` prints it; inside lists and dictionaries as `repr()` does. */
+/** Formats a value like Python's `str()`. Values inside lists and dictionaries are formatted like `repr()`. */
 export function toPythonText(value: unknown): string {
   return typeof value === 'string' ? value : repr(value)
 }

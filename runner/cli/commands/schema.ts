@@ -18,7 +18,7 @@ each. Modules in ./library are included.
 
 const table = { write: { type: 'string' }, help: { type: 'boolean', short: 'h' } } as const
 
-/** `tsplay schema NAME`. @throws InputError for a name that is none */
+/** Implements `tsplay schema NAME`. @throws InputError for an unknown name */
 export async function schemaCommand(
   argv: readonly string[],
   { stdout, cwd }: CommandWorld,

@@ -2,7 +2,7 @@ import type { AppOptions } from '../../app/options/options.js'
 import { usage } from '../../errors.js'
 import { parseOptions } from '../parse-options.js'
 
-/** `tsplay unlock [--force] HOST...`: the options of a run of unlock.yaml, on these hosts alone. @throws InputError */
+/** Converts `tsplay unlock [--force] HOST...` into a run of unlock.yaml that is limited to these hosts. @throws InputError */
 export function unlockOptions(argv: readonly string[]): AppOptions {
   const options = parseOptions(argv.filter((word) => word !== '--force'))
   const { playbooks: hosts, extraVars } = options

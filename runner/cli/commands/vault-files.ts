@@ -31,7 +31,7 @@ function read(path: string): Buffer {
   }
 }
 
-/** The content of a vault file, with the password that opened it and the file's own label. */
+/** Decrypts a vault file. Returns its content, the matching password and the file's vault ID. */
 export function openFile(path: string, keyring: Keyring): Unlocked {
   const text = read(path).toString('utf8')
   if (!isVaulted(text)) throw usage(`${path} is not encrypted`, '')
@@ -64,7 +64,7 @@ export function replaceFile(named: string, content: string | Buffer): void {
   try {
     writeFileSync(temporary, content, { mode: 0o600, flag: 'wx' })
     if (old) {
-      // Only root can give a file away; other users can keep a group that they are in.
+      // Only root can change the owner. Other users can preserve the group if they belong to it.
       if (process.getuid?.() === 0) chownSync(temporary, old.uid, old.gid)
       else if (process.getgroups?.().includes(old.gid)) chownSync(temporary, -1, old.gid)
       chmodSync(temporary, old.mode & 0o7777)
@@ -78,7 +78,7 @@ export function replaceFile(named: string, content: string | Buffer): void {
 
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as const
 
-/** Lets the user edit the clear text in a private directory, which is deleted afterwards, also after a signal. */
+/** Opens the plain text in the user's editor. The private temporary directory is always deleted, even after a signal. */
 export async function editContent(path: string, content: Buffer): Promise<Buffer> {
   const stop = new AbortController()
   const interrupt = (): void => stop.abort()

@@ -39,7 +39,7 @@ const verbsOfOptions: Readonly<Record<string, readonly Verb[]>> = {
   name: ['encrypt-string'],
 }
 
-/** `tsplay vault`. @throws InputError for bad input; files that were not reached stay as they are */
+/** Implements `tsplay vault`. @throws InputError for invalid input; the remaining files are then left unchanged */
 export async function vaultCommand(
   argv: readonly string[],
   { stdout, cwd, ask }: CommandWorld & { readonly ask: Ask },
@@ -76,7 +76,7 @@ export async function vaultCommand(
     return exitCodes.ok
   }
   const keyring = await readKeyring(sources, ask)
-  // All files are opened first: one with another password must not leave the others half done.
+  // Decrypt all files first, so that a wrong password for one of them cannot leave the operation half done.
   const opened = paths.map((path) => ({ path, ...openFile(path, keyring) }))
   const newKey =
     verb === 'rekey' ? await readNewKey(values, keyring, ask) : label && chooseKey(keyring.keys, label)
