@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 
-/** Where code points begin that are characters again, after the halves of pairs. */
+/** The first surrogate code point, and the first code point after the surrogates. */
 const [halves, after] = [0xd800, 0xe000]
 
 /**
- * Any text, as `fc.string({ unit: 'binary' })` gives it, which makes a table of all 1,112,064 characters first: that
- * takes seconds.
+ * Generates any Unicode string. Equivalent to `fc.string({ unit: 'binary' })`, which takes seconds to start because it
+ * builds a table of all 1,112,064 characters.
  */
 export const anyText = (): fc.Arbitrary<string> => fc.string({ unit: character })
 

@@ -8,13 +8,13 @@ import { join, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
 
-/** Where scripts/setup-kubernetes.sh installs its programs. */
+/** The directory where scripts/setup-kubernetes.sh installs its programs. */
 export const kubernetesTools = resolve(import.meta.dirname, '../../.lab-kubernetes')
 export const hasKubernetes = existsSync(join(kubernetesTools, 'installed'))
 
-/** A real kube-apiserver with etcd on loopback. No controller runs, so only tests change a status. */
+/** A real kube-apiserver and etcd on loopback. No controllers run, so only tests change an object's status. */
 export interface ApiServer {
-  /** A home directory with the file `kubeconfig`. */
+  /** A home directory that contains the file `kubeconfig`. */
   readonly home: string
   readonly env: NodeJS.ProcessEnv
   kubectl(...words: string[]): Promise<string>

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Readable, Writable } from 'node:stream'
 
-/** Chromium, where this machine has one: `CHROMIUM` names it, or the PATH. */
+/** The Chromium executable from `CHROMIUM` or PATH, or undefined if none is installed. */
 export const chromium = ['chromium', 'chromium-browser', 'google-chrome', process.env.CHROMIUM ?? '']
   .reverse()
   .find((name) => name !== '' && spawnSync(name, ['--version']).status === 0)
@@ -20,9 +20,9 @@ const quiet = [
   '--window-size=1300,1000',
 ]
 
-/** A page in a browser of its own, driven over a pipe: no port is open. */
+/** A page in a dedicated browser, controlled over a pipe so that no port is opened. */
 export interface Page {
-  /** The value of an expression in the page. */
+  /** Evaluates an expression in the page. */
   evaluate(expression: string): Promise<unknown>
   close(): void
 }
@@ -33,7 +33,7 @@ export async function openPage(url: string): Promise<Page> {
   const args = [...quiet, ...sandbox, '--remote-debugging-pipe', `--user-data-dir=${folder}`, 'about:blank']
   const browser = spawn(chromium!, args, {
     stdio: ['ignore', 'ignore', 'ignore', 'pipe', 'pipe'],
-    // A group of its own: its other processes write into the folder, too.
+    // Use a new process group, so that close() also kills the helper processes that write to the profile directory.
     detached: true,
   })
   const send = messages(browser)
@@ -59,7 +59,7 @@ export async function openPage(url: string): Promise<Page> {
 // biome-ignore lint/suspicious/noExplicitAny: the answers of the browser's protocol.
 type Send = (method: string, params?: object, sessionId?: string) => Promise<any>
 
-/** JSON messages that end with NUL, on the descriptors 3 and 4. */
+/** Implements the DevTools pipe protocol: NUL-terminated JSON messages on file descriptors 3 and 4. */
 function messages(browser: ChildProcess): Send {
   const [input, output] = [browser.stdio[3] as Writable, browser.stdio[4] as Readable]
   const waiting = new Map<number, (answer: object) => void>()

@@ -18,44 +18,44 @@ import type { AnyModule, Change, Controller, ResultFields } from '../../runner/m
 import { type LocalHost, localHost } from './local-host.js'
 
 /**
- * One case of test/cases/<module>/*.yaml. `$DIR` in texts is the case's own folder on the host, `$CONTROLLER` one of the
- * controller that the host's `setup` and `verify` see too, `$HOST` the name of the host.
+ * A test case from test/cases/<module>/*.yaml. In strings, `$DIR` is the case's directory on the host, `$HOST` is the host
+ * name, and `$CONTROLLER` is a directory on the controller that `setup` and `verify` can also access.
  */
 export interface Case {
   readonly name: string
-  /** It changes more than its folder: it is only run on hosts of the lab, on those with systemd where it says so. */
+  /** Set if the case changes state outside its directory. It then runs only on lab hosts, with systemd if specified. */
   readonly needs?: 'root' | 'systemd'
   readonly args: unknown
-  /** Files of the controller. */
+  /** Files to create on the controller. */
   readonly files?: Readonly<Record<string, string>>
   readonly setup?: string
-  /** Where it needs what not every host has (busybox has no curl); default all. */
+  /** The shells to run under, for cases that need tools that some lack (busybox has no curl). Defaults to all. */
   readonly shells?: readonly string[]
   readonly expect: {
-    /** The summary, in full; `none`: nothing would change. */
+    /** The complete change summary, or `none` if nothing should change. */
     readonly change?: readonly string[] | 'none'
-    /** Part of the message that the module fails with, at probe, diff or apply. */
+    /** A substring of the error that the module throws in probe, diff or apply. */
     readonly error?: string
     readonly before?: string
     readonly after?: string
     readonly requires?: readonly string[]
     readonly provides?: readonly string[]
-    /** Fields of the result. */
+    /** Expected fields of the result. */
     readonly result?: Readonly<Record<string, unknown>>
-    /** Round trips of the check and of the apply; default 1 and 2. */
+    /** The expected round trips of the check and of the apply. Defaults to 1 and 2. */
     readonly runs?: readonly [number, number]
     readonly uploads?: number
   }
   readonly verify?: string
-  /** What else must not change in check mode: a command that prints it. */
+  /** A command that prints additional state, which must not change in check mode. */
   readonly watch?: string
-  /** Run at the end, whatever the outcome. */
+  /** A command that runs at the end, even after a failure. */
   readonly cleanup?: string
-  /** Default `unchanged`. */
+  /** The expected outcome of running the module again. Defaults to `unchanged`. */
   readonly second_run?: 'unchanged' | 'changed' | 'skip'
 }
 
-/** The shells that scripts must run under, as commands that are given a file. */
+/** Returns the shells that scripts must support. Each `argv` expects the script's path as a further argument. */
 export function shells(): { name: string; argv: string[]; env: NodeJS.ProcessEnv; close(): void }[] {
   const folder = mkdtempSync(join(tmpdir(), 'tsplay-busybox-'))
   execFileSync('busybox', ['--install', '-s', folder])
@@ -68,7 +68,7 @@ export function shells(): { name: string; argv: string[]; env: NodeJS.ProcessEnv
   ].map((shell) => ({ ...shell, argv: shell.name === 'busybox' ? ['/usr/bin/busybox', 'ash'] : shell.argv }))
 }
 
-/** The cases of a module, by file. */
+/** Reads all case files under a directory. Each subdirectory is named after its module. */
 export function readCases(folder: string): { file: string; module: string; cases: Case[] }[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((path) => path.endsWith('.yaml'))
@@ -79,7 +79,7 @@ export function readCases(folder: string): { file: string; module: string; cases
     }))
 }
 
-/** A controller over a folder; templates are taken as they stand (rendering has its own tests). */
+/** Creates a controller backed by a directory. Templates are returned unrendered, because rendering is tested separately. */
 export function localController(folder: string): Controller {
   return {
     find: (_kind, path) => (path.startsWith('/') ? path : join(folder, path)),
@@ -93,14 +93,14 @@ export function localController(folder: string): Controller {
   }
 }
 
-/** A folder for one case, its host and its controller. */
+/** The fixture of one case: its directories, host and controller. */
 export interface Bench {
   readonly dir: string
   readonly controllerDir: string
   readonly host: LocalHost
   readonly controller: Controller
   sh(script: string): Promise<string>
-  /** Every file's kind, mode, owner, size, times and place on the disk: two are equal if nothing was written. */
+  /** Lists each file's type, mode, owner, size, times and inode. Two listings are equal if nothing was written. */
   listing(): string | Promise<string>
   close(): void | Promise<void>
 }
@@ -116,7 +116,7 @@ export function bench(one: Case, shell: { argv: string[]; env: NodeJS.ProcessEnv
     const { stdout } = await promisify(execFile)('/bin/sh', ['-eu', '-c', script], { cwd: dir, env })
     return stdout
   }
-  // The locale of a session on a host.
+  // Use the same locale as a real session.
   const hostEnv = { ...shell.env, HOME: join(dir), LC_ALL: 'C' }
   const close = () => rmSync(root, { recursive: true, force: true })
   return {
@@ -130,7 +130,7 @@ export function bench(one: Case, shell: { argv: string[]; env: NodeJS.ProcessEnv
   }
 }
 
-/** Files of the controller, by their name in its folder. */
+/** Creates a directory with the given files, keyed by relative path. */
 export function writeFiles(folder: string, files: Readonly<Record<string, string>>): void {
   mkdirSync(folder)
   for (const [name, content] of Object.entries(files)) {
@@ -149,7 +149,7 @@ function listingOf(folder: string): string {
     .join('\n')
 }
 
-/** `$DIR`, `$CONTROLLER` and `$HOST` in every text of a value. */
+/** Substitutes `$DIR`, `$CONTROLLER` and `$HOST` in every string of a value. */
 export function withPlaces<T>(
   value: T,
   on: Pick<Bench, 'dir' | 'controllerDir'> & { readonly host: { readonly name: string } },
@@ -164,7 +164,7 @@ export function withPlaces<T>(
   return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, withPlaces(part, on)])) as T
 }
 
-/** What the engine does with one module on one host. `apply` false is check mode. */
+/** Runs a module on one host as the engine does. If `apply` is false, runs in check mode. */
 export async function runModule(
   module: AnyModule,
   raw: unknown,

@@ -12,7 +12,7 @@ const built = {
   roles: shippedRoles as Map<string, ShippedRole>,
 }
 
-/** Lets these sources read includes as late as the program that is built of them. */
+/** Enables deferred loading of shipped includes when running from source, to match the built program. */
 export function deferIncludes({ includes, roles, digest }: Summaries): void {
   summarized.digest = digest
   for (const [key, include] of includes) built.includes.set(key, include)

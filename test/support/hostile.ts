@@ -5,7 +5,7 @@ import { modules } from './library.js'
 
 const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyZ'
 
-/** Valid arguments of modules that need more than a name; `$DIR` is the case's folder, which holds `f` and the folder `d`. */
+/** Valid arguments for modules that need more than a name. `$DIR` is the case's directory, with a file `f` and a directory `d`. */
 const valid: Readonly<Record<string, readonly object[]>> = {
   apt_repository: [{ repo: 'deb http://127.0.0.1:1/ x main', filename: 'x' }],
   deb822_repository: [{ name: 'x', uris: 'http://127.0.0.1:1/', suites: 'x', components: 'main' }],
@@ -150,10 +150,10 @@ const valid: Readonly<Record<string, readonly object[]>> = {
   wait_for_connection: [{}],
 }
 
-/** What a program would have to run to be caught: it makes a file in the folder it stands in, and in / and the home. */
+/** The injected command. If it runs, it leaves a marker file in the working directory, in / and in the home directory. */
 const caught = 'touch pwned; touch /pwned; touch ~/pwned'
 
-/** Values that mean something to some shell, program or format; each of them together with others of its kind. */
+/** Strings with special meaning to shells, programs or formats. Each combines several related payloads. */
 export const hostileValues = [
   `-rf ' " $(${caught}) \`${caught}\` ; ${caught} # ')`,
   `a\n${caught}\n$(${caught})\n'${caught}'\n`,
@@ -161,7 +161,7 @@ export const hostileValues = [
   '--help',
 ]
 
-/** Arguments whose text is a program by what the module is for, so that no value of theirs is mere data. */
+/** Arguments that are executed by design, and so are exempt from the injection tests. */
 export const programs: Readonly<Record<string, string>> = {
   'shell.cmd': 'the program itself',
   'shell.executable': 'what runs it',
@@ -197,7 +197,7 @@ export const programs: Readonly<Record<string, string>> = {
   'cron.job': 'a line that cron gives to a shell',
 }
 
-/** A program with %s for a file, in every module that has it. */
+/** Whether an argument is executed by design. `validate` is a command in every module that has it. */
 export const isProgram = (module: AnyModule, name: string) =>
   name === 'validate' || Object.hasOwn(programs, `${module.name}.${name}`)
 
@@ -205,11 +205,11 @@ export interface HostileArguments {
   readonly module: AnyModule
   readonly argument: string
   readonly args: Readonly<Record<string, unknown>>
-  /** Which of the values it is. */
+  /** The hostile value that `args` contains. */
   readonly value: string
 }
 
-/** The shapes in which an argument may take a text: as it is, in a list, in a mapping, in one field of it. */
+/** Returns the forms in which an argument can contain a string: directly, in a list, in a mapping, or in one field. */
 function formsOf({ type, fields }: ArgumentDoc, text: string, beside: unknown): unknown[] {
   const isList = type.startsWith('list of')
   const wrapped = (forms: unknown[]) => (isList ? forms.map((form) => [form]) : forms)
@@ -227,7 +227,7 @@ function formsOf({ type, fields }: ArgumentDoc, text: string, beside: unknown): 
   ])
 }
 
-/** What a module may be asked with a text in the place of one argument: every argument there is, those that take no text, too. */
+/** Returns argument sets in which one argument at a time is replaced by a string. Includes non-string arguments. */
 export function argumentsWith(
   module: AnyModule,
   place: (argument: string) => readonly string[],
@@ -245,9 +245,9 @@ export function argumentsWith(
   )
 }
 
-/** Every argument of a module that takes the value, with it in its place; where a path is asked for, in the case's folder. */
+/** Returns an argument set for each argument that accepts the value, both bare and as a path in the case's directory. */
 export function hostileArguments(module: AnyModule, value: string): HostileArguments[] {
-  // What fetch brings must stay in the case's folder of the controller.
+  // Files from fetch must stay inside the case's directory on the controller.
   const places = (name: string) =>
     module.name === 'fetch' && name === 'dest' ? ['$CONTROLLER/'] : ['', '$DIR/']
   return argumentsWith(module, (name) => places(name).map((place) => place + value))
@@ -255,7 +255,7 @@ export function hostileArguments(module: AnyModule, value: string): HostileArgum
     .map(({ argument, args }) => ({ module, argument, args, value }))
 }
 
-/** The arguments that are said to be wrong; undefined where none is. */
+/** Returns the names of the arguments that fail validation, or undefined if all are valid. */
 export function refusedFor(module: AnyModule, args: object): readonly unknown[] | undefined {
   return module.args.safeParse(placed(args)).error?.issues.map(({ path }) => path[0])
 }
@@ -263,7 +263,7 @@ export function refusedFor(module: AnyModule, args: object): readonly unknown[] 
 const placed = (args: object): object =>
   withPlaces(args, { dir: '/dir', controllerDir: '/controller', host: { name: 'host' } })
 
-/** Every module with the arguments that others stand beside. */
+/** Returns every module with each of its valid base argument sets. */
 export const validArguments = (): { module: AnyModule; args: object }[] =>
   Object.values(modules).flatMap((module) =>
     (valid[module.name] ?? [{ name: 'x' }]).map((args) => ({ module, args: placed(args) })),

@@ -4,7 +4,7 @@ import { localController, runModule } from './cases.js'
 import { findModule } from './library.js'
 import { localHost } from './local-host.js'
 
-/** Starts an API server for the tests of a file, and runs modules against it. */
+/** Starts an API server for the current test file, and returns helpers that run modules against it. */
 export function useApiServer() {
   let server: ApiServer
   beforeAll(async () => {

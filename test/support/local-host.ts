@@ -8,13 +8,13 @@ import { type ApplyHost, type Completed, HostError, ModuleFailure } from '../../
 import { renderScript } from '../../runner/transport/session/script.js'
 import type { Script } from '../../runner/transport/transport.js'
 
-/** A shell of this machine that stands for a host. */
+/** A fake host that runs scripts in a local shell. */
 export interface LocalHost extends ApplyHost {
-  /** Scripts that were run, and files uploaded, since the start. */
+  /** The number of scripts run and files uploaded so far. */
   readonly log: { runs: number; uploads: number }
 }
 
-/** A host whose scripts run on this machine, each in a new shell: `argv` is given the script's file. */
+/** Creates a host that runs each script in a new local shell. The script's path is appended to `argv`. */
 export function localHost(argv: readonly string[], environment: NodeJS.ProcessEnv = process.env): LocalHost {
   const log = { runs: 0, uploads: 0 }
   const run = (script: Script): Promise<Completed> => {

@@ -1,4 +1,4 @@
-/** Two public keys that nobody has the secret halves of, as `gpg --armor --export` writes them, with their fingerprints. */
+/** Two public keys in `gpg --armor --export` format, with their fingerprints. Nobody has the secret keys. */
 export const keyOne = {
   fingerprint: '60C945F2B3B426C0D4DF52D36D86D4A850EBA226',
   text: `-----BEGIN PGP PUBLIC KEY BLOCK-----

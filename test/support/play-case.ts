@@ -2,7 +2,7 @@ import { expect } from 'vitest'
 import { type Bench, type Case, runModule, withPlaces } from './cases.js'
 import { findModule } from './library.js'
 
-/** check → apply → verify → check → apply: would change, changed, nothing, ok. */
+/** Runs a case: check predicts the change, apply makes it, `verify` passes, and a second check and apply change nothing. */
 export async function playCase(name: string, one: Case, on: Bench): Promise<void> {
   const module = findModule(name)!
   const args = withPlaces(one.args, on)
@@ -50,7 +50,7 @@ async function fails(name: string, args: unknown, want: Case['expect'], one: Cas
   if (one.verify) await on.sh(one.verify)
 }
 
-/** All that check mode must leave as it is. */
+/** Captures the state that check mode must not modify. */
 async function listing(one: Case, on: Bench): Promise<string> {
   const watched = one.watch === undefined ? '' : await on.sh(one.watch)
   return `${await on.listing()}\n${watched}`

@@ -10,20 +10,20 @@ import { InputError, Interrupted } from '../../runner/errors.js'
 import type { HostStats, HostTaskResult, RunEvent } from '../../runner/events.js'
 import { filesOfRun } from './shipped-files.js'
 
-/** What a run did, as its events tell; errors and warnings in files are in `stderr` alone. */
+/** The result of a run, derived from its events. Diagnostics about files appear only in `stderr`. */
 export interface Ran {
   readonly exitCode: number
   readonly events: readonly RunEvent[]
   readonly stdout: string
   readonly stderr: string
-  /** `host: status` of every result, in order, with the task's name in front. */
+  /** One `task host: status` line per result, in order. */
   readonly trace: readonly string[]
-  /** What debug tasks showed, `host: text`. */
+  /** The output of debug tasks, as `host: text` lines. */
   readonly messages: readonly string[]
   readonly stats: Readonly<Record<string, HostStats>>
 }
 
-/** A folder that is gone when the test is over, with these files in it. */
+/** Creates a temporary directory with the given files. It is removed when the test finishes. */
 export function temporaryFolder(files: Readonly<Record<string, string>> = {}): string {
   const dir = mkdtempSync(join(tmpdir(), 'tsplay-unit-'))
   onTestFinished(() => rmSync(dir, { recursive: true, force: true }))
@@ -34,24 +34,24 @@ export function temporaryFolder(files: Readonly<Record<string, string>> = {}): s
   return dir
 }
 
-/** Hosts that are shells on this machine: h1, h2, … in one group each and all in `web`. */
+/** Builds an inventory of local hosts h1, h2, … in the group `web`. Each has its number in the variable `own`. */
 function localInventory(count: number): string {
   const hosts = Array.from({ length: count }, (_, i) => `    h${i + 1}: { own: ${i + 1} }`).join('\n')
   return `web:\n  vars: { ansible_connection: local }\n  hosts:\n${hosts}\n`
 }
 
-/** Runs a playbook as the command line does, on local shells; an InputError becomes its exit code and its text. */
+/** Runs a playbook on local hosts as the CLI does. An InputError is converted to an exit code and stderr text. */
 export async function play(
   playbook: string,
   options: {
     args?: readonly string[]
     files?: Readonly<Record<string, string>>
-    /** 0: no inventory. */
+    /** The number of hosts. 0 runs without an inventory. */
     hosts?: number
     dir?: string
-    /** What the person at the terminal answers, in turn, or Ctrl-C, null for nothing, or what a function gives; without it there is no terminal. */
+    /** Prompt answers in order: text, Ctrl-C, a callback, or null to never answer. If absent, there is no terminal. */
     answers?: readonly Answer[]
-    /** Ctrl-C, once this text is in what the run writes. */
+    /** Simulates Ctrl-C when this text appears in the output. */
     interruptAt?: string
   } = {},
 ): Promise<Ran> {

@@ -7,8 +7,8 @@ const root = resolve(import.meta.dirname, '../..')
 let built: Promise<string> | undefined
 
 /**
- * The command as it was just built, where test/run.ts says so. Else in one file, made once for each worker: to start the
- * sources takes ten times as long, on a busy machine half a minute.
+ * Returns the path of the CLI: the dist build if test/run.ts has just built it, otherwise a bundle made once per worker.
+ * Starting from source is ten times slower, and takes half a minute on a busy machine.
  */
 export function program(): Promise<string> {
   if (process.env.TSPLAY_BUILT === '1') return Promise.resolve(join(root, 'dist/runner/cli.cjs'))
@@ -35,15 +35,15 @@ async function bundle(path: string): Promise<string> {
 
 export interface Started {
   readonly child: ChildProcess
-  /** Its exit code; null if a signal ended it. */
+  /** The exit code, or null if the process was killed by a signal. */
   readonly ended: Promise<number | null>
-  /** The same, once all that it printed is here. Programs that it left behind may keep its output open. */
+  /** Like `ended`, but also waits for the output to close. Background processes may keep it open. */
   readonly closed: Promise<number | null>
-  /** What it has printed, on either stream. */
+  /** Returns the combined stdout and stderr so far. */
   text(): string
 }
 
-/** Runs the command as a process of its own. */
+/** Starts the CLI as a child process. */
 export async function startProgram(
   args: readonly string[],
   options: { readonly cwd?: string; readonly env?: NodeJS.ProcessEnv } = {},

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 
-/** `npm run test:properties` gives others. */
+/** `npm run test:properties` overrides these defaults. */
 const { TSPLAY_PROPERTY_SEED: seed = '1', TSPLAY_PROPERTY_TIMES: times = '1' } = process.env
 
-/** How many values a property is tried with, where 100 are not right. */
+/** Scales the number of runs of a property. Use it when the default of 100 does not fit. */
 export const runs = (usual: number): number => Math.ceil(usual * Number(times))
 
-// A failure is the same in each run, until somebody asks for another seed.
+// A fixed seed makes failures reproducible.
 fc.configureGlobal({ seed: Number(seed), numRuns: runs(100) })

@@ -5,18 +5,18 @@ import { temporaryFolder } from './playbook.js'
 
 const installed = resolve(import.meta.dirname, '../../.lab-ansible')
 
-/** `sh scripts/setup-ansible.sh` installs it; CI stops if that fails. */
+/** Whether `sh scripts/setup-ansible.sh` has installed Ansible. CI fails if that script fails. */
 export const hasAnsible = existsSync(join(installed, 'installed'))
 export const ansibleBin = join(installed, 'bin')
 
-/** For this test, tsplay finds the `ansible-playbook` of this directory in PATH. */
+/** Puts the `ansible-playbook` from this directory first in PATH for the current test. */
 export function useAnsible(bin = ansibleBin): void {
   vi.stubEnv('TSPLAY_ANSIBLE_PLAYBOOK', '')
   vi.stubEnv('PATH', `${bin}:${process.env.PATH}`)
   onTestFinished(() => void vi.unstubAllEnvs())
 }
 
-/** A copy of python-project/, or of these parts of it, with further files. */
+/** Copies the given parts of python-project/ to a temporary directory, along with extra files. */
 export function pythonProject(
   parts: readonly string[],
   files: Readonly<Record<string, string>> = {},

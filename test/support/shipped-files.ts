@@ -1,7 +1,7 @@
 import { resolve } from 'node:path'
 import { diskFiles, type Files } from '../../runner/syntax/files.js'
 
-/** The disk, each question asked once: for files that nothing changes meanwhile. */
+/** Returns a `Files` that caches file system queries. Use it only for files that do not change. */
 export function unchangingFiles(): Files {
   const files = diskFiles()
   return {
@@ -20,11 +20,11 @@ function once<T>(ask: (path: string) => T): (path: string) => T {
   }
 }
 
-/** What ships, read and parsed once for all tests of a worker: it is most of what many of them would do. */
+/** The shipped roles and playbooks, read and parsed once per worker. Loading them would otherwise dominate many tests. */
 const shipped = unchangingFiles()
 const shippedFolders = ['roles', 'playbooks'].map((name) => `${resolve(import.meta.dirname, '../..', name)}/`)
 
-/** The files of one run: what ships is known from the runs before, all else is read anew. */
+/** Returns the `Files` for one run. Shipped files come from the shared cache, and all others are read from disk. */
 export function filesOfRun(): Files {
   const files = diskFiles()
   const of = (path: string): Files =>

@@ -3,14 +3,14 @@ import { once } from 'node:events'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-/** `ansible-playbook …` or `ansible-inventory …`. */
+/** An `ansible-playbook` or `ansible-inventory` command. */
 interface AnsibleCommand {
   readonly argv: readonly string[]
-  /** Where it starts; its own folder unless given. */
+  /** The working directory. Defaults to the command's output directory. */
   readonly cwd?: string
 }
 
-/** What a command of Ansible printed, and its exit code. */
+/** The output and exit code of an Ansible command. */
 export interface Said {
   readonly stdout: string
   readonly stderr: string
@@ -18,8 +18,8 @@ export interface Said {
 }
 
 /**
- * Runs commands by their folders, for `npm run record`, which has the Python of ansible-core in its PATH. To load Ansible anew for each would
- * take longer than most of them.
+ * Runs Ansible commands, keyed by output directory. Used by `npm run record`, which puts ansible-core's Python in PATH.
+ * All commands fork from one Python process, because loading Ansible takes longer than most of them.
  */
 export async function runAnsible(
   commands: ReadonlyMap<string, AnsibleCommand>,

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-/** What ansible-core answered to one question, and the digest of all that the answer depends on. */
+/** A recorded result of ansible-core, with a digest of its input. */
 interface Entry<T> {
   readonly asked: string
   readonly answer: T
@@ -13,14 +13,14 @@ interface Recorded<T> {
 }
 
 /**
- * `npm run record` asks ansible-core anew, or with `--new` what is new or has changed; any other run compares with what is
- * recorded, and needs no Ansible.
+ * `npm run record` reruns all cases with ansible-core, or only new and changed ones with `--new`. Other test runs compare
+ * against the recording and do not need Ansible.
  */
 export const isRecording = process.env.TSPLAY_RECORD !== undefined
 
 const keepsAnswers = process.env.TSPLAY_RECORD_NEW !== undefined
 
-/** The answers of ansible-core in test/recorded/ansible/NAME.json. */
+/** The recorded results of ansible-core in test/recorded/ansible/NAME.json. */
 export class Recording<T> {
   readonly #path: string
   readonly #recorded: Recorded<T>
@@ -33,12 +33,12 @@ export class Recording<T> {
         : { 'ansible-core': process.env.TSPLAY_RECORD ?? '', answers: {} }
   }
 
-  /** Whether ansible-core has to be asked. */
+  /** Whether the case is new or its input has changed, so that it must be recorded. */
   isNew(question: string, input: unknown): boolean {
     return this.#recorded.answers[question]?.asked !== digest(input)
   }
 
-  /** @throws where the question is new, or has changed since it was recorded */
+  /** Returns the recorded result. @throws if the case is new or has changed since it was recorded */
   answer(question: string, input: unknown): T {
     const entry = this.#recorded.answers[question]
     if (entry?.asked === digest(input)) return entry.answer
@@ -47,7 +47,7 @@ export class Recording<T> {
     )
   }
 
-  /** Records the answers to all questions; one without an answer keeps the one that is recorded. */
+  /** Writes the results of all cases. A case without a new result keeps its recorded one. */
   write(answers: Iterable<readonly [question: string, input: unknown, answer: T | undefined]>): void {
     const entries = [...answers].map(([question, input, answer]) => [
       question,

@@ -1,7 +1,7 @@
-"""Runs commands of Ansible, one in each of many folders: it is loaded once, and each run is a process of its own.
+"""Runs many Ansible commands. Ansible is loaded once, and each command runs in a forked process.
 
-Arguments: a folder each, which holds `command.json`: its `argv`, and its `cwd` where that is another. Into it go `said` and `complained` (the two outputs) and `code` (the
-exit code).
+Each argument is a directory that contains `command.json`, with the `argv` and an optional `cwd`. The results are written
+to that directory as `said` (stdout), `complained` (stderr) and `code` (the exit code).
 """
 
 import json

@@ -1,4 +1,4 @@
-# Ansible and tsplay run this; both must write the same results.json.
+# Both Ansible and tsplay run this playbook, and they must write the same results.json.
 - hosts: one
   gather_facts: false
   collections: [community.general]

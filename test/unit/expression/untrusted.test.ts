@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { play } from '../../support/playbook.js'
 import { evaluate, print, render, scopeOf, tree } from './support.js'
 
-/** Values as an enemy would send them: each looks like code to somebody. */
+/** Injection payloads for EJS, JavaScript, Jinja, the shell and YAML. */
 const evil = [
   '<%= process.exit(1) %>',
   '<% process.exit(1) %>',

@@ -9,7 +9,7 @@ import { stackOf } from '../../../runner/vars/stack.js'
 import { play } from '../../support/playbook.js'
 import { read } from '../syntax/support.js'
 
-/** Scopes of one host, one after another: what is computed stands in all, what is set is of each alone. */
+/** Returns a factory of scopes that share one cache and the `computed` templates. Each scope has separate set_fact values. */
 function scopes(computed: Readonly<Record<string, string>>) {
   const vars = Object.entries(computed).map(([name, text]) => {
     const value = compileNode(read(JSON.stringify(text)).node!, () => expect.unreachable())

@@ -5,7 +5,7 @@ import { faults } from '../../lab/engine/faults/kinds.js'
 
 const root = resolve(import.meta.dirname, '../../..')
 
-/** Each test that the tables of a page name: its file, and its name. */
+/** Returns the file and title of each test that the tables of a page cite. */
 const namedIn = (page: string): { file: string; name: string }[] =>
   readFileSync(resolve(root, page), 'utf8')
     .split('\n')

@@ -4,22 +4,22 @@ import { childChannel } from '../../../runner/transport/session/local.js'
 import { Session, type SessionOptions } from '../../../runner/transport/session/session.js'
 import type { Outcome, RunOptions, Script } from '../../../runner/transport/transport.js'
 
-/** The shells that a host's /bin/sh may be. */
+/** The implementations of /bin/sh that hosts commonly have. */
 const candidates: readonly (readonly string[])[] = [['dash'], ['bash', '--posix'], ['busybox', 'ash']]
 
-/** Those that are installed; a missing one is named, so that nobody believes it was tested. */
+/** The installed shells. Missing ones print a warning, so that they are not assumed to be tested. */
 export const shells = candidates.filter(([program = '', ...args]) => {
   const found = spawnSync(program, [...args, '-c', 'exit 7']).status === 7
   if (!found) console.warn(`skipped: ${program} is not installed`)
   return found
 })
 
-/** A busy machine may take long: no test is about these bounds, but those that set them. */
+/** Generous timeouts for busy machines. Tests of these timeouts override them. */
 const patient: Partial<SessionOptions> = { abortGraceMs: 60_000, killGraceMs: 60_000 }
 
 /**
- * A session on a shell of this machine, killed through a second one of the same kind.
- * @param ofKill changes the script that kills, as another kernel would have it
+ * Opens a session on a local shell. Scripts are killed through a second shell of the same kind.
+ * @param ofKill modifies the kill script, to simulate a different kernel
  */
 export function openShell(
   shell: readonly string[],
@@ -40,7 +40,7 @@ export function openShell(
   })
 }
 
-/** Runs a script that must exit. */
+/** Runs a script, and throws unless its outcome is `exited`. */
 export async function exited(
   session: { run: (script: Script, options?: RunOptions) => Promise<Outcome | { kind: 'notStarted' }> },
   script: Script | string,
@@ -52,7 +52,7 @@ export async function exited(
   return { code, stdout: stdout.toString(), stderr: stderr.toString(), bytes: stdout, truncated }
 }
 
-/** Waits until a condition holds; fails after half a minute. */
+/** Waits until a condition is true. Throws after 30 seconds. */
 export async function eventually(condition: () => boolean): Promise<void> {
   const deadline = Date.now() + 30_000
   while (!condition()) {

@@ -10,34 +10,34 @@ import { isAuthorized, sshKeyPair } from '../../../scripts/bundle/ssh-key-pair.j
 
 /** Faults that a real sshd does not produce on demand. */
 export interface Faults {
-  /** Close each channel without telling how the program ended. */
+  /** Close each channel without sending an exit status. */
   readonly noExitStatus?: boolean
-  /** Refuse channels beyond this number at a time. */
+  /** The maximum number of concurrent channels. */
   readonly maxSessions?: number
-  /** Authentication methods that are taken, with any credential unless `refuseAll`. */
+  /** The accepted authentication methods. Any credential is accepted unless `refuseAll` is set. */
   readonly methods?: readonly ('publickey' | 'password' | 'keyboard-interactive')[]
   readonly refuseAll?: boolean
-  /** What keyboard-interactive asks, round by round; by default for a password. */
+  /** The keyboard-interactive prompts of each round. Defaults to one password prompt. */
   readonly questions?: readonly (readonly { readonly prompt: string; readonly echo: boolean }[])[]
-  /** Hang up on this many connections before saying anything, as MaxStartups does. */
+  /** Drop this many connections before the handshake, as MaxStartups does. */
   readonly dropConnections?: number
 }
 
-/** A server in this process; programs run as this user through a real /bin/sh. */
+/** An in-process SSH server that runs commands as the current user through a real /bin/sh. */
 export interface TestServer {
   readonly target: Target & { readonly knownHostsFiles: readonly string[] }
-  /** Authentication requests that arrived, by method, with the password where there was one. */
+  /** The authentication requests received: the method, followed by the password if there was one. */
   readonly attempts: string[]
   readonly executed: string[]
   connections: number
-  /** Cut every connection without a word. */
+  /** Drops all connections without an SSH disconnect message. */
   cut(): void
-  /** From now on nothing passes in either direction, as behind a dead router. */
+  /** Silently discards all further traffic in both directions, like a dead router. */
   blackHole(): void
   close(): Promise<void>
 }
 
-// The cheapest kind, made once: other kinds are tested by ssh-hooks.test.ts.
+// One cheap key type, generated once. ssh/patches/login.test.ts covers the other types.
 const hostKey = sshKeyPair().private
 export const serverPassword = `login-${randomUUID()}`
 const identityKey = sshKeyPair().private
@@ -52,7 +52,8 @@ export async function testServer(faults: Faults = {}): Promise<TestServer> {
   const children = new Set<ChildProcess>()
   const server = new ssh2.Server({ hostKeys: [hostKey] }, (client) => {
     client.on('error', () => {})
-    // Tests of logins use any credential. Programs run only for the server's own key and password, so that other local users get no shell.
+    // Login tests may use any credential, but commands run only for the generated key and password. Otherwise other local
+    // users could get a shell.
     let isTrusted = false
     client.on('authentication', (context) => {
       isTrusted =
@@ -102,7 +103,7 @@ export async function testServer(faults: Faults = {}): Promise<TestServer> {
   }
 }
 
-/** An inventory of this host alone, for runs of the whole program. */
+/** Returns an inventory with only this server, for end-to-end runs. */
 export function inventoryOf({
   address,
   port,

@@ -7,7 +7,7 @@ import { play, temporaryFolder } from '../../../support/playbook.js'
 const refusing = (name: string, options: string) =>
   `#!/bin/sh\nfor word; do case $word in ${options}) echo "${name}: illegal option" >&2; exit 1 ;; esac; done\nPOSIXLY_CORRECT=1 exec /usr/bin/${name} "$@"\n`
 
-/** GNU's tools without the options that macOS lacks, and without options after operands. */
+/** Simulates BSD tools: wraps the GNU tools, rejecting options that macOS lacks and options after operands. */
 const tools = {
   ...Object.fromEntries(
     ['cp', 'mv', 'chmod', 'mkdir', 'rm', 'ln', 'mktemp'].map((name) => [name, refusing(name, '--?* | -T')]),

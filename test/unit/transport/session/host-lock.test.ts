@@ -25,7 +25,7 @@ describe.skipIf(!hasFlock).each(shells.map((shell) => ({ name: shell.join(' '), 
       onTestFinished(() => session.close())
       return session
     }
-    /** What a script that changes something says, or why it was refused. */
+    /** Runs an exclusive script and returns its stdout, or the lock error if it was refused. */
     const change = async (session: Session, own: HostLock, body = 'echo done'): Promise<string> => {
       const outcome = await session.run({ body, exclusive: true })
       if (outcome.kind !== 'exited') throw new Error(`expected an exit, got ${JSON.stringify(outcome)}`)
@@ -45,7 +45,7 @@ describe.skipIf(!hasFlock).each(shells.map((shell) => ({ name: shell.join(' '), 
       expect(await change(other, second)).toBe("the host is locked by another run: é's 1-a")
       expect(await change(other, second)).toBe("the host is locked by another run: é's 1-a")
       expect(await other.run({ body: 'exit 3' })).toMatchObject({ kind: 'exited', code: 3 })
-      // What a script has left running holds nothing.
+      // The background process that the script left running must not keep the lock.
       await holder.close()
       expect(await change(open(second), second)).toBe('done\n')
       expect(readFileSync(`${folder}/.tsplay.lock`, 'utf8')).toMatch(
@@ -70,7 +70,7 @@ describe.skipIf(!hasFlock).each(shells.map((shell) => ({ name: shell.join(' '), 
         ran.push(await change(session, own))
         await session.close()
       })
-      // Both have been refused at least once by the time a script of theirs would have ended.
+      // By the time this third run has given up, both waiting runs have tried the lock at least once.
       await change(open(lock(folder, '7-d')), lock(folder, '7-d'))
       expect(ran).toEqual([])
       await holder.close()

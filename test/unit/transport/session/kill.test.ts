@@ -28,7 +28,7 @@ describe.concurrent.each(shells.map((shell) => ({ name: shell.join(' '), shell }
         const file = join(folder, `tree-${shell[0]}-${kernel.length}`)
         const body =
           'trap "" TERM; sh -c "sleep 60 & echo \\$! >\\"\\$0\\"; wait" "$file" & echo partly; wait; echo never'
-        // By then it has to have started all of them, on a busy machine too.
+        // The timeout must be long enough for all processes to start, even on a busy machine.
         const outcome = await session.run({ body, vars: { file }, timeoutMs: 2000 })
         expect(outcome).toMatchObject({ kind: 'timedOut', afterMs: 2000 })
         expect('stdout' in outcome && outcome.stdout.toString()).toBe('partly\n')

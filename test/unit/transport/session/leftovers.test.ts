@@ -5,7 +5,7 @@ import { dropTempFiles } from '../../../../runner/modules/files/lib/temp-files.j
 import { temporaryFolder } from '../../../support/playbook.js'
 import { eventually, exited, openShell, shells } from '../shells.js'
 
-/** Any session of this user removes them, those of other tests too: whether they were there a moment ago cannot be seen. */
+/** Sessions of concurrent tests may also sweep these files, so the tests cannot assert that they exist before a sweep. */
 describe.each(shells.map((shell) => ({ name: shell.join(' '), shell })))('$name', ({ shell }) => {
   const open = (sweeps = false) => {
     const session = openShell(shell, { sweeps })

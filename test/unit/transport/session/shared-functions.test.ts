@@ -45,7 +45,7 @@ it('takes only whole commands out of the scripts of modules', () => {
   expect(sharing.map(({ name }) => name)).toContain('write-file')
   for (const { name, script } of sharing) {
     const { functions, rest } = splitBody(script.body)
-    // Within quotes, a here-document or a condition, the text before a function would be incomplete.
+    // If a function were inside quotes, a here-document or a conditional, the text before it would not parse.
     const before = functions.map((text) => script.body.slice(0, script.body.indexOf(text)))
     expect([rest, functions.join(''), ...before].every(parses), name).toBe(true)
   }

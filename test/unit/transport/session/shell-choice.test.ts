@@ -36,7 +36,7 @@ it('if there are no more shells, the one with the fewest hosts is used', () => {
   expect(choice.take('c')).toBe(1)
 })
 
-/** One host's script waits for what that of another does. */
+/** Runs scripts for two hosts that can only succeed if they run concurrently. */
 async function meet(): Promise<void> {
   const vars = { folder, file: join(folder, 'there') }
   const wait = { body: 'until [ -e "$file" ]; do sleep 0.05; done', vars, timeoutMs: 10_000 }

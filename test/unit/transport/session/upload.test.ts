@@ -10,7 +10,7 @@ it('an upload whose connection is cut removes its part by itself, whatever becom
   const path = join(temporaryFolder(), 'part')
   const content = new Readable({ read: () => {} })
   content.push('half')
-  // To close the channel takes its input and its output from the program, as the end of sshd does.
+  // Closing the channel closes the program's stdin and stdout, as happens when sshd exits.
   const cut = new AbortController()
   const upload = uploadFile(localRemote(), content, path, { signal: cut.signal })
   await expect.poll(() => existsSync(path) && readFileSync(path, 'utf8'), { timeout: 20_000 }).toBe('half')

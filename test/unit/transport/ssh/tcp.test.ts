@@ -9,7 +9,7 @@ it('sends without waiting for what was sent to be acknowledged', async () => {
   await once(server, 'listening')
   const { port } = server.address() as AddressInfo
   const socket = await openTcp({ address: '127.0.0.1', port } as Settings, 5000)
-  // Node tells nobody what it has set: this is where it keeps it.
+  // Node has no getter for this option, so read its private symbol.
   const kept = Object.getOwnPropertySymbols(socket).find(({ description }) => description === 'kSetNoDelay')!
   expect(Reflect.get(socket, kept)).toBe(true)
   socket.destroy()

@@ -42,7 +42,7 @@ function resolve(
   return { settings: resolveSettings(target, around), file, told }
 }
 
-/** What OpenSSH itself makes of a file. */
+/** Resolves a config file with `ssh -G`. */
 function asked(file: string, alias: string): (keyword: string) => string | undefined {
   const { stdout, stderr, status } = spawnSync('ssh', ['-G', '-F', file, alias], { encoding: 'utf8' })
   if (status !== 0) throw new Error(stderr)

@@ -10,7 +10,7 @@ import { resolveSettings, type Settings } from '../../../../../runner/transport/
 const folder = mkdtempSync(join(tmpdir(), 'tsplay-configurations-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-/** What the configurations include. */
+/** The files that the sample configurations include. */
 const included: Readonly<Record<string, string>> = {
   orbstack:
     'Host orb\n  Hostname 127.0.0.1\n  Port 32222\n  User default\n  IdentityFile ~/.orbstack/ssh/id_ed25519\n',
@@ -35,12 +35,12 @@ const configurations = readFileSync(join(import.meta.dirname, 'configurations.co
       .map((host) => ({ name: name!, host, config: config!.replaceAll('FOLDER', folder) }))
   })
 
-/** Another OpenSSH than the one that is installed may be the judge, too. */
+/** Set TSPLAY_SSH to compare against a different OpenSSH build. */
 const program = process.env.TSPLAY_SSH ?? 'ssh'
 const hasSsh = spawnSync(program, ['-V']).status === 0
 if (!hasSsh) console.warn('skipped: ssh is not installed')
 
-/** The values of each keyword that `ssh -G` prints, a line each; nothing where this ssh is too old for the file. */
+/** Runs `ssh -G` and returns a getter for each keyword's values, or undefined if this ssh is too old for the file. */
 function askSsh(file: string, host: string): ((keyword: string) => string[]) | undefined {
   const { stdout, stderr, status } = spawnSync(program, ['-G', '-F', file, host], { encoding: 'utf8' })
   if (status !== 0 && /Bad configuration option|Unsupported Match/.test(stderr)) return undefined
@@ -49,7 +49,7 @@ function askSsh(file: string, host: string): ((keyword: string) => string[]) | u
   return (keyword) => lines.filter(([, name]) => name === keyword).map(([, , value = '']) => value)
 }
 
-/** `ssh -G` prints some values as they are written. */
+/** Expands `~`, variables and tokens, which `ssh -G` leaves unexpanded in some values. */
 function expanded(text: string, { address, alias, port, user }: Settings): string {
   const tokens: Readonly<Record<string, string>> = {
     '%': '%',
@@ -97,7 +97,7 @@ describe.skipIf(!hasSsh)('is resolved as ssh -G does', () => {
       .map(([, method]) => method)
     const given = settings.identities.filter((one) => one.given)
     const policies = { strict: /^(ask|true|yes)$/, 'accept-new': /^accept-new$/, off: /^(false|no|off)$/ }
-    // The default is where that ssh is installed.
+    // The default path depends on the install prefix of ssh, so compare only explicit values.
     const namesGlobal = config.includes('GlobalKnownHostsFile')
     expect(warnings).toEqual([])
     expect({
@@ -139,7 +139,7 @@ describe.skipIf(!hasSsh)('is resolved as ssh -G does', () => {
       hashKnownHosts: first(ssh('hashknownhosts')),
       connectTimeout: first(ssh('connecttimeout')),
       connectionAttempts: first(ssh('connectionattempts')),
-      // Debian's ssh has 300 with BatchMode; here a connection always has one.
+      // Debian's ssh defaults to 300 with BatchMode. tsplay has a different default, so compare only explicit values.
       keepalive: settings.keepaliveMs === undefined ? '0' : first(ssh('serveraliveinterval')),
       keepaliveCount: first(ssh('serveralivecountmax')),
       family: first(ssh('addressfamily')),

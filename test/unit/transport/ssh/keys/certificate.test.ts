@@ -17,7 +17,7 @@ const keygen = (...args: string[]): void => {
 const blobOf = (file: string): Buffer =>
   Buffer.from(readFileSync(join(folder, file), 'utf8').split(' ')[1]!, 'base64')
 
-/** A certificate of the host's key by an authority, signed with these arguments. */
+/** Signs the host key with the test CA, passing these extra arguments to ssh-keygen. */
 function certificate(...signing: string[]): Buffer {
   keygen('-s', 'ca', '-h', '-I', 'id', ...signing, 'host.pub')
   return blobOf('host-cert.pub')

@@ -13,7 +13,7 @@ const hasAgent = spawnSync('sh', ['-c', 'command -v ssh-agent ssh-add ssh-keygen
 if (!hasAgent) console.warn('skipped: there is no ssh-agent')
 const parseKey = (data: Buffer, passphrase?: string) => ssh2.utils.parseKey(data, passphrase)
 
-/** An agent that holds the keys `a`, `b`, `c` of a directory, in this order. */
+/** Starts an ssh-agent and adds three new keys in the order `a`, `b`, `c`. */
 function agentWithKeys() {
   const dir = temporaryFolder()
   const agent = join(dir, 'agent')

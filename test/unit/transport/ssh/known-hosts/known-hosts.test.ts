@@ -11,7 +11,7 @@ import type { HostKeyPolicy } from '../../../../../runner/transport/transport.js
 const folder = mkdtempSync(join(tmpdir(), 'tsplay-known-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-/** A blob of the right shape: known_hosts looks at the type and at the bytes, never into the key. */
+/** Builds a fake key blob. Verification compares only the type and the bytes, and never parses the key. */
 const blob = (type: string, fill: string): Buffer => {
   const field = (bytes: Buffer): Buffer => {
     const length = Buffer.alloc(4)
@@ -108,7 +108,7 @@ describe('known_hosts', () => {
     expect(await verdict(text, over)).toBe(expected)
   })
 
-  // Backtracking would take for ever, and the test's time out.
+  // With exponential backtracking, this test would time out.
   it('is linear in a pattern made to be slow', async () => {
     const slow = `${'*a'.repeat(2000)}b`
     expect(await verdict(line(slow, ed), { address: 'a'.repeat(2000) })).toBe('host-key-unknown')

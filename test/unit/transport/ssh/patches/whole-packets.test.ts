@@ -25,7 +25,7 @@ describe('what is sent in one go leaves in one piece', () => {
     const connection = await createTransport().connect(server.target)
     for (let count = 0; count < 10; count++) await connection.run({ body: `echo ${count}` })
     await connection.close()
-    // The length of a packet takes 4 bytes.
+    // A 4-byte write would be a packet's length field sent separately.
     expect(lengths).not.toContain(4)
     expect(lengths).not.toEqual([])
   })
