@@ -24,8 +24,8 @@ const evil = [
   '- no: list',
 ]
 
-describe('a value that looks like code is a value', () => {
-  it.each(evil)('%j in every kind of text', (x) => {
+describe('values that look like code', () => {
+  it.each(evil)('passes %j unchanged through every kind of template', (x) => {
     expect(evaluate('x', { x })).toBe(x)
     expect(evaluate('[x].map(y => y + y)[0]', { x })).toBe(x + x)
     expect(evaluate('vars.x', { x })).toBe(x)
@@ -39,7 +39,7 @@ describe('a value that looks like code is a value', () => {
     expect(jinja.compiled!.evaluate(scopeOf({ x }))).toEqual({ a: x, b: `<${x}>`, c: x })
   })
 
-  it.each(evil)('%j through helpers', (x) => {
+  it.each(evil)('passes %j unchanged through helpers', (x) => {
     expect(evaluate('fromJson(toJson(x))', { x })).toBe(x)
     expect(evaluate('fromYaml(toYaml([x]))[0]', { x })).toBe(x)
     expect(evaluate('b64decode(b64encode(x))', { x })).toBe(x)
@@ -47,23 +47,26 @@ describe('a value that looks like code is a value', () => {
     expect(evaluate('unique([x, x])', { x })).toEqual([x])
   })
 
-  it.each(['__proto__', 'constructor', 'toString', 'hasOwnProperty'])('%j as a name reaches nothing', (x) => {
-    expect(evaluate('vars[x] ?? 1', { x })).toBe(1)
-    for (const base of ['({})', '[]', "'a'", '1', '[].map']) {
-      expect(() => render(`a: "<%= ${base}[x] %>"\n`, { x })).toThrow()
-      expect(() => print(`<%= ${base}[x] %>`, { x })).toThrow()
-    }
-    for (const each of [Object, Array, String, Number, Function])
-      expect(Object.isFrozen(each.prototype)).toBe(false)
-    expect(evaluate('combine(a, b).y', { a: JSON.parse(`{"${x}": {"z": 1}}`), b: { y: 2 } })).toBe(2)
-    expect(({} as { z?: number }).z).toBeUndefined()
-    const jinja = tree('a: "{{ o[x] | default(1) }}"\n', { jinja: 'inventory' })
-    expect(jinja.compiled!.evaluate(scopeOf({ o: {}, x }))).toEqual({ a: 1 })
-  })
+  it.each(['__proto__', 'constructor', 'toString', 'hasOwnProperty'])(
+    'does not expose or pollute prototypes through the key %j',
+    (x) => {
+      expect(evaluate('vars[x] ?? 1', { x })).toBe(1)
+      for (const base of ['({})', '[]', "'a'", '1', '[].map']) {
+        expect(() => render(`a: "<%= ${base}[x] %>"\n`, { x })).toThrow()
+        expect(() => print(`<%= ${base}[x] %>`, { x })).toThrow()
+      }
+      for (const each of [Object, Array, String, Number, Function])
+        expect(Object.isFrozen(each.prototype)).toBe(false)
+      expect(evaluate('combine(a, b).y', { a: JSON.parse(`{"${x}": {"z": 1}}`), b: { y: 2 } })).toBe(2)
+      expect(({} as { z?: number }).z).toBeUndefined()
+      const jinja = tree('a: "{{ o[x] | default(1) }}"\n', { jinja: 'inventory' })
+      expect(jinja.compiled!.evaluate(scopeOf({ o: {}, x }))).toEqual({ a: 1 })
+    },
+  )
 })
 
-describe('however it travels in a run', () => {
-  it('from -e, a question, a host, a file and its name, to names, messages, files and conditions', async () => {
+describe('untrusted values in a run', () => {
+  it('are never evaluated, from any source (-e, prompts, hosts, files) or in any use', async () => {
     const name = '<%= 1 %>{{ 2 }}`3`'
     const playbook = `- hosts: web
   gather_facts: false
@@ -134,8 +137,8 @@ describe('however it travels in a run', () => {
   })
 })
 
-describe('what a host says of itself', () => {
-  it('is printed as it is, in facts, their names and what is made of them', async () => {
+describe('untrusted facts', () => {
+  it('are never evaluated, whether as values, as keys or through derived variables', async () => {
     const first = evil[0]!
     const forged = JSON.stringify({ value: first, all: evil, [first]: 'by name' })
     const playbook = `- hosts: web

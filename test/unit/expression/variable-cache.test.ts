@@ -29,8 +29,8 @@ function scopes(computed: Readonly<Record<string, string>>) {
   }
 }
 
-describe('a value of an earlier scope', () => {
-  it('is taken while what it was computed from is the same, however far away', () => {
+describe('a cached value', () => {
+  it('is reused while its direct and indirect inputs are unchanged', () => {
     const scope = scopes({ l: '<%= [text] %>', text: '<%= a + 1 %>' })
     const first = scope({ a: 1, b: 1 }).lookup('l')?.value
     expect(first).toEqual([2])
@@ -39,27 +39,27 @@ describe('a value of an earlier scope', () => {
     expect(scope({ a: 1 }).lookup('l')?.value).toEqual([2])
   })
 
-  it('is computed again for what the condition leads to now', () => {
+  it('is recomputed when a condition selects a different branch', () => {
     const scope = scopes({ v: '<%= [on ? a : b] %>' })
     expect(scope({ on: true, a: 1, b: 2 }).lookup('v')?.value).toEqual([1])
     expect(scope({ on: false, a: 1, b: 2 }).lookup('v')?.value).toEqual([2])
   })
 
-  it('is computed again where a name is defined that was absent, or is so no more', () => {
+  it('is recomputed when a variable becomes defined or undefined', () => {
     const scope = scopes({ v: "<%= [vars.a ?? 'none'] %>" })
     expect(scope().lookup('v')?.value).toEqual(['none'])
     expect(scope({ a: 1 }).lookup('v')?.value).toEqual([1])
     expect(scope().lookup('v')?.value).toEqual(['none'])
   })
 
-  it('is taken where a list is made anew with the same in it', () => {
+  it('is reused when an input list is rebuilt with the same items', () => {
     const scope = scopes({ v: '<%= play_hosts.map(host => host + 1) %>' })
     const first = scope().lookup('v')?.value
     expect(scope().lookup('v')?.value).toBe(first)
     expect(scope({ hosts: 1 }).lookup('v')?.value).toEqual(['h11'])
   })
 
-  it('is computed again where it may be another each time', () => {
+  it('is recomputed if it depends on volatile state', () => {
     const file = join(mkdtempSync(join(tmpdir(), 'tsplay-')), 'f')
     writeFileSync(file, 'one')
     const scope = scopes({
@@ -81,7 +81,7 @@ describe('a value of an earlier scope', () => {
     expect(now.lookup('absent')?.value).toBe(true)
   })
 
-  it('is computed again where an expression got over an error', () => {
+  it('is recomputed if the expression caught an error', () => {
     const scope = scopes({
       bad: '<%= a.b.c %>',
       v: "<%= (() => { try { return [vars.bad] } catch { return ['none'] } })() %>",
@@ -90,7 +90,7 @@ describe('a value of an earlier scope', () => {
     expect(scope({ a: { b: { c: 1 } } }).lookup('v')?.value).toEqual([1])
   })
 
-  it('gives way to the error of today, through a chain of any length', () => {
+  it('is not returned when a long dependency chain now throws', () => {
     const chain = Object.fromEntries(
       Array.from({ length: 40 }, (_, n) => [`v${n}`, `<%= ${n === 39 ? 'a.b.c' : `[v${n + 1}]`} %>`]),
     )
@@ -100,15 +100,15 @@ describe('a value of an earlier scope', () => {
     expect(() => scope({ a: { b: {} } }).lookup('v0')).toThrow(/v39|undefined/)
   })
 
-  it('tells of variables that need each other by now', () => {
+  it('does not hide a new circular reference', () => {
     const scope = scopes({ a: '<%= [vars.to] %>', to: "<%= vars.on ? vars.a : 'b' %>" })
     expect(scope().lookup('a')?.value).toEqual(['b'])
     expect(() => scope({ on: true }).lookup('a')).toThrow('circular variable reference: a → to → a')
   })
 })
 
-describe('a value that is computed from other hosts', () => {
-  it('follows what these set, gather and lose', async () => {
+describe('a value computed from other hosts', () => {
+  it('is updated when hosts set variables, are added or fail', async () => {
     const { messages } = await play(
       `- hosts: web
   gather_facts: false

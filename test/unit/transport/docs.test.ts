@@ -19,7 +19,7 @@ const namedIn = (page: string): { file: string; name: string }[] =>
 it.each([
   ['test/lab/transport/README.md', 50],
   ['test/lab/engine/faults/README.md', 3],
-])('the tests that %s names are there', (page, least) => {
+])('every test cited in %s exists', (page, least) => {
   const named = namedIn(page)
   expect(named.length).toBeGreaterThanOrEqual(least)
   const missing = named.filter(
@@ -28,7 +28,7 @@ it.each([
   expect(missing).toEqual([])
 })
 
-it('the README of the fault tests has a row for each fault that is tested', () => {
+it('the README of the fault tests has a row for each tested fault', () => {
   const rows = readFileSync(resolve(root, 'test/lab/engine/faults/README.md'), 'utf8').split('\n')
   const cells = rows.filter((line) => line.startsWith('|')).map((line) => line.split('|').at(-2)!)
   const kinds = cells
@@ -37,7 +37,7 @@ it('the README of the fault tests has a row for each fault that is tested', () =
   expect(kinds.map((kind) => kind.slice(1, -1)).sort()).toEqual(Object.keys(faults).sort())
 })
 
-it('each trap of ssh2, and each way, has one', () => {
+it('every connection method and ssh2 pitfall in the transport README cites a test', () => {
   const text = readFileSync(resolve(root, 'test/lab/transport/README.md'), 'utf8')
   const bare = text.split('\n').filter((line) => /^\| [^|]/.test(line) && !/^\| (way|problem) \|/.test(line))
   expect(bare.filter((line) => !/\.test\.ts` "/.test(line))).toEqual([])

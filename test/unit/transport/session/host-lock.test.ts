@@ -12,7 +12,7 @@ const hasFlock = spawnSync('sh', ['-c', 'command -v flock']).status === 0
 if (!hasFlock) console.warn('skipped: flock is not installed')
 
 describe.skipIf(!hasFlock).each(shells.map((shell) => ({ name: shell.join(' '), shell })))(
-  '$name',
+  'the host lock in $name',
   ({ shell }) => {
     const lock = (folder: string, run: string, waitSeconds = 0): HostLock => ({
       run,
@@ -37,7 +37,7 @@ describe.skipIf(!hasFlock).each(shells.map((shell) => ({ name: shell.join(' '), 
       return outcome.stdout.toString()
     }
 
-    it('is held by the first that changes something, until it ends, and tells who that is', async () => {
+    it('is held from the first exclusive script until the shell exits, and names its holder', async () => {
       const folder = temporaryFolder()
       const [first, second] = [lock(folder, '1-a'), lock(folder, '2-b')]
       const [holder, other] = [open(first), open(second)]
@@ -53,13 +53,13 @@ describe.skipIf(!hasFlock).each(shells.map((shell) => ({ name: shell.join(' '), 
       )
     })
 
-    it('is one for all shells of a run', async () => {
+    it('is shared by all shells of a run', async () => {
       const own = lock(temporaryFolder(), '1-a')
       expect(await change(open(own), own)).toBe('done\n')
       expect(await change(open(own), own)).toBe('done\n')
     })
 
-    it('is waited for by a run that may, and by the one that began first', async () => {
+    it('makes older runs and runs with a wait time wait for its release', async () => {
       const folder = temporaryFolder()
       const [held, older, patient] = [lock(folder, '5-a'), lock(folder, '4-b'), lock(folder, '6-c', 60)]
       const holder = open(held)
@@ -78,7 +78,7 @@ describe.skipIf(!hasFlock).each(shells.map((shell) => ({ name: shell.join(' '), 
       expect(ran).toEqual(['done\n', 'done\n'])
     })
 
-    it('is waited for no longer once the run is aborted', async () => {
+    it('stops waiting when the run is aborted', async () => {
       const folder = temporaryFolder()
       const [held, patient] = [lock(folder, '1-a'), lock(folder, '2-b', 600)]
       await change(open(held), held)
@@ -90,7 +90,7 @@ describe.skipIf(!hasFlock).each(shells.map((shell) => ({ name: shell.join(' '), 
       expect(await Promise.race([waiting, late])).toEqual({ kind: 'aborted' })
     })
 
-    it('is none where there is no place for it: that is told, once a shell', async () => {
+    it('is skipped with one warning per shell if the lock file cannot be created', async () => {
       const told: string[] = []
       const tell = (why: string): number => told.push(why)
       const own = lock('/nonexistent', '1-a')
@@ -102,7 +102,7 @@ describe.skipIf(!hasFlock).each(shells.map((shell) => ({ name: shell.join(' '), 
       expect(told).toEqual([expect.stringContaining('/run/user/UID')])
     })
 
-    it('is not asked for by what only reads', async () => {
+    it('is not acquired for read-only scripts', async () => {
       const folder = temporaryFolder()
       const reads = open(lock(folder, '1-a'))
       await reads.run({ body: 'true' })
@@ -117,12 +117,15 @@ it.each([
   { user: 4711, place: '/tmp/.tsplay-4711' },
   { user: 4711, hasOwn: false, place: '/run/user/4711' },
   { user: 0, TSPLAY_LOCK_DIR: '/elsewhere', place: '/elsewhere' },
-])('is in a folder that nobody else can take: %j', ({ user, place, hasOwn = true, TSPLAY_LOCK_DIR = '' }) => {
-  const host = `id() { echo ${user}; }\nfind() { [ ${hasOwn} = false ] || echo "$1"; }\n`
-  const script = `${host}${lockHolderFunctions}tsplay_folder=\ntsplay_place\nprintf %s "$tsplay_folder"`
-  const { stdout } = spawnSync('sh', ['-c', script], {
-    encoding: 'utf8',
-    env: { ...process.env, TSPLAY_LOCK_DIR, XDG_RUNTIME_DIR: '' },
-  })
-  expect(stdout).toBe(place)
-})
+])(
+  'the lock directory is private to the user: %j',
+  ({ user, place, hasOwn = true, TSPLAY_LOCK_DIR = '' }) => {
+    const host = `id() { echo ${user}; }\nfind() { [ ${hasOwn} = false ] || echo "$1"; }\n`
+    const script = `${host}${lockHolderFunctions}tsplay_folder=\ntsplay_place\nprintf %s "$tsplay_folder"`
+    const { stdout } = spawnSync('sh', ['-c', script], {
+      encoding: 'utf8',
+      env: { ...process.env, TSPLAY_LOCK_DIR, XDG_RUNTIME_DIR: '' },
+    })
+    expect(stdout).toBe(place)
+  },
+)

@@ -16,13 +16,13 @@ const alive = (pid: number): boolean => {
 }
 
 describe.concurrent.each(shells.map((shell) => ({ name: shell.join(' '), shell })))(
-  'a script in a kept $name',
+  'killing scripts in a persistent $name',
   ({ shell }) => {
     it.concurrent.for([
       { kernel: 'that tells children', ofKill: (body: string) => body },
       { kernel: 'that does not', ofKill: (body: string) => body.replaceAll('/children"', '/none"') },
     ])(
-      'ends the whole process tree on a timeout, under a kernel $kernel',
+      'kills the whole process tree on timeout, under a kernel $kernel',
       async ({ kernel, ofKill }, { expect }) => {
         const session = openShell(shell, {}, ofKill)
         const file = join(folder, `tree-${shell[0]}-${kernel.length}`)
@@ -38,7 +38,7 @@ describe.concurrent.each(shells.map((shell) => ({ name: shell.join(' '), shell }
       },
     )
 
-    it.concurrent('lets a script that is killed clean up', async ({ expect }) => {
+    it.concurrent('lets a killed script run its traps', async ({ expect }) => {
       const session = openShell(shell)
       const file = join(folder, `trap-${shell[0]}`)
       const body = 'trap \'rm -f "$file"; exit 1\' TERM EXIT; : >"$file"; while :; do sleep 5; done'
@@ -47,7 +47,9 @@ describe.concurrent.each(shells.map((shell) => ({ name: shell.join(' '), shell }
       await session.close()
     })
 
-    it.concurrent('kills a script on abort, and never begins those behind it', async ({ expect }) => {
+    it.concurrent('kills the running script on abort and never starts the queued ones', async ({
+      expect,
+    }) => {
       const session = openShell(shell)
       const file = join(folder, `abort-${shell[0]}`)
       const controller = new AbortController()
@@ -76,7 +78,7 @@ describe.concurrent.each(shells.map((shell) => ({ name: shell.join(' '), shell }
       await session.close()
     })
 
-    it.concurrent('tells a death of the kept shell from an exit, and which scripts did not begin', async ({
+    it.concurrent('reports a killed shell as signalled, and its queued scripts as not started', async ({
       expect,
     }) => {
       const session = openShell(shell)

@@ -6,66 +6,69 @@ import { temporaryFolder } from '../../../support/playbook.js'
 import { eventually, exited, openShell, shells } from '../shells.js'
 
 /** Sessions of concurrent tests may also sweep these files, so the tests cannot assert that they exist before a sweep. */
-describe.each(shells.map((shell) => ({ name: shell.join(' '), shell })))('$name', ({ shell }) => {
-  const open = (sweeps = false) => {
-    const session = openShell(shell, { sweeps })
-    onTestFinished(() => session.close())
-    return session
-  }
-  const part = (folder: string, name = '.tsplay.part'): string => {
-    writeFileSync(join(folder, name), 'part')
-    return join(folder, name)
-  }
+describe.each(shells.map((shell) => ({ name: shell.join(' '), shell })))(
+  'cleanup of partial uploads in $name',
+  ({ shell }) => {
+    const open = (sweeps = false) => {
+      const session = openShell(shell, { sweeps })
+      onTestFinished(() => session.close())
+      return session
+    }
+    const part = (folder: string, name = '.tsplay.part'): string => {
+      writeFileSync(join(folder, name), 'part')
+      return join(folder, name)
+    }
 
-  it('the parts of uploads that a killed shell has left go with the next session, those of a living one stay', async () => {
-    const folder = temporaryFolder()
-    const [left, used] = [part(folder, ".tsplay.it's left"), part(folder, '.tsplay.used')]
-    const [killed, living] = [open(), open()]
-    killed.removeAtEnd(left)
-    living.removeAtEnd(used)
-    await exited(living, 'true')
-    expect(await killed.run({ body: 'kill -KILL $$; sleep 5' })).not.toMatchObject({ kind: 'exited' })
-    open()
-    const next = open(true)
-    await eventually(() => !existsSync(left))
-    await exited(next, 'true')
-    expect(existsSync(used)).toBe(true)
-    await living.close()
-    expect(readdirSync(folder)).toEqual([])
-  })
+    it('sweeps the uploads of a killed shell, but not those of a live shell', async () => {
+      const folder = temporaryFolder()
+      const [left, used] = [part(folder, ".tsplay.it's left"), part(folder, '.tsplay.used')]
+      const [killed, living] = [open(), open()]
+      killed.removeAtEnd(left)
+      living.removeAtEnd(used)
+      await exited(living, 'true')
+      expect(await killed.run({ body: 'kill -KILL $$; sleep 5' })).not.toMatchObject({ kind: 'exited' })
+      open()
+      const next = open(true)
+      await eventually(() => !existsSync(left))
+      await exited(next, 'true')
+      expect(existsSync(used)).toBe(true)
+      await living.close()
+      expect(readdirSync(folder)).toEqual([])
+    })
 
-  it('the parts of uploads go with a shell that is killed because other scripts wait in it', async () => {
-    const folder = temporaryFolder()
-    const left = part(folder)
-    const session = open()
-    session.removeAtEnd(left)
-    const abort = new AbortController()
-    const options = { signal: abort.signal, onOutput: () => abort.abort() }
-    const scripts = ['echo begun; sleep 600', 'touch "$folder/next"'].map((body) => ({
-      body,
-      vars: { folder },
-    }))
-    const outcomes = await Promise.all(scripts.map((script) => session.run(script, options)))
-    expect(outcomes.map(({ kind }) => kind)).toEqual(['aborted', 'aborted'])
-    expect(readdirSync(folder)).toEqual([])
-  })
+    it('removes uploads when an abort kills a shell that has queued scripts', async () => {
+      const folder = temporaryFolder()
+      const left = part(folder)
+      const session = open()
+      session.removeAtEnd(left)
+      const abort = new AbortController()
+      const options = { signal: abort.signal, onOutput: () => abort.abort() }
+      const scripts = ['echo begun; sleep 600', 'touch "$folder/next"'].map((body) => ({
+        body,
+        vars: { folder },
+      }))
+      const outcomes = await Promise.all(scripts.map((script) => session.run(script, options)))
+      expect(outcomes.map(({ kind }) => kind)).toEqual(['aborted', 'aborted'])
+      expect(readdirSync(folder)).toEqual([])
+    })
 
-  it('what a script could not remove from a read-only file system goes with the next session', async () => {
-    const folder = temporaryFolder()
-    const left = part(folder)
-    const readOnly = `rm() { return 1; }\n${dropTempFiles}cd "$folder" && fs_drop '' ./.tsplay.part`
-    await exited(open(), { body: readOnly, vars: { folder } })
-    open(true)
-    await eventually(() => !existsSync(left))
-  })
+    it('sweeps files that a script could not remove from a read-only file system', async () => {
+      const folder = temporaryFolder()
+      const left = part(folder)
+      const readOnly = `rm() { return 1; }\n${dropTempFiles}cd "$folder" && fs_drop '' ./.tsplay.part`
+      await exited(open(), { body: readOnly, vars: { folder } })
+      open(true)
+      await eventually(() => !existsSync(left))
+    })
 
-  it('nothing but temporary files is removed, whatever a list says', async () => {
-    const folder = temporaryFolder()
-    const [file, last] = [part(folder, 'file'), part(folder)]
-    const readOnly = `rm() { return 1; }\n${dropTempFiles}fs_drop "$file" "$last"`
-    await exited(open(), { body: readOnly, vars: { file, last } })
-    open(true)
-    await eventually(() => !existsSync(last))
-    expect(readdirSync(folder)).toEqual(['file'])
-  })
-})
+    it("sweeps only tsplay's temporary files, even if a list names others", async () => {
+      const folder = temporaryFolder()
+      const [file, last] = [part(folder, 'file'), part(folder)]
+      const readOnly = `rm() { return 1; }\n${dropTempFiles}fs_drop "$file" "$last"`
+      await exited(open(), { body: readOnly, vars: { file, last } })
+      open(true)
+      await eventually(() => !existsSync(last))
+      expect(readdirSync(folder)).toEqual(['file'])
+    })
+  },
+)

@@ -26,12 +26,12 @@ beforeEach(async () => {
 })
 afterEach(() => host.close())
 
-it('runs scripts on the controller, with stderr apart', async () => {
+it('runs scripts on the controller and captures stderr separately', async () => {
   const result = await exited(host, { body: 'echo "$v"; echo no >&2; exit 2', vars: { v: "it's" } })
   expect(result).toMatchObject({ code: 2, stdout: "it's\n", stderr: 'no\n' })
 })
 
-it('writes a new file with mode 0600, whatever its name, and never over another', async () => {
+it('uploads to any file name with mode 0600, and never overwrites a file', async () => {
   const path = join(folder, "-n 'a' \n $(id)")
   const content = Buffer.from(Array.from({ length: 700_000 }, (_, index) => (index * 31) % 256))
   expect(await host.upload(Readable.from([content]), path)).toMatchObject({ kind: 'exited', code: 0 })
@@ -44,18 +44,18 @@ it('writes a new file with mode 0600, whatever its name, and never over another'
   ])
 })
 
-it('refuses a path with NUL', async () => {
+it('rejects a path that contains NUL', async () => {
   await expect(host.upload(Buffer.from('x'), '/tmp/a\0b')).rejects.toThrow(/NUL/)
 })
 
-it('ends an upload whose content fails, and says why', async () => {
+it('rejects with the error of a failing content stream', async () => {
   const broken = new Readable({ read: () => {} })
   broken.push('half')
   setTimeout(() => broken.destroy(new Error('the disk is gone')), 50)
   await expect(host.upload(broken, join(folder, 'broken'))).rejects.toThrow('the disk is gone')
 })
 
-it('stops an upload when it is told to', async () => {
+it('stops an upload on abort', async () => {
   const controller = new AbortController()
   const endless = new Readable({ read: () => {} })
   endless.push('half')
@@ -64,7 +64,7 @@ it('stops an upload when it is told to', async () => {
   expect(await upload).toEqual({ kind: 'aborted' })
 })
 
-it('leaves no shell behind', async () => {
+it('terminates its shell on close', async () => {
   const file = join(folder, 'pid')
   await exited(host, { body: 'echo $$ >"$file"', vars: { file } })
   const pid = readFileSync(file, 'utf8').trim()

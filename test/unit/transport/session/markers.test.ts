@@ -25,7 +25,7 @@ function read(chunks: readonly Buffer[]): { data: string; markers: Marker[]; lar
 }
 
 describe('markerReader', () => {
-  it('finds markers however the stream is cut', () => {
+  it('finds markers across any chunk boundaries', () => {
     const text = `noise${begin}a\u0001b\u0001${nonce.slice(0, 9)}${end}tail`
     const cuts = fc.uniqueArray(fc.integer({ min: 1, max: text.length - 1 }), { maxLength: 30 })
     fc.assert(
@@ -46,14 +46,14 @@ describe('markerReader', () => {
   })
 
   it.each([`\u0001${nonce}:x:e:3\n`, `\u0001${nonce}:7:q:3\n`, `\u0001${nonce}:${'9'.repeat(40)}`])(
-    'takes %j for output, not for a marker',
+    'treats the malformed marker %j as output',
     (text) => {
       const { data, markers } = read([Buffer.from(`${text}${' '.repeat(40)}`, 'latin1')])
       expect([data.trimEnd(), markers]).toEqual([text.trimEnd(), []])
     },
   )
 
-  it('holds back only what may be the beginning of a marker', () => {
+  it('buffers only bytes that could start a marker', () => {
     expect(read([Buffer.from('abc'), Buffer.from('\u0001xyz')])).toMatchObject({
       data: 'abc\u0001xyz',
       largestWait: 0,

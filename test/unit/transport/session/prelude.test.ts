@@ -7,14 +7,17 @@ import { renderPrelude } from '../../../../runner/transport/session/frame.js'
 
 const nobody = 65534
 
-it.runIf(process.getuid?.() === 0)('a user goes home from a directory that only another one may see', () => {
-  const closed = mkdtempSync(join(tmpdir(), 'tsplay-closed-'))
-  const pwd = (uid: number) =>
-    spawnSync('sh', {
-      ...{ cwd: closed, uid, gid: uid, env: { PATH: process.env.PATH, HOME: '/usr' } },
-      input: Buffer.concat([renderPrelude('0'.repeat(32)), Buffer.from('pwd\n')]),
-    }).stdout.toString()
-  expect(pwd(nobody)).toMatch(/\n\/usr\n$/)
-  expect(pwd(0)).toMatch(new RegExp(`\n${closed}\n$`))
-  rmdirSync(closed)
-})
+it.runIf(process.getuid?.() === 0)(
+  'changes to the home directory if the working directory is not accessible',
+  () => {
+    const closed = mkdtempSync(join(tmpdir(), 'tsplay-closed-'))
+    const pwd = (uid: number) =>
+      spawnSync('sh', {
+        ...{ cwd: closed, uid, gid: uid, env: { PATH: process.env.PATH, HOME: '/usr' } },
+        input: Buffer.concat([renderPrelude('0'.repeat(32)), Buffer.from('pwd\n')]),
+      }).stdout.toString()
+    expect(pwd(nobody)).toMatch(/\n\/usr\n$/)
+    expect(pwd(0)).toMatch(new RegExp(`\n${closed}\n$`))
+    rmdirSync(closed)
+  },
+)

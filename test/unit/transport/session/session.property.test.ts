@@ -42,21 +42,21 @@ describe.each(shells.map((shell) => ({ name: shell.join(' '), shell })))('$name'
     return outcome.stdout
   }
 
-  it('gives back every byte of a variable', async () => {
+  it('round-trips any bytes in a variable', async () => {
     const property = fc.asyncProperty(fc.oneof(noNul, hostile), async (value) => {
       expect(await bytesOf({ body: 'printf %s "$v"', vars: { v: value } })).toSatisfy(same(value))
     })
     await fc.assert(property, { numRuns: runs(40) })
   })
 
-  it('gives back every byte of standard input', async () => {
+  it('round-trips any bytes on stdin', async () => {
     const property = fc.asyncProperty(fc.oneof(anyBytes, hostile), async (stdin) => {
       expect(await bytesOf({ body: 'cat', stdin })).toSatisfy(same(stdin))
     })
     await fc.assert(property, { numRuns: runs(25) })
   })
 
-  it('gives back all 255 bytes at once, and a large value', async () => {
+  it('round-trips a large variable that contains all 255 non-NUL bytes', async () => {
     const all = Buffer.from(Array.from({ length: 255 }, (_, index) => index + 1))
     const large = Buffer.concat(Array.from({ length: 1000 }, () => all))
     expect((await bytesOf({ body: 'printf %s "$v"', vars: { v: large } })).equals(large)).toBe(true)

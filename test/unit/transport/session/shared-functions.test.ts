@@ -9,18 +9,18 @@ import { exited, openShell, shells } from '../shells.js'
 const greet = sharedFunctions('test_word=héllo\ntest_greet() {\n  echo "$test_word → $1"\n}\n')
 const other = 'test_greet() {\n  echo other\n}\n'
 
-it('sends a shared function once, also after a script that was refused', () => {
+it('sends a shared function exactly once, even after a rejected script', () => {
   const cache = { names: new Map(), functions: new Set<string>() }
   expect(() => renderFrame({ body: `${greet}\0` }, 1, cache)).toThrow('NUL')
   const frames = ['a', 'b'].map((word) => renderFrame({ body: `${greet}test_greet ${word}` }, 1, cache))
   expect(frames.map((frame) => frame.includes('test_greet()'))).toEqual([true, false])
 })
 
-it('refuses two shared functions of one name', () =>
+it('rejects two different shared functions with the same name', () =>
   expect(() => sharedFunctions(other)).toThrow('named test_greet'))
 
 it.each(shells.map((shell) => ({ shell })))(
-  'scripts keep their own functions in $shell',
+  'a script can override a shared function without affecting other scripts in $shell',
   async ({ shell }) => {
     const session = openShell(shell)
     const bodies = [
@@ -36,7 +36,7 @@ it.each(shells.map((shell) => ({ shell })))(
   },
 )
 
-it('takes only whole commands out of the scripts of modules', () => {
+it('splits every module script into syntactically valid parts', () => {
   const parses = (input: string) => {
     const { status, stderr } = spawnSync('bash', ['-n'], { input, encoding: 'utf8' })
     return status === 0 && stderr === ''

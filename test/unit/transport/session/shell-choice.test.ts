@@ -20,14 +20,14 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-it('the scripts of one host go to one shell, while one of them is under way', () => {
+it("sends a host's scripts to the same shell while one of them is in flight", () => {
   const choice = new ShellChoice(3)
   expect([choice.take('a'), choice.take('a'), choice.take('b'), choice.take('a')]).toEqual([0, 0, 1, 0])
   choice.done(1, 'b')
   expect([choice.take('c'), choice.take('b')]).toEqual([1, 2])
 })
 
-it('if there are no more shells, the one with the fewest hosts is used', () => {
+it('uses the shell with the fewest hosts once the limit is reached', () => {
   const choice = new ShellChoice(3)
   expect(['a', 'b', 'c', 'd', 'e'].map((host) => choice.take(host))).toEqual([0, 1, 2, 0, 1])
   choice.refused(2)
@@ -47,7 +47,7 @@ async function meet(): Promise<void> {
   expect(finished.map(({ code }) => code)).toEqual([0, 0])
 }
 
-it('tasks of several hosts run at the same time, on this machine and on another', async () => {
+it('runs the tasks of several hosts concurrently, both locally and over SSH', async () => {
   connection = new HostConnection(localRemote(), 'me')
   await meet()
   await connection.close()
@@ -57,7 +57,7 @@ it('tasks of several hosts run at the same time, on this machine and on another'
   await meet()
 })
 
-it('they run one after another where the host gives one shell alone', async () => {
+it('runs the tasks sequentially if the server allows only one session', async () => {
   server = await testServer({ maxSessions: 1 })
   connection = await createTransport().connect(server.target)
   const hosts = ['a', 'b', 'c', 'd', 'e', 'f']

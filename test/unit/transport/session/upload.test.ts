@@ -6,7 +6,7 @@ import { localRemote } from '../../../../runner/transport/session/local.js'
 import { uploadFile } from '../../../../runner/transport/session/upload.js'
 import { temporaryFolder } from '../../../support/playbook.js'
 
-it('an upload whose connection is cut removes its part by itself, whatever becomes of the kept shell', async () => {
+it('an upload removes its partial file when the connection drops, without help from the shell', async () => {
   const path = join(temporaryFolder(), 'part')
   const content = new Readable({ read: () => {} })
   content.push('half')

@@ -2,7 +2,7 @@ import ssh2 from 'ssh2'
 import { expect, it } from 'vitest'
 import { sshRemote } from '../../../../runner/transport/ssh/channels.js'
 
-it('a host that has hung up before the first program starts is lost', async () => {
+it('reports a lost connection if the host disconnects before the first command', async () => {
   const remote = sshRemote(new ssh2.Client(), false)
   await expect(remote.exec('true')).rejects.toMatchObject({
     code: 'closed',

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import type { Settings } from '../../../../runner/transport/ssh/settings.js'
 import { openTcp } from '../../../../runner/transport/ssh/tcp.js'
 
-it('sends without waiting for what was sent to be acknowledged', async () => {
+it('sets TCP_NODELAY on the socket', async () => {
   const server = createServer((peer) => peer.resume()).listen(0, '127.0.0.1')
   await once(server, 'listening')
   const { port } = server.address() as AddressInfo

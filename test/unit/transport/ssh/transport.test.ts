@@ -33,7 +33,7 @@ const replaceKey = (): void => {
 
 describe('host keys', () => {
   it.each(['strict', 'accept-new'] as const)(
-    'a changed one is refused under %s before any login',
+    'rejects a changed key under %s before authenticating',
     async (policy) => {
       server = await testServer()
       replaceKey()
@@ -48,7 +48,7 @@ describe('host keys', () => {
     },
   )
 
-  it('an unknown one is refused before any login', async () => {
+  it('rejects an unknown key before authenticating', async () => {
     server = await testServer()
     rmSync(server.target.knownHostsFiles[0]!)
     await expect(createTransport().connect(server.target)).rejects.toMatchObject({
@@ -58,7 +58,7 @@ describe('host keys', () => {
     expect([server.attempts, server.connections]).toEqual([[], 1])
   })
 
-  it('an unknown one is recorded under accept-new, and known the next time', async () => {
+  it('records an unknown key under accept-new and trusts it afterwards', async () => {
     server = await testServer()
     rmSync(server.target.knownHostsFiles[0]!)
     await (await createTransport().connect({ ...server.target, hostKeyPolicy: 'accept-new' })).close()
@@ -73,17 +73,17 @@ describe('logging in', () => {
     expect(new Set(server.attempts)).toEqual(new Set(['publickey']))
   })
 
-  it('falls back to the password, once', async () => {
+  it('falls back to the password and sends it once', async () => {
     await connect({ methods: ['password'] }, { password: new Secret('pa ss') })
     expect(server.attempts.filter((attempt) => attempt.startsWith('password'))).toEqual(['password pa ss'])
   })
 
-  it('gives the password where only keyboard-interactive is taken', async () => {
+  it('sends the password if the server accepts only keyboard-interactive', async () => {
     await connect({ methods: ['keyboard-interactive'] }, { password: new Secret('pa ss') })
     expect(server.attempts).toContain('answer pa ss')
   })
 
-  it('gives the password to one hidden question, and nothing to any other', async () => {
+  it('sends the password only to the first hidden prompt', async () => {
     const questions = [
       [
         { prompt: 'Name: ', echo: true },
@@ -105,7 +105,7 @@ describe('logging in', () => {
     expect([server.attempts, server.connections]).toEqual([['password wrong'], 1])
   })
 
-  it('offers what an agent holds, but not a key that was offered from its file', async () => {
+  it('offers agent keys, but not one that was already offered from its file', async () => {
     server = await testServer()
     const [identity = ''] = server.target.identityFiles
     const socket = join(identity, '..', 'agent')
@@ -127,7 +127,7 @@ describe('logging in', () => {
     }
   })
 
-  it('names a key file that is missing, encrypted or not a key', async () => {
+  it('reports key files that are missing, encrypted or invalid', async () => {
     server = await testServer()
     const folder = join(server.target.identityFiles[0]!, '..')
     const encrypted = join(folder, 'encrypted')
@@ -145,7 +145,7 @@ describe('logging in', () => {
     expect(server.connections).toBe(0)
   })
 
-  it('asks for no passphrase where BatchMode says so', async () => {
+  it('does not prompt for a passphrase with BatchMode', async () => {
     server = await testServer()
     const locked = join(server.target.identityFiles[0]!, '..', 'locked')
     expect(spawnSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', 'secret', '-f', locked]).status).toBe(0)
@@ -168,18 +168,18 @@ function portOf(listening: Server): Promise<number> {
 }
 
 describe('connecting', () => {
-  it('tries again where the server hangs up before the login', async () => {
+  it('retries if the server disconnects before authentication', async () => {
     await connect({ dropConnections: 1 })
     expect(server.connections).toBe(2)
   })
 
-  it('gives up after as many times as ConnectionAttempts says', async () => {
+  it('gives up after ConnectionAttempts attempts', async () => {
     const sshArgs = [{ keyword: 'connectionattempts', words: ['2'], place: 'test' }]
     await expect(connect({ dropConnections: 9 }, { sshArgs })).rejects.toMatchObject({ code: 'closed' })
     expect(server.connections).toBe(2)
   })
 
-  it('tells a refused connection, an unknown name and silence apart', async () => {
+  it('distinguishes a refused connection, a DNS failure and a timeout', async () => {
     server = await testServer()
     const mute = createServer()
     const port = await portOf(mute)
@@ -238,7 +238,7 @@ describe('a connection', () => {
     expect(server.executed).toEqual(['exec /bin/sh'])
   })
 
-  it('that is cut tells which scripts may have run, and runs nothing twice', async () => {
+  it('reports which scripts may have run when it drops, and reruns none', async () => {
     const host = await connect()
     await exited(host, 'true')
     let begun = false
@@ -254,7 +254,7 @@ describe('a connection', () => {
     expect([server.executed, server.connections]).toEqual([['exec /bin/sh'], 1])
   })
 
-  it('that goes silent is given up when the keepalive goes unanswered', async () => {
+  it('is considered lost when keepalives go unanswered', async () => {
     const host = await connect({}, {}, { keepaliveMs: 300, keepaliveCount: 2 })
     await exited(host, 'true')
     const running = host.run({ body: 'sleep 5' })
@@ -262,14 +262,14 @@ describe('a connection', () => {
     expect(await running).toMatchObject({ kind: 'lost', sent: true, reason: 'the host stopped answering' })
   })
 
-  it('without an exit status is never taken for success', async () => {
+  it('never treats a missing exit status as success', async () => {
     const host = await connect({ noExitStatus: true })
     expect(await host.run({ body: 'kill -9 $$' })).toMatchObject({ kind: 'lost', sent: true })
     const path = join(server.target.identityFiles[0]!, '..', 'upload')
     expect(await host.upload(Buffer.from('x'), path)).toMatchObject({ kind: 'lost', sent: true })
   })
 
-  it('gives scripts that did not begin to the next shell', async () => {
+  it('retries unstarted scripts in a new shell', async () => {
     const host = await connect()
     const [killed, next] = await Promise.all([host.run({ body: 'kill -9 $$' }), exited(host, 'echo next')])
     expect(killed).toMatchObject({ kind: 'signalled', signal: 'SIGKILL' })

@@ -114,7 +114,7 @@ const samples: readonly (readonly [name: string, config: string])[] = [
   ['what is for others', 'SendEnv LANG LC_*\nControlMaster auto\nLocalForward 1 localhost:2\nPort 14\n'],
 ]
 
-describe.skipIf(!hasSsh)('what ssh -G says too', () => {
+describe.skipIf(!hasSsh)('agreement with ssh -G', () => {
   it.each(samples)('%s', (_, config) => {
     const { settings, file } = resolve(config)
     const ssh = asked(file, 'web')
@@ -168,7 +168,7 @@ describe.skipIf(!hasSsh)('what ssh -G says too', () => {
 })
 
 describe('ssh_config', () => {
-  it('is beaten by the target, whose keys come first', () => {
+  it('is overridden by the target, whose keys come first', () => {
     const { settings } = resolve('Port 1\nUser u\nIdentityFile /b\nStrictHostKeyChecking no\n', 'web', {
       port: 2,
       user: 'me',
@@ -180,7 +180,7 @@ describe('ssh_config', () => {
     expect(settings.identities.map(({ file }) => file)).toEqual(['/a', '/b'])
   })
 
-  it('orders and switches off ways to log in', () => {
+  it('orders and disables authentication methods', () => {
     const methods = (config: string): readonly string[] => resolve(config).settings.methods
     expect(methods('')).toEqual(['publickey', 'password', 'keyboard-interactive'])
     expect(methods('PreferredAuthentications keyboard-interactive,hostbased,publickey\n')).toEqual([
@@ -199,17 +199,17 @@ describe('ssh_config', () => {
     ['Match colour red\n', /:1: Match colour is not supported/],
     ['Match host\n', /:1: Match host has no value/],
     ['Host\n', /:1: host has no value/],
-  ])('refuses %j', (config, message) => {
+  ])('rejects %j', (config, message) => {
     expect(() => resolve(config)).toThrow(message)
   })
 
-  it('runs no program for a Match exec that others have ruled out', () => {
+  it('does not run Match exec if an earlier criterion fails', () => {
     const never = join(folder, 'never')
     const { settings } = resolve(`Match host other exec "touch ${never}"\n  Port 1\nPort 2\n`)
     expect(settings.port).toBe(22)
   })
 
-  it('runs each command of Match exec once', () => {
+  it('runs each Match exec command only once', () => {
     const count = join(folder, 'count')
     const config = `Match exec "echo x >>${count}; test %h = real"\n  Port 1\n`
     const { settings } = resolve(`HostName real\n${config}${config}`)
@@ -223,22 +223,22 @@ describe('ssh_config', () => {
     ['Match command "git *"\n  Port 1\n', 22],
     ['Match sessiontype exec\n  Port 1\n', 1],
     ['Tag a\nMatch tagged a\n  Port 1\n', 1],
-  ])('matches what OpenSSH 9.4 and later know: %j', (config, port) => {
+  ])('supports the Match criteria of OpenSSH 9.4 and later: %j', (config, port) => {
     expect(resolve(config).settings.port).toBe(port)
   })
 
-  it('replaces variables and tokens in User, but not in what the inventory says', () => {
+  it('expands variables and tokens in User, but not in a user from the inventory', () => {
     expect(resolve(`User %u-%h-\${HOME}\n`).settings.user).toBe(`${login}-web-${process.env.HOME}`)
     expect(resolve('Port 1\n', 'web', { user: '%u' }).settings.user).toBe('%u')
   })
 
-  it('stops at an Include that includes itself', () => {
+  it('rejects a recursive Include', () => {
     const loop = join(folder, 'loop')
     writeFileSync(loop, `Include ${loop}\n`)
     expect(() => resolve(`Include ${loop}\n`)).toThrow(/too many levels of Include/)
   })
 
-  it('reads each file once, however many hosts ask', () => {
+  it('reads each file only once for all hosts', () => {
     const file = join(folder, 'once')
     writeFileSync(file, 'Port 1\n')
     const around = {
@@ -258,7 +258,7 @@ describe('ssh_config', () => {
     expect(port()).toBe(1)
   })
 
-  it('cuts words as ssh does', () => {
+  it('splits words as ssh does', () => {
     const [line] = parseConfig(String.raw`UserKnownHostsFile "a b" 'c d' e\ f "g\"h" # not this`, 'f')
     expect(line?.words).toEqual(['a b', 'c d', 'e f', 'g"h'])
   })

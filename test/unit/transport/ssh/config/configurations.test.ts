@@ -69,7 +69,7 @@ function expanded(text: string, { address, alias, port, user }: Settings): strin
 const yes = (value: boolean): string => (value ? 'yes' : 'no')
 const first = (values: readonly string[]): string | undefined => values[0]
 
-describe.skipIf(!hasSsh)('is resolved as ssh -G does', () => {
+describe.skipIf(!hasSsh)('sample configurations resolve as with ssh -G', () => {
   it.for(configurations)('$name: $host', ({ host, config }, { skip }) => {
     const file = join(folder, 'config')
     writeFileSync(file, config)

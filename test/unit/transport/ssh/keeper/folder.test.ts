@@ -11,14 +11,14 @@ const runtime = (name: string) => {
   return join(base, name)
 }
 
-describe('the folder of the sockets', () => {
-  it('is made for this user alone', () => {
+describe('socketFolder', () => {
+  it('creates a directory that only this user can access', () => {
     const folder = socketFolder({ XDG_RUNTIME_DIR: runtime('new') })
     expect(folder).toBe(join(base, 'new/tsplay'))
     expect(statSync(folder!).mode & 0o777).toBe(0o700)
   })
 
-  it('is not one that others can enter, or that leads elsewhere', () => {
+  it('rejects a symlink and a directory that other users can access', () => {
     const open = runtime('open')
     mkdirSync(join(open, 'tsplay'))
     chmodSync(join(open, 'tsplay'), 0o755)

@@ -35,7 +35,7 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 describe('host certificates', () => {
-  it('hold the key, and prove it for their names and patterns', () => {
+  it('contain the plain key, and are valid only for their principals', () => {
     const blob = certificate('-n', 'node1.example,*.lab')
     expect(plainKey(blob).equals(blobOf('host.pub'))).toBe(true)
     expect(problem(blob)).toBeUndefined()
@@ -44,7 +44,7 @@ describe('host certificates', () => {
     expect(problem(certificate(), 'anything')).toBeUndefined()
   })
 
-  it('hold for their time', () => {
+  it('are valid only within their validity period', () => {
     const blob = certificate('-V', '20260601000000Z:20260602000000Z')
     expect(problem(blob)).toBeUndefined()
     expect(problem(blob, 'x', noon - 86_400_000)).toBe('it is only valid from 2026-06-01T00:00:00.000Z')
@@ -57,7 +57,7 @@ describe('host certificates', () => {
     ['ecdsa', ['-b', '384']],
     ['ecdsa', ['-b', '521']],
     ['rsa', []],
-  ])('are believed to authorities of type %s %j, and to nobody else', (type, more) => {
+  ])('are verified with a CA key of type %s %j, and rejected if tampered with', (type, more) => {
     if (type !== 'rsa') keygen('-t', type, ...more, '-N', '', '-f', `${type}${more.join('')}`)
     keygen('-s', `${type}${more.join('')}`, '-h', '-I', 'id', 'host.pub')
     const blob = blobOf('host-cert.pub')
@@ -69,14 +69,14 @@ describe('host certificates', () => {
     }
   })
 
-  it('are neither certificates of users nor signed with SHA-1', () => {
+  it('are rejected if they are user certificates or signed with SHA-1', () => {
     keygen('-s', 'ca', '-I', 'id', '-n', 'root', 'host.pub')
     expect(problem(blobOf('host-cert.pub'))).toBe('it is for a user, not for a host')
     keygen('-s', 'rsa', '-t', 'ssh-rsa', '-h', '-I', 'id', 'host.pub')
     expect(problem(blobOf('host-cert.pub'))).toBe('its signature is wrong')
   })
 
-  it('that are cut short, or longer than they say, are none', () => {
+  it('do not parse if they are truncated or have trailing bytes', () => {
     const blob = certificate()
     for (let length = 0; length < blob.length; length += 7)
       expect(parseCertificate(blob.subarray(0, length))).toBeUndefined()

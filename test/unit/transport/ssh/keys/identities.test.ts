@@ -44,22 +44,22 @@ function agentWithKeys() {
   return { dir, offered }
 }
 
-describe.skipIf(!hasAgent)('with an agent', () => {
-  it('a key of which only the public half is on the disk is offered, as ssh does', async () => {
+describe.skipIf(!hasAgent)('loadIdentities with an agent', () => {
+  it('offers an agent key for which only the .pub file exists, as ssh does', async () => {
     const { dir, offered } = agentWithKeys()
     rmSync(join(dir, 'c'))
     expect(await offered(['c'], true, true)).toEqual(['key c'])
     expect(await offered(['c'], false, true)).toEqual(['key c'])
   })
 
-  it('a default key that it holds comes before its other keys: servers take few attempts', async () => {
+  it("offers a default key before the agent's other keys", async () => {
     const { offered } = agentWithKeys()
     expect(await offered(['c'], false, false)).toEqual(['key c', 'agent key a', 'agent key b'])
   })
 })
 
 describe.skipIf(!hasAgent)('a key file', () => {
-  it('is parsed once for all hosts, and again when it was replaced', async () => {
+  it('is parsed once for all hosts, and again after it is replaced', async () => {
     const dir = temporaryFolder()
     const make = (name: string) =>
       execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', join(dir, name)])

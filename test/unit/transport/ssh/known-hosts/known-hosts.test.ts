@@ -109,12 +109,12 @@ describe('known_hosts', () => {
   })
 
   // With exponential backtracking, this test would time out.
-  it('is linear in a pattern made to be slow', async () => {
+  it('matches a pathological pattern quickly', async () => {
     const slow = `${'*a'.repeat(2000)}b`
     expect(await verdict(line(slow, ed), { address: 'a'.repeat(2000) })).toBe('host-key-unknown')
   })
 
-  it('asks for the key types that it holds', async () => {
+  it('lists the trusted key types of a host', async () => {
     const files = [
       write(
         `${line('node1.example', rsa)}\n${line('other', ed)}\n@revoked ${line('node1.example', otherEd)}`,
@@ -124,13 +124,13 @@ describe('known_hosts', () => {
     expect(knownTypes).toEqual(['ssh-rsa'])
   })
 
-  it('tells the place of an entry', () => {
+  it('records the file and line of an entry', () => {
     expect(parseKnownHosts(`\n# x\n${line('a', ed)}\n`, '/f')[0]).toMatchObject({ file: '/f', line: 3 })
   })
 })
 
-describe('the message', () => {
-  it('names host, key and way out for an unknown key', async () => {
+describe('host key errors', () => {
+  it('show the host, the fingerprint and a fix for an unknown key', async () => {
     const over = target({ port: 2222, knownHostsFiles: [write('')] })
     const error = (await hostKeyCheck(over, knownHostsCache())).verify(ed)
     expect(error?.message).toBe(
@@ -139,7 +139,7 @@ describe('the message', () => {
     expect(error?.hint).toMatch(/ssh-keyscan -p 2222 node1\.example >> .*--host-key-checking accept-new/)
   })
 
-  it('shows both fingerprints and the line for a changed key', async () => {
+  it('show both fingerprints and the line number for a changed key', async () => {
     const file = write(`# first\n${line('node1.example', otherEd)}\n`)
     const error = (await hostKeyCheck(target({ knownHostsFiles: [file] }), knownHostsCache())).verify(ed)
     expect(error?.message).toContain(fingerprint(ed))
@@ -150,7 +150,7 @@ describe('the message', () => {
 describe('accept-new', () => {
   const over = { hostKeyPolicy: 'accept-new' as const, port: 2222 }
 
-  it('appends one line, to a new file that only the user reads', async () => {
+  it('creates known_hosts with mode 0600 and appends one line', async () => {
     const file = join(folder, 'new', 'known_hosts')
     const cache = knownHostsCache()
     const one = target({ ...over, knownHostsFiles: [file] })
@@ -161,13 +161,13 @@ describe('accept-new', () => {
     expect([again.verify(ed), again.verify(otherEd)?.code]).toEqual([undefined, 'host-key-changed'])
   })
 
-  it('begins a line of its own', async () => {
+  it('adds a newline first if the file does not end with one', async () => {
     const file = write(line('other', ed))
     ;(await hostKeyCheck(target({ ...over, knownHostsFiles: [file] }), knownHostsCache())).verify(ed)
     expect(readFileSync(file, 'utf8').split('\n')).toHaveLength(3)
   })
 
-  it('leaves the file alone when the key has changed', async () => {
+  it('does not modify the file if the key has changed', async () => {
     const text = line('[node1.example]:2222', otherEd)
     const file = write(text)
     ;(await hostKeyCheck(target({ ...over, knownHostsFiles: [file] }), knownHostsCache())).verify(ed)
@@ -186,7 +186,7 @@ describe('accept-new', () => {
   })
 })
 
-it('trusts nothing when known_hosts cannot be read', async () => {
+it('trusts no key if known_hosts cannot be read', async () => {
   const file = join(folder, 'unreadable')
   mkdirSync(file)
   chmodSync(file, 0o700)

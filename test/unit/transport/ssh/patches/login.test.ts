@@ -11,8 +11,8 @@ import { createTransport } from '../../../../../runner/transport/index.js'
 const folder = mkdtempSync(join(tmpdir(), 'tsplay-hooks-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-describe('the inside of ssh2', () => {
-  it('is the one that the hooks were written for', () => {
+describe('the ssh2 login patch', () => {
+  it('runs against the ssh2 version that it was written for', () => {
     const { version } = createRequire(import.meta.url)('ssh2/package.json') as { version: string }
     expect(version).toBe('1.17.0')
   })
@@ -23,7 +23,7 @@ describe('the inside of ssh2', () => {
     ['ecdsa', ['-b', '521']],
     ['rsa', ['-b', '2048']],
     ['rsa', ['-b', '2048', '-m', 'PEM']],
-  ])('signs with a %s key %j at once, in a way that is true', async (type, more) => {
+  ])('sends a valid signature in the first request with a %s key %j', async (type, more) => {
     const file = join(folder, `${type}${more.join('')}`)
     expect(spawnSync('ssh-keygen', ['-q', '-t', type, ...more, '-N', '', '-f', file]).status).toBe(0)
     const seen: string[] = []

@@ -6,7 +6,7 @@ import { createTransport } from '../../../../../runner/transport/index.js'
 import { sendWholePackets } from '../../../../../runner/transport/ssh/patches/whole-packets.js'
 import { type TestServer, testServer } from '../../ssh-server.js'
 
-describe('what is sent in one go leaves in one piece', () => {
+describe('coalescing the writes of one tick', () => {
   let server: TestServer | undefined
   afterEach(async () => {
     vi.restoreAllMocks()
@@ -30,7 +30,7 @@ describe('what is sent in one go leaves in one piece', () => {
     expect(lengths).not.toEqual([])
   })
 
-  it('over a channel, which takes one piece at a time, and after new keys', async () => {
+  it('over a channel without vectored writes, and after rekeying', async () => {
     const written: string[] = []
     const stream = new Duplex({
       read: () => {},
