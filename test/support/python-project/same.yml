@@ -1,4 +1,4 @@
-# Both Ansible and tsplay run this playbook, and they must write the same results.json.
+# Ansible and tsplay run this; both must write the same results.json.
 - hosts: one
   gather_facts: false
   collections: [community.general]
