@@ -5,7 +5,7 @@ import { modules } from './library.js'
 
 const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyZ'
 
-/** Valid arguments for modules that need more than a name. `$DIR` is the case's directory, with a file `f` and a directory `d`. */
+/** Valid arguments for modules that need more than a name. `$DIR` is the case's directory. It has a file f and a directory d. */
 const valid: Readonly<Record<string, readonly object[]>> = {
   apt_repository: [{ repo: 'deb http://127.0.0.1:1/ x main', filename: 'x' }],
   deb822_repository: [{ name: 'x', uris: 'http://127.0.0.1:1/', suites: 'x', components: 'main' }],

@@ -64,7 +64,7 @@ function because(note: string | undefined): string {
   return note === undefined ? '' : `; ${note}`
 }
 
-/** Also used for a key of a different type: known types are negotiated first, so the host no longer has the known key. */
+/** Creates the error for a changed key. A different key type counts as changed, because known types are negotiated first. */
 function changed(
   settings: HostKeySettings,
   key: Buffer,
