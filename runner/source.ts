@@ -1,4 +1,4 @@
-/** A text file that was read, kept so that messages can quote it. `path` is shown as it is. */
+/** A loaded text file, kept so that diagnostics can quote it. `path` is displayed unchanged. */
 export interface SourceFile {
   readonly path: string
   readonly text: string
@@ -11,13 +11,13 @@ export interface Span {
   readonly end: number
 }
 
-/** Line and column, both counted from 1, as editors do. */
+/** A line and column, both 1-based as in editors. */
 export interface Position {
   readonly line: number
   readonly column: number
 }
 
-/** Where a span begins. */
+/** Returns the start position of a span. */
 export function position(span: Span): Position {
   const starts = lineStarts(span.file)
   let low = 0
@@ -32,7 +32,7 @@ export function position(span: Span): Position {
 
 const knownStarts = new WeakMap<SourceFile, readonly number[]>()
 
-/** Where each line begins; found once a file, since every task and message asks for its place. */
+/** Returns the offset of each line. It is cached per file, because every task and message looks up its position. */
 function lineStarts(file: SourceFile): readonly number[] {
   const known = knownStarts.get(file)
   if (known) return known
@@ -48,7 +48,7 @@ function lineText(file: SourceFile, line: number): string {
   return file.text.slice(starts[line - 1], next === undefined ? undefined : next - 1)
 }
 
-/** `file:line:col`, the form that terminals and editors make clickable. */
+/** Formats a position as `file:line:col`, which terminals and editors make clickable. */
 export function formatPosition(span: Span): string {
   const { line, column } = position(span)
   return `${span.file.path}:${line}:${column}`
@@ -57,7 +57,7 @@ export function formatPosition(span: Span): string {
 const valueFiles = new WeakSet<SourceFile>()
 
 /**
- * Marks an inventory or a file of variables: code frames show none of its values, since any of them may be a password.
+ * Marks an inventory or variable file so that code frames hide its values, since any of them may be a password.
  * @returns the file
  */
 export function withholdValues<F extends SourceFile | undefined>(file: F): F {
@@ -65,11 +65,11 @@ export function withholdValues<F extends SourceFile | undefined>(file: F): F {
   return file
 }
 
-/** Whether it is an inventory or a file of variables. */
+/** Whether the file is an inventory or a variable file. */
 export const holdsVariables = (file: SourceFile): boolean =>
   valueFiles.has(file) || /(?:^|\/)(?:defaults|vars)\//.test(file.path)
 
-/** A message about a scalar, without the scalar, and the number that it is read as, where it may be a password. */
+/** Removes a scalar's text and numeric value from a message, if the scalar is in a file that may contain passwords. */
 export function withoutValue(message: string, span: Span | undefined): string {
   const text = span && valueFiles.has(span.file) ? span.file.text.slice(span.start, span.end) : ''
   if (text === '') return message
@@ -80,10 +80,10 @@ export function withoutValue(message: string, span: Span | undefined): string {
     .replace(/, as \S+$|(?<=read as) the number \S+$/, (end) => (end.startsWith(',') ? '' : ' a number'))
 }
 
-/** Longer lines are cut in code frames, around what is meant. */
+/** Code frames crop longer lines to this width, around the marked position. */
 const maxWidth = 160
 
-/** The offending line with one line of context on either side, and carets below what is meant. */
+/** Formats the offending line with one line of context on each side, and carets under the span. */
 export function codeFrame(span: Span): string {
   const { line, column } = position(span)
   if (valueFiles.has(span.file)) return keyFrame(span, line, column)
@@ -102,18 +102,18 @@ export function codeFrame(span: Span): string {
   return frame.join('\n')
 }
 
-/** The offending line alone, up to the first value. */
+/** Formats only the offending line, and cuts it off before the first value. */
 function keyFrame(span: Span, line: number, column: number): string {
   const shown = keyOf(lineText(span.file, line))
   const margin = ' '.repeat(String(line).length)
   return `> ${line} | ${shown}\n  ${margin} | ${carets(shown, Math.min(column, shown.length), span)}`
 }
 
-/** `key: …` of YAML, `name=…` or `[section]` of INI. Any other line may be part of a value. */
+/** Reduces a line to `key: …` (YAML), or `name=…` or `[section]` (INI). Other lines may be part of a value and are hidden. */
 function keyOf(line: string): string {
   if (/^\[[\w.:-]+\]\s*$/.test(line)) return line.trimEnd()
   const [start = ''] = /^\s*(?:-\s+)*/.exec(line) ?? []
-  // What is in base64 ends with `=`.
+  // A trailing `=` may be base64 padding, so it does not count as a separator.
   const [key = ''] = /^[^:=]+(?::(?=\s|$)|=(?!=|\s*$))/.exec(line.slice(start.length)) ?? []
   const rest = line.slice(start.length + key.length).trim()
   return `${start}${key}${key.endsWith(':') && rest !== '' ? ' ' : ''}${rest === '' ? '' : '…'}`

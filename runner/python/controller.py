@@ -1,4 +1,4 @@
-"""Answers tsplay's requests with the user's ansible-core. Each message is one line of JSON; process.ts is the other side."""
+"""Serves tsplay's requests with the user's ansible-core. Each message is one line of JSON; process.ts is the client."""
 
 import base64
 import collections
@@ -12,13 +12,13 @@ import signal
 import sys
 import zipfile
 
-# Plugins may print, and read their input: the messages have descriptors of their own.
+# Plugins may use stdin and stdout, so move the protocol to separate file descriptors.
 incoming = os.fdopen(os.dup(0), encoding='utf-8')
 outgoing = os.fdopen(os.dup(1), 'w', encoding='utf-8')
 os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
 os.dup2(2, 1)
 sys.path[:] = [path for path in sys.path if path != os.path.dirname(os.path.realpath(__file__))]
-# Before 2.19, templates give text unless told otherwise.
+# Before ansible-core 2.19, templates return strings unless native types are enabled.
 os.environ['ANSIBLE_JINJA2_NATIVE'] = 'true'
 
 from ansible import constants, release, template
@@ -29,7 +29,7 @@ from ansible.utils.collection_loader import AnsibleCollectionConfig
 
 files = DataLoader()
 
-# Since 2.19 only text that is marked is rendered; before, all text that is not.
+# Since 2.19, only strings marked as trusted are rendered. Earlier versions render all strings not marked as unsafe.
 if hasattr(template, 'trust_as_template'):
     as_code, as_data = template.trust_as_template, lambda value: value
 else:
@@ -38,7 +38,7 @@ else:
 
 
 def plain(value):
-    """The value as JSON can hold it. JSON.parse cannot tell 8.0 from 8, so whole floats are marked."""
+    """Converts a value to JSON-compatible types. Whole floats are tagged, because JSON.parse reads 8.0 as 8."""
     if value is None or isinstance(value, (bool, int, str)):
         return value
     if isinstance(value, float):
@@ -62,7 +62,7 @@ def send(**message):
 
 
 def serve():
-    """Answers requests until tsplay sends something else: the answer to a question."""
+    """Serves requests until tsplay sends the answer to a question, and returns that answer."""
     for line in incoming:
         message = json.loads(line)
         if 'request' not in message:
@@ -77,7 +77,7 @@ def serve():
 
 
 def ask(question, argument=None):
-    """Asks tsplay, which may send further requests before it answers."""
+    """Calls back into tsplay, which may send nested requests before it answers."""
     send(question=question, argument=argument)
     return serve().get('value')
 
@@ -99,7 +99,7 @@ class Variables(collections.abc.Mapping):
 
 
 def decrypt(_vault, text, *_args, **_options):
-    """tsplay has the passwords, and must know the clear text to hide it."""
+    """Delegates decryption to tsplay, which has the passwords and needs the plain text in order to mask it."""
     clear = ask('decrypt', text.decode() if isinstance(text, bytes) else str(text))
     return base64.b64decode(clear), None, None
 
@@ -127,7 +127,7 @@ def add_folders(folders):
 
 
 def collections_of(role):
-    """A role has its own list: its collection, and those of its meta file."""
+    """Returns the collections that a role searches: the one that contains it, then those in its meta file."""
     own = re.search(r'/ansible_collections/(\w+)/(\w+)/roles/', role)
     paths = [os.path.join(role, 'meta', name) for name in ('main.yml', 'main.yaml')]
     metas = [files.load_from_file(path) or {} for path in paths if os.path.isfile(path)]
@@ -182,7 +182,7 @@ def find_module(name, collections, role, with_options):
 
 
 def pack_module(name, path):
-    """Ansible wraps a zip of the module and its imports in a script with the arguments. The zip alone serves all calls."""
+    """Extracts the zip of a module and its imports from Ansible's wrapper script, so that all calls can reuse it."""
     from ansible.executor.module_common import modify_module
     built = modify_module(
         module_name=name, module_path=path, module_args={}, templar=template.Templar(loader=files),
@@ -203,7 +203,7 @@ def has_plugin(kind, name):
     try:
         return (environment.filters if kind == 'filter' else environment.tests)[name] is not None
     except Exception as error:
-        # Which error means that there is none differs between versions; a plugin that cannot be imported has a cause.
+        # The exception for a missing plugin varies by version. A plugin that fails to import is recognized by its cause.
         if isinstance(error.__cause__ or error.__context__, (ImportError, SyntaxError)) and 'ansible_collections' not in str(error):
             raise
         return False
@@ -224,7 +224,7 @@ def call_lookup(name, terms, options, folders):
 
 
 def revive(value):
-    """A variable of an inventory file, as it is written there."""
+    """Converts a serialized inventory variable into Ansible's types: vaulted, unsafe or template."""
     if isinstance(value, dict):
         if '__ansible_vault' in value:
             return as_data(decrypt(None, value['__ansible_vault'])[0].decode())
@@ -237,7 +237,7 @@ def revive(value):
 
 
 def read_inventory(name, path, sources, hosts, groups):
-    """Runs a plugin on what earlier sources gave. Returns all groups, and the variables that the plugin has set."""
+    """Runs an inventory plugin on top of the earlier sources. Returns all groups and the variables that it set."""
     from ansible.inventory.data import InventoryData
     plugins.add_all_plugin_dirs(os.path.dirname(path))
     plugin = plugins.inventory_loader.get(name)
@@ -277,7 +277,7 @@ def read_inventory(name, path, sources, hosts, groups):
 
 
 def read_variables(folder, hosts, groups):
-    """What the vars plugins give, but for the two whose work tsplay does itself."""
+    """Runs the vars plugins, except host_group_vars and sops, which tsplay implements itself."""
     from ansible.inventory.group import Group
     from ansible.inventory.host import Host
     from ansible.vars.plugins import get_plugin_vars
@@ -304,6 +304,6 @@ requests = {function.__name__: function for function in (
     start, add_folders, find_module, pack_module, has_plugin, call_function, call_lookup, read_inventory, read_variables,
     has_group, collection_folders)}
 
-# Ctrl-C ends only a request that is running: tsplay may still finish its tasks.
+# Ctrl-C interrupts only a running request. The process stays alive, because tsplay may still be finishing tasks.
 signal.signal(signal.SIGINT, signal.SIG_IGN)
 serve()

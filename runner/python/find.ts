@@ -3,7 +3,7 @@ import { accessSync, constants, readFileSync, realpathSync, statSync } from 'nod
 import { delimiter, resolve } from 'node:path'
 import { PluginError } from '../expression/plugins.js'
 
-/** The user's `ansible-playbook`: the one that TSPLAY_ANSIBLE_PLAYBOOK names, or the first in PATH. `none` turns Python off. */
+/** Finds `ansible-playbook` in TSPLAY_ANSIBLE_PLAYBOOK, or else in PATH. The value `none` disables Python support. */
 export function findAnsible({
   TSPLAY_ANSIBLE_PLAYBOOK: named,
   PATH = '',
@@ -15,7 +15,7 @@ export function findAnsible({
     .find((path) => isProgram(path) && !isTsplay(path))
 }
 
-/** tsplay may itself be installed as `ansible-playbook`, by a link or a short script. */
+/** Detects tsplay itself installed as `ansible-playbook`, through a symlink or a short wrapper script. */
 const isTsplay = (path: string): boolean =>
   realpathSync(path).endsWith('/runner/cli.cjs') ||
   (statSync(path).size < 300 && /\bexec\b.*\btsplay\s/.test(readFileSync(path, 'latin1')))
@@ -29,7 +29,7 @@ function isProgram(path: string): boolean {
   }
 }
 
-/** The Python that has this Ansible. A wrapper, such as a shim of pyenv, is asked for it. @throws PluginError */
+/** Returns Ansible's Python interpreter from its shebang or, for a wrapper, from `--version`. @throws PluginError */
 export function interpreterOf(program: string): string {
   const hint = 'set TSPLAY_ANSIBLE_PLAYBOOK to the path of a working ansible-playbook'
   if (!isProgram(program)) throw new PluginError(`${program} is not a program`, hint)

@@ -1,8 +1,8 @@
-"""Runs a module on a host: python -c THIS ARCHIVE ENTRY. The arguments of the module are JSON on standard input."""
+"""Runs a module on a host: python -c THIS ARCHIVE ENTRY. The module's arguments are read from stdin as JSON."""
 
 import sys
 
-# Nothing is imported from the working directory.
+# Never import from the working directory.
 sys.path[:] = [path for path in sys.path if path]
 
 import json
@@ -17,13 +17,13 @@ try:
     found = os.lstat(archive)
 except OSError:
     found = None  # type: ignore[assignment]
-# After a reboot the file is gone, and another user could have taken its name.
+# Check the owner: a reboot may have removed the file, and another user could have recreated it.
 if not found or not stat.S_ISREG(found.st_mode) or found.st_uid != os.geteuid():
     sys.stdout.write('tsplay: no archive')
     sys.exit()
 
 sys.path.insert(0, archive)
-# With a normal exit, the module removes its temporary files.
+# Turn SIGTERM into a normal exit, so that the module removes its temporary files.
 signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
 
 from ansible.module_utils import basic

@@ -9,13 +9,13 @@ export interface PythonOptions extends AnsibleOptions {
   readonly factCache?: object | undefined
 }
 
-/** What the user's Ansible adds to one run. Python starts when one of these first needs it. */
+/** The modules and plugins that the user's Ansible provides to a run. Python starts on first use. */
 export interface Python {
   readonly ansible: Ansible
   readonly modules: PythonModules
   readonly jinja: JinjaPlugins
   readonly inventory: InventoryPlugins
-  /** The plugins that were needed so far, such as `filter to_ini`. */
+  /** The plugins used so far, such as `filter to_ini`. */
   readonly used: ReadonlySet<string>
 }
 

@@ -2,7 +2,7 @@ import { Float, parseJson } from '../expression/float.js'
 import { defined } from '../expression/jinja/values/values.js'
 import { Secret } from '../secrets/secret.js'
 
-/** JSON for Python: secrets in clear, `8.0` as a float, and without what is omitted. @throws UndefinedError */
+/** Serializes a value for Python. Reveals secrets, keeps `8.0` a float, and drops omitted values. @throws UndefinedError */
 export function toJson(value: unknown): string {
   const isThere = (each: unknown): boolean => each !== undefined && typeof each !== 'symbol'
   if (defined(value) instanceof Float) return String(value)
@@ -14,7 +14,7 @@ export function toJson(value: unknown): string {
   return `{${entries.map(([key, inner]) => `${JSON.stringify(key)}:${toJson(inner)}`).join(',')}}`
 }
 
-/** What controller.py wrote. */
+/** Parses a message from controller.py. */
 export const fromJson = (text: string): unknown =>
   parseJson(text, (value) =>
     typeof value?.__tsplay_float === 'number' ? new Float(value.__tsplay_float) : value,

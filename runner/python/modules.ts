@@ -5,37 +5,37 @@ import { actionProblem } from './actions.js'
 import type { Ansible } from './ansible.js'
 import { remedyFor } from './plugins.js'
 
-/** A module of Ansible's in the place of one of ours. The engine does not probe and apply it: it calls it once (call.ts). */
+/** An Ansible module used instead of a native one. It has no probe and apply phases, and is called once (see call.ts). */
 export interface PythonModule extends AnyModule {
   readonly python: {
     readonly ansible: Ansible
-    /** Its full name in Ansible. */
+    /** The module's fully qualified name in Ansible. */
     readonly name: string
     readonly path: string
     readonly hasAction: boolean
-    /** The arguments that the native module of this name lacks. */
+    /** The arguments that the native module with this name does not support. */
     readonly lacking: readonly string[]
-    /** The groups of its collection that it is in, for `module_defaults`. */
+    /** The action groups that the module belongs to, for `module_defaults`. */
     readonly groups: readonly string[]
   }
 }
 
 export const isPythonModule = (module: object): module is PythonModule => 'python' in module
 
-/** Where a task stands, which decides what a short name means. */
+/** The context of a task that determines how a short module name is resolved. */
 export interface Search {
   readonly collections: readonly string[]
   readonly role: string | undefined
 }
 
-/** Why Python cannot run a task either. */
+/** The reason why a task cannot run through Python either. */
 export interface Refusal {
   /** Absent if Ansible has no such module or argument. */
   readonly reason?: string
   readonly hint: string | undefined
 }
 
-/** The answer of find_module. */
+/** The result of `find_module` in controller.py. */
 interface Found {
   readonly name: string
   readonly hasAction: boolean
@@ -51,7 +51,7 @@ const neverCalled = (): never => {
   throw new Error('a Python module has no probe and no apply')
 }
 
-/** Finds modules as Ansible does: in `library`, in collections, and by its redirects. */
+/** Finds modules as Ansible does: in `library`, in collections, and through redirects. */
 export class PythonModules {
   readonly #found = new Map<string, Found>()
   isUsed = false
@@ -60,7 +60,7 @@ export class PythonModules {
 
   /**
    * @param given the names of the task's arguments, as far as they are known
-   * @param native our module of this name, and those of the arguments that it lacks, or whose `values` it refuses
+   * @param native the native module with this name, the arguments that it lacks, and the `values` that it rejects
    */
   find(
     name: string,
@@ -111,13 +111,13 @@ export class PythonModules {
     }
   }
 
-  /** The name that `module_defaults` has for a module. */
+  /** Returns the name under which `module_defaults` stores a module's defaults. */
   nameOf(name: string): string | undefined {
     const found = this.find(name, { collections: [], role: undefined }, [])
     return found && isPythonModule(found) ? found.name : undefined
   }
 
-  /** Whether `module_defaults` can name this group. */
+  /** Whether Ansible defines this action group. */
   hasGroup(name: string): boolean {
     try {
       return this.ansible.request('has_group', { name })

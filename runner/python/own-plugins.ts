@@ -1,21 +1,21 @@
 import { resolve } from 'node:path'
 import type { Files } from '../syntax/files.js'
 
-/** The directories of a playbook or role that hold code for Ansible. Its settings for more of them have the same names. */
+/** The subdirectories of a playbook or role that contain Ansible code. Ansible's path settings use the same names. */
 export const pluginFolders = [
   'library',
   ...['action', 'filter', 'test', 'lookup'].map((kind) => `${kind}_plugins`),
 ]
 export type PluginPaths = Readonly<Record<string, readonly string[]>>
 
-/** Collections whose modules tsplay has natively. */
+/** Collections whose modules tsplay implements natively. */
 const nativeCollections = /^(?:ansible\.\w+|community\.(?:general|crypto|mysql|postgresql)|kubernetes\.core)$/
 
-/** A key of the mapping that a filter or test plugin returns. */
+/** Matches a key in the mapping that a filter or test plugin returns. */
 const definition =
   /["'](\w+)["']\s*(?::|\]\s*=)\s*[A-Za-z_]|(?:dict\(|,)\s*(\w+)\s*=\s*(?:self\.\w|lambda|\w+\s*[,)])/g
 
-/** The modules and plugins of a project, which Ansible prefers to its own. They are found without starting Python. */
+/** Finds a project's modules and plugins, which take precedence over Ansible's, without starting Python. */
 export class OwnPlugins {
   readonly #names = new Set<string>()
   readonly #collections: string[]
@@ -35,7 +35,7 @@ export class OwnPlugins {
     for (const folder of pluginFolders) this.#scan(resolve(dir, folder), folder)
   }
 
-  /** Full names such as `ansible.builtin.copy` never mean one of them. */
+  /** Whether the project defines this name. A qualified name such as `ansible.builtin.copy` never matches. */
   has(kind: 'module' | 'filter' | 'test' | 'lookup', name: string): boolean {
     return this.#names.size > 0 && this.#names.has(`${kind} ${name.replace(/^ansible\.legacy\./, '')}`)
   }

@@ -3,7 +3,7 @@ import { type JinjaPlugins, PluginError } from '../expression/plugins.js'
 import type { InventoryPlugins } from '../inventory/plugin-source.js'
 import { type Ansible, installAnsible } from './ansible.js'
 
-/** What to install for a module or plugin that was not found. */
+/** Returns an installation hint for a module or plugin that was not found. */
 export function remedyFor(ansible: Ansible, name: string): string | undefined {
   const collection = /^(?!ansible\.(?:builtin|legacy)\.)(\w+\.\w+)\.\w/.exec(name)?.[1]
   if (!ansible.isInstalled) return `if Ansible has it, ${installAnsible()}`
@@ -47,7 +47,7 @@ export function jinjaPlugins(ansible: Ansible, found: Set<string>, hasModules: (
   }
 }
 
-/** @param hasVarsPlugins Ansible's settings name vars plugins */
+/** @param hasVarsPlugins whether Ansible's settings enable vars plugins */
 export function inventoryPlugins(
   ansible: Ansible,
   hasVarsPlugins: boolean,

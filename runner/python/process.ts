@@ -2,10 +2,10 @@ import { createRequire } from 'node:module'
 import type { MessagePort, Worker } from 'node:worker_threads'
 import { PluginError } from '../expression/plugins.js'
 
-/** How long a plugin may take, in seconds: enough for the inventory of a cloud. */
+/** The timeout for a plugin call. It is long enough for a cloud inventory. */
 const limitSeconds = 120
 
-/** Expressions are evaluated synchronously. So a thread owns the process, and wakes the main thread for each line. */
+/** The worker thread's source. Expressions are synchronous, so a worker owns the process and wakes the main thread per line. */
 const relay = `
 const { workerData: { command, args, cwd, port, signal } } = require('node:worker_threads')
 const child = require('node:child_process').spawn(command, args, { cwd })
@@ -32,7 +32,7 @@ port.on('message', ({ line, kills }) => {
 
 type Message = { readonly line: string } | { readonly ended: string }
 
-/** A process that answers each line with a line. It ends with its input, so it never outlives tsplay for long. */
+/** A child process with a line-based request-reply protocol. It exits when its stdin closes, so it ends with tsplay. */
 export class LineProcess {
   readonly #threads = createRequire(import.meta.url)(
     'node:worker_threads',
@@ -54,7 +54,7 @@ export class LineProcess {
     this.#port = port1
   }
 
-  /** @throws PluginError if the process has ended or does not answer in time */
+  /** Sends a line and waits for the reply. @throws PluginError if the process has exited or times out */
   exchange(line: string): string {
     this.#port.postMessage({ line })
     const message = this.#receive(limitSeconds)

@@ -4,10 +4,10 @@ import { isMapping, type Mapping } from '../expression/jinja/values/values.js'
 import { checkJsonLimits } from '../json.js'
 import { type Completed, ModuleFailure, type ResultFields } from '../modules/kit/module.js'
 
-/** What a Python module has said. */
+/** The result of a Python module. */
 export interface ModuleResult {
   readonly status: 'ok' | 'changed' | 'skipped' | 'failed'
-  /** As Ansible registers them. */
+  /** The fields that Ansible would register. */
   readonly fields: ResultFields
   readonly differences: readonly Difference[]
   readonly facts: Mapping | undefined
@@ -15,11 +15,11 @@ export interface ModuleResult {
 
 const secretsLine = /\ntsplay: secrets (.*)\n/
 
-/** Fields for Ansible's engine. `invocation` repeats the arguments. */
+/** Whether a field is meant only for Ansible's engine. `invocation` merely repeats the arguments. */
 const isInternal = (key: string): boolean =>
   key.startsWith('_ansible_') || ['invocation', 'exception', 'deprecations', 'warnings'].includes(key)
 
-/** @throws ModuleFailure if the module printed no result */
+/** Parses a module's output. @throws ModuleFailure if the module printed no result */
 export function readResult(
   name: string,
   completed: Completed,

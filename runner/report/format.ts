@@ -2,7 +2,7 @@ import { stripVTControlCharacters, styleText } from 'node:util'
 import { createTwoFilesPatch } from 'diff'
 import type { Difference, HostTaskResult, ItemResult, TaskInfo, TaskStatus } from '../events.js'
 
-/** Colours text, or leaves it as it is where the output takes none. */
+/** Colours text, or returns it unchanged if colour is disabled. */
 export type Paint = (style: Parameters<typeof styleText>[0], text: string) => string
 
 export function createPaint(colour: boolean): Paint {
@@ -10,8 +10,8 @@ export function createPaint(colour: boolean): Paint {
 }
 
 /**
- * Text from a host, made harmless for a terminal and a log: no escape sequences, no carriage returns or other control
- * characters that could move the cursor or forge a line.
+ * Makes text from a host safe for terminals and logs. Removes escape sequences, and replaces carriage returns and other
+ * control characters that could move the cursor or forge a line.
  */
 export function sanitize(text: string): string {
   return stripVTControlCharacters(text.replace(/\r\n/g, '\n')).replace(
@@ -20,7 +20,7 @@ export function sanitize(text: string): string {
   )
 }
 
-/** The same on one line. */
+/** Sanitizes text and joins it into one line. */
 export function oneLine(text: string): string {
   return sanitize(text)
     .replace(/\s*\n\s*/g, ' ⏎ ')
@@ -50,16 +50,16 @@ export const colours: Readonly<Record<TaskStatus, Parameters<typeof styleText>[0
 export function taskTitle(task: TaskInfo): string {
   const handler = task.handler ? 'handler: ' : ''
   const role = task.role ? `${task.role} : ` : ''
-  // An include without a name of its own shows what it includes.
+  // An unnamed include shows the file or role that it includes.
   const included = task.includes && task.name === task.module ? ` ${task.includes}` : ''
   return oneLine(`${handler}${role}${task.name}${included}`)
 }
 
-/** Whether the host could not do its task, ignored or not. */
+/** Whether the task failed or could not run on the host, even if the error is ignored. */
 export const isBad = ({ status }: HostTaskResult): boolean =>
   ['failed', 'unreachable', 'locked'].includes(status)
 
-/** `file:line:col`, from the current folder on where it is in there. */
+/** Makes a `file:line:col` position relative to the current directory, if it is inside it. */
 export function shortPlace(at: string): string {
   const here = `${process.cwd()}/`
   return oneLine(at.startsWith(here) ? at.slice(here.length) : at)
@@ -69,10 +69,10 @@ export function seconds(ms: number): string {
   return `${(ms / 1000).toFixed(1)} s`
 }
 
-/** What one item has to say: what changed, why it failed; empty where there is nothing. */
+/** Formats an item's changes, messages and failure output. The result may be empty. */
 export function itemLines(item: ItemResult): string[] {
   const label = item.label === undefined ? '' : `${shortened(oneLine(item.label))}: `
-  // A loop over files: the summary names the file, too.
+  // In a loop over files, omit the label if the summary already names the file.
   const labelled = (text: string): string =>
     item.label?.startsWith('/') && text.includes(item.label) ? oneLine(text) : `${label}${oneLine(text)}`
   const lines = [...said(item), ...item.summary.map(labelled)]
@@ -95,7 +95,7 @@ function said({ says }: ItemResult): string[] {
   )
 }
 
-/** The output of a command that failed, at most the last twenty lines of each stream. */
+/** Returns the last 20 lines of a failed command's stdout and stderr. */
 function outputLines(result: Readonly<Record<string, unknown>>): string[] {
   return ['stdout', 'stderr'].flatMap((stream) => {
     const text = result[stream]
@@ -107,14 +107,14 @@ function outputLines(result: Readonly<Record<string, unknown>>): string[] {
   })
 }
 
-/** Items that are worth a line of their own: what changed, failed or has something to say. */
+/** Returns the items worth reporting: those that are neither ok nor skipped, or that have output for the user. */
 export function notable(result: HostTaskResult): readonly ItemResult[] {
   return result.items.filter(
     (item) => item.says !== undefined || (item.status !== 'ok' && item.status !== 'skipped'),
   )
 }
 
-/** A unified diff with three lines of context, as Ansible prints it. */
+/** Formats a unified diff with three lines of context, as Ansible does. */
 export function unifiedDiff({ subject, before, after }: Difference, paint: Paint): string[] {
   const patch = createTwoFilesPatch(`before: ${subject}`, `after: ${subject}`, before, after, '', '', {
     context: 3,

@@ -4,11 +4,11 @@ import { hostList } from './host-list.js'
 import { closingLine, summaryLine } from './recap.js'
 
 export interface GithubOptions {
-  /** To the log of the job. */
+  /** Writes to the job log. */
   write(text: string): void
-  /** To the summary of the job, in Markdown. */
+  /** Appends Markdown to the job summary. */
   summarize(text: string): void
-  /** A word that no host can know. */
+  /** A random token that no host can guess. It re-enables workflow commands. */
   readonly token: string
 }
 
@@ -19,8 +19,8 @@ interface Failure {
 }
 
 /**
- * In GitHub Actions, lines that begin with `::` are commands, wherever they come from. They are switched off while the run is
- * shown. Afterwards, each task that failed is annotated at its place, and the job gets a summary.
+ * Wraps a reporter for GitHub Actions, where any line that starts with `::` is a workflow command. Commands are disabled during
+ * the run, so that hosts cannot inject them. Afterwards, it annotates each failed task and writes a job summary.
  */
 export function createGithubReporter(shown: Reporter, options: GithubOptions): Reporter {
   const failures = new Map<string, Failure>()
@@ -78,6 +78,6 @@ function summary(
   return `### ${plain(title)}: ${event.exitCode === 0 ? 'done' : `exit code ${event.exitCode}`}\n\n${plain(closingLine(event))}\n${table}${sections.join('')}\n`
 }
 
-/** Text that Markdown shows as it is. */
+/** Escapes text for Markdown. */
 const plain = (text: string): string =>
   text.replace(/[\\`*_{}[\]<>()#+!|&~@:]/g, (each) => `&#${each.charCodeAt(0)};`)

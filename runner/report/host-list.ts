@@ -1,18 +1,18 @@
-/** Names that are listed one by one; more of them are counted and shortened. */
+/** Up to this many hosts are listed individually. Longer lists are counted and compressed into ranges. */
 const fewHosts = 8
 
 export function hostCount({ length }: readonly string[]): string {
   return `${length} ${length === 1 ? 'host' : 'hosts'}`
 }
 
-/** `a b c`; many as `200 hosts: web-[001:200]`, the ranges as an inventory writes them. */
+/** Formats hosts as `a b c`, or long lists in inventory range syntax, as `200 hosts: web-[001:200]`. */
 export function hostList(names: readonly string[]): string {
-  // Results come in the order in which hosts finish.
+  // Sort the names, because results arrive in the order in which hosts finish.
   if (names.length <= fewHosts) return names.toSorted(byNumbers).join(' ')
   return `${hostCount(names)}: ${ranges(names).join(' ')}`
 }
 
-/** `web-2` before `web-10`. A collator of `Intl` does this too, and takes longer to load than the rest of a report. */
+/** Sorts `web-2` before `web-10`. `Intl.Collator` is avoided because loading it takes longer than the whole report. */
 function byNumbers(a: string, b: string): number {
   const [own, other] = [a, b].map((name) => name.split(/(\d+)/))
   for (const [index, part] of own!.entries()) {
@@ -24,7 +24,7 @@ function byNumbers(a: string, b: string): number {
   return own!.length - other!.length
 }
 
-/** Names that differ in one number that counts up are one range. */
+/** Compresses names with consecutive numbers into ranges. */
 function ranges(names: readonly string[]): string[] {
   const families = new Map<string, { before: string; after: string; numbers: string[] }>()
   for (const name of names) {
@@ -41,7 +41,7 @@ function ranges(names: readonly string[]): string[] {
   )
 }
 
-/** The first and the last of those that follow each other; numbers with leading zeros keep their length. */
+/** Returns the first and last number of each consecutive run. A zero-padded run contains only numbers of one width. */
 function runs(numbers: readonly string[]): [string, string][] {
   const found: [string, string][] = []
   for (const number of numbers.toSorted((a, b) => Number(a) - Number(b))) {

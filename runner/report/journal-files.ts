@@ -3,30 +3,30 @@ import { join } from 'node:path'
 import { makeDirectory } from '../secrets/make-directory.js'
 import type { JournalEvent } from './journal.js'
 
-/** Runs that are kept; with each new one the oldest goes. */
+/** The number of runs to keep. Older runs are deleted when a new one starts. */
 const mostRuns = 100
 
 const fileName = /^(\d{4}-\d{2}-\d{2}T\d{2}-\d{2}-\d{2}-\d{3}Z-\d+)\.jsonl$/
 
-/** The file of one run. */
+/** The journal file of one run. */
 export interface JournalFile {
-  /** The name of the run: its time (UTC) and process. */
+  /** The name of the run: its UTC start time and process ID. */
   readonly run: string
   write(text: string): void
   close(): void
 }
 
 /**
- * Makes the file of a run that begins, which its user alone can read. A disk that is full ends the record, not the run.
- * @param fail told once, where nothing more can be recorded
- * @throws Error of the file system, where none can be made
+ * Creates the journal file for a new run, readable only by its owner. A full disk stops the recording, but not the run.
+ * @param fail called once if a write fails
+ * @throws Error if the file cannot be created
  */
 export function openJournal(folder: string, fail: (why: string) => void): JournalFile {
   makeDirectory(folder)
   for (const run of journalRuns(folder).slice(mostRuns - 1))
     for (const path of [pathOf(folder, run), progressPath(folder, run)]) rmSync(path, { force: true })
   const run = `${new Date().toISOString().replaceAll(/[:.]/g, '-')}-${process.pid}`
-  // Nothing waits for it: what happens at about the same time on many hosts is one write.
+  // No journal event is urgent, so events from many hosts can be batched into one write.
   return gathering(openFile(pathOf(folder, run), run, fail), () => true)
 }
 
@@ -51,15 +51,15 @@ function openFile(path: string, run: string, fail: (why: string) => void): Journ
   }
 }
 
-/** That a task found nothing to change: without it, a resumed run does the task again. */
+/** Matches the record of an unchanged task. Losing it is harmless, because a resumed run just repeats the task. */
 const harmless = /^\{"type":"done","host":"[^"]*","step":\{"task":"\w*","status":"(?:ok|skipped)"/
 
-/** What `--resume` needs of a run stands beside its journal. What is written in one go of the program is one write. */
+/** Opens the `--resume` record, which is stored next to the journal. Writes in the same tick are batched. */
 export function openProgress(folder: string, run: string, fail: (why: string) => void): JournalFile {
   return gathering(openFile(progressPath(folder, run), run, fail), (text) => harmless.test(text))
 }
 
-/** @param mayWait whether a text may be lost if the program is killed at this moment: it waits for what else happens just now */
+/** Batches writes. @param mayWait whether a text may be lost if the process is killed, and so can wait for the next tick */
 function gathering(file: JournalFile, mayWait: (text: string) => boolean): JournalFile {
   let waiting = ''
   let isUrgent = false
@@ -84,7 +84,7 @@ function gathering(file: JournalFile, mayWait: (text: string) => boolean): Journ
   }
 }
 
-/** The lines of that file, without one that was cut off; nothing where there is none. */
+/** Reads the `--resume` record, skipping a truncated line. Returns undefined if the file does not exist. */
 export function readProgress(folder: string, run: string): unknown[] | undefined {
   try {
     return linesOf(progressPath(folder, run))
@@ -94,7 +94,7 @@ export function readProgress(folder: string, run: string): unknown[] | undefined
   }
 }
 
-/** Puts these lines in the place of all others. */
+/** Overwrites the `--resume` record with this text. */
 export function replaceProgress(folder: string, run: string, text: string): void {
   writeFileSync(progressPath(folder, run), text, { mode: 0o600 })
 }
@@ -107,7 +107,7 @@ function progressPath(folder: string, run: string): string {
   return join(folder, `${run}.resume.jsonl`)
 }
 
-/** The runs that are recorded, by name, the latest first. */
+/** Returns the names of the recorded runs, newest first. */
 export function journalRuns(folder: string): string[] {
   try {
     return readdirSync(folder)
@@ -119,7 +119,7 @@ export function journalRuns(folder: string): string[] {
   }
 }
 
-/** What a run recorded; a line that was cut off is left out. */
+/** Reads the events of a run, skipping a truncated line. */
 export function readJournal(folder: string, run: string): JournalEvent[] {
   return linesOf(pathOf(folder, run)) as JournalEvent[]
 }
@@ -128,7 +128,7 @@ function linesOf(path: string): unknown[] {
   return readFileSync(path, 'utf8').split('\n').flatMap(parseLine)
 }
 
-/** A line may have been cut off anywhere when the run was killed. */
+/** Parses a line and ignores invalid JSON, since a killed run can leave a truncated line. */
 function parseLine(line: string): unknown[] {
   try {
     return [JSON.parse(line)]

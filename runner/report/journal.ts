@@ -1,17 +1,17 @@
 import { eventVersion, type ItemResult, type Reporter, type RunEvent } from '../events.js'
 import { notable } from './format.js'
 
-/** Characters kept of a text. */
+/** Texts are truncated to this many characters. */
 const longestText = 2000
-/** What a run may write before only its end is added: 16 MiB. */
+/** The size limit of a run's journal (16 MiB). Beyond it, only the final event is recorded. */
 const mostCharacters = 16 * 1024 * 1024
 
-/** An event as the journal holds it: when it was, in ISO form. */
+/** A journal entry: an event with its format version and an ISO 8601 timestamp. */
 export type JournalEvent = RunEvent & { readonly v: number; readonly time: string }
 
 /**
- * The record of a run, a line of JSON an event: which tasks ran on which hosts, what changed, what failed and why. Live
- * output, differences and what a module returned are left out, but for the output of what failed.
+ * Records a run as one JSON line per event: which tasks ran on which hosts, what changed, and what failed and why.
+ * It omits live output, differences and module results, except for the stdout and stderr of failed tasks.
  */
 export function createJournal(write: (line: string) => void): Reporter {
   let written = 0
@@ -59,7 +59,7 @@ function briefItem(item: ItemResult): ItemResult {
   }
 }
 
-/** The beginning of a text that is too long, or its end. */
+/** Truncates a long text, keeping its beginning or its end. */
 function cut(text: string, keep: 'begin' | 'end' = 'begin'): string {
   if (text.length <= longestText) return text
   return keep === 'begin' ? `${text.slice(0, longestText)}…` : `…${text.slice(-longestText)}`

@@ -1,7 +1,7 @@
 import { type Diagnostic, formatDiagnostic, shownParts } from '../errors.js'
 import { eventVersion, type Reporter, type RunEvent } from '../events.js'
 
-/** One event a line, for machines (`v` is the version of the format). */
+/** Writes each event as one line of JSON. `v` is the format version. */
 export function createJsonlReporter(write: (text: string) => void): Reporter {
   return {
     handle(event) {
@@ -10,7 +10,7 @@ export function createJsonlReporter(write: (text: string) => void): Reporter {
   }
 }
 
-/** An error or a warning about a file, for programs: the text that people see, and its parts. */
+/** Converts a diagnostic into an event with both the formatted text and its structured parts. */
 export function diagnosticEvent(diagnostic: Diagnostic): RunEvent {
   const parts = shownParts(diagnostic)
   return { type: 'message', level: parts.severity, text: formatDiagnostic(diagnostic), diagnostic: parts }

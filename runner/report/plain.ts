@@ -6,7 +6,7 @@ import { resultLines } from './results.js'
 
 export interface PlainOptions {
   readonly colour: boolean
-  /** 0: tasks that changed, failed or print something; 1: all tasks and what every host said; 2: results and live output too. */
+  /** 0 shows tasks that changed, failed or printed something. 1 shows all tasks and hosts. 2 adds results and live output. */
   readonly verbosity: number
   /** Whether tasks without changes are listed at any verbosity. */
   readonly listsAll?: boolean
@@ -14,7 +14,7 @@ export interface PlainOptions {
   write(text: string): void
 }
 
-/** A log of lines: for pipes, CI, and terminals that are not to be redrawn. */
+/** Creates a line-by-line reporter, for pipes, CI and terminals without live output. */
 export function createPlainReporter(options: PlainOptions): Reporter {
   const paint = createPaint(options.colour)
   const say = (text: string): void => options.write(`${text}\n`)
@@ -34,7 +34,7 @@ export function createPlainReporter(options: PlainOptions): Reporter {
     for (const line of lines) say(`    ${line}`)
   }
 
-  /** Most tasks of a second run find nothing to do: they are counted, not listed. */
+  /** Prints the number of unchanged tasks instead of listing them, since most tasks of a repeated run change nothing. */
   const sayQuiet = (): void => {
     if (quiet > 0) say(paint('gray', `  ${quiet} ${quiet === 1 ? 'task' : 'tasks'} without changes`))
     quiet = 0

@@ -4,8 +4,8 @@ import { oneLine, type Paint, seconds } from './format.js'
 import { hostCount } from './host-list.js'
 
 /**
- * Ansible's recap: a line per host, sorted; `locked` and `unknown` only where there are some. Where it is wider than the
- * terminal, the counters that are zero everywhere are left out.
+ * Formats Ansible's recap, with one line per host, sorted by name. `locked` and `unknown` appear only if nonzero.
+ * If the lines are wider than `room`, counters that are zero for all hosts are dropped, except `ok`, `changed` and `failed`.
  */
 export function recapLines(
   stats: Readonly<Record<string, HostStats>>,
@@ -29,7 +29,7 @@ export function recapLines(
     })
 }
 
-/** What `set_stats` was told: the run's, then those of single hosts. */
+/** Formats the `set_stats` data: first the run's, then each host's. */
 export function customLines(custom: CustomData | undefined): string[] {
   const line = (name: string, values: Readonly<Record<string, unknown>>): string[] =>
     Object.entries(values).map(([key, value]) => oneLine(`${name}${key} = ${JSON.stringify(value)}`))
@@ -40,7 +40,7 @@ export function customLines(custom: CustomData | undefined): string[] {
   ]
 }
 
-/** The sections of `set_summary`, each after an empty line. */
+/** Formats the `set_summary` sections, each preceded by an empty line. */
 export function summaryLines(summaries: readonly Summary[] | undefined, paint: Paint): string[] {
   return (summaries ?? []).flatMap(({ title, lines }) => [
     '',
@@ -49,10 +49,10 @@ export function summaryLines(summaries: readonly Summary[] | undefined, paint: P
   ])
 }
 
-/** One line, with its indentation. */
+/** Sanitizes a summary line and keeps its indentation. */
 export const summaryLine = (line: string): string => `${/^ */.exec(line)![0]}${oneLine(line)}`
 
-/** One line of what a whole run came to. */
+/** Formats the one-line summary of a run. */
 export function closingLine(event: {
   check: boolean
   durationMs: number
@@ -73,7 +73,7 @@ export function closingLine(event: {
   return `${mode}${changes}${unknown}${failed}, ${seconds(event.durationMs)}`
 }
 
-/** Where a run has left something to do; nothing where it has not. */
+/** Formats the hint for continuing a run. Returns undefined if nothing is left to do. */
 export function nextLine(event: {
   next?: string | undefined
   stats: Readonly<Record<string, HostStats>>

@@ -2,8 +2,8 @@ import type { CustomData, Emit, HostTaskResult, ItemResult, Reporter, RunEvent, 
 import type { Redactor } from '../secrets/redact.js'
 
 /**
- * The single way out for anything shown: what users and hosts wrote passes the redactor. tsplay's own words (statuses, names
- * of fields and modules) and the names of hosts do not: a task may have printed one of them.
+ * Creates the `emit` function that all output goes through. It redacts all text from users and hosts. Statuses and the names
+ * of fields, modules and hosts are exempt, because a `no_log` task may have printed the same word.
  */
 export function createRedactingEmit(redactor: Redactor, reporters: readonly Reporter[]): Emit {
   return (event) => {
@@ -77,7 +77,7 @@ function redactValues<T extends object>(fields: T, redactor: Redactor): T {
   return redactFields(fields, (_, value) => redactor.clean(value))
 }
 
-/** The fields keep their names: they are tsplay's, or the module's. Most have nothing to hide: then nothing is copied. */
+/** Redacts an object's values but not its keys. To avoid copying, it returns the same object if nothing changed. */
 function redactFields<T extends object>(fields: T, redact: (name: string, value: unknown) => unknown): T {
   let copy: Record<string, unknown> | undefined
   for (const name of Object.keys(fields)) {

@@ -13,21 +13,21 @@ import {
 import { hostList } from './host-list.js'
 
 export interface ResultOptions {
-  /** 0: what changed or failed; 1: what every host said; 2: results too. */
+  /** 0 shows changes and failures, 1 shows every host's messages, and 2 adds the results. */
   readonly verbosity: number
-  /** What every host returned: the output of a command, or the fields of another module's result. */
+  /** Whether to show each host's return value: a command's output, or the result fields of other modules. */
   readonly showsResults?: boolean | undefined
-  /** Where the task stands, for those that failed. */
+  /** The task's source position, which is shown for failures. */
   readonly at?: string | undefined
-  /** Failures that were told in full; the same one again takes a line. */
+  /** The failures that were already printed in full. A repeat is shortened to one line. */
   readonly told?: Set<string>
   readonly paint: Paint
 }
 
-/** Stands for the hosts while lines of several of them are compared. */
+/** The placeholder for host names, so that the lines of different hosts can be compared. */
 const hostsMark = '\u0000'
 
-/** What one item has to say, with a mark where the names of its hosts go. */
+/** The formatted lines of one item, with a placeholder for the names of its hosts. */
 interface Entry {
   readonly lines: readonly string[]
   readonly hosts: readonly string[]
@@ -35,8 +35,8 @@ interface Entry {
 }
 
 /**
- * What the results of one task have to say, beside being counted. Hosts that say the same share an entry, so that a task
- * that changes a hundred hosts alike takes one line, and a failure of all of them is told once.
+ * Formats the results of one task. Hosts with identical output share an entry, so the same change on a hundred hosts takes
+ * one line, and a failure that they all share is printed once.
  */
 export function resultLines(results: readonly HostTaskResult[], options: ResultOptions): string[] {
   const said = results.flatMap((result) => entriesOf(result, options))
@@ -50,7 +50,7 @@ export function resultLines(results: readonly HostTaskResult[], options: ResultO
   })
 }
 
-/** One entry for those of one key; where their lines differ, they are the key. */
+/** Merges entries with the same key. A merged entry uses the key as its text. */
 function merge(entries: readonly Entry[], keyOf: (entry: Entry) => string): Entry[] {
   const groups = new Map<string, Entry[]>()
   for (const entry of entries) {
@@ -66,16 +66,16 @@ function merge(entries: readonly Entry[], keyOf: (entry: Entry) => string): Entr
   }))
 }
 
-/** A failure without the name and the addresses of its host: hosts that cannot be reached differ in nothing else. */
+/** Returns an entry's text, with the host's name and addresses masked in failures, which often differ only in those. */
 function withoutHost({ lines, hosts, isFailure }: Entry): string {
   if (!isFailure) return lines.join('\n')
   const name = hosts[0]!.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
   const host = new RegExp(`(?<![\\w.-])(?:${name}|\\d+\\.\\d+\\.\\d+\\.\\d+)(?![\\w-])`, 'g')
-  // Indented lines of a message are for copying, so they keep their values.
+  // Leave indented lines of a message intact, because users copy them.
   return lines.map((line) => (line.startsWith('      ') ? line : line.replace(host, '…'))).join('\n')
 }
 
-/** An entry for each item that is worth one. */
+/** Returns an entry for each item that should be shown. */
 function entriesOf(result: HostTaskResult, options: ResultOptions): Entry[] {
   const items = options.verbosity > 0 || options.showsResults ? result.items : notable(result)
   const isDelegated = result.delegate !== undefined && result.delegate !== result.host
@@ -88,7 +88,7 @@ function entriesOf(result: HostTaskResult, options: ResultOptions): Entry[] {
   })
 }
 
-/** What a module returned: what a command printed, else the fields that say more than its summary. */
+/** Formats a module's return value: the output of a command, or else the summary and the result fields. */
 function returned(item: ItemResult, { paint }: ResultOptions): string[] {
   const { stdout, stderr, ...fields } = item.result
   const isCommand = typeof stdout === 'string' && typeof stderr === 'string'
@@ -110,7 +110,7 @@ function valueText({ changed: _changed, ...fields }: Readonly<Record<string, unk
 
 function linesOf(item: ItemResult, isIgnored: boolean, { verbosity, at, paint }: ResultOptions): string[] {
   const said = itemLines(item).flatMap((text) => text.split('\n'))
-  // A task with no_log has nothing else to show.
+  // A `no_log` task has only its placeholder to show.
   if (said.length === 0 && item.result.censored !== undefined) said.push(String(item.result.censored))
   const ignored = isIgnored ? ' (ignored)' : ''
   const status = paint(colours[item.status], `${marks[item.status]} ${item.status}${ignored}`)
@@ -123,7 +123,7 @@ function linesOf(item: ItemResult, isIgnored: boolean, { verbosity, at, paint }:
   return [head, ...[...said.slice(1), ...command, ...differences, ...value].map((line) => `    ${line}`)]
 }
 
-/** The words of a command, which its summary leaves out, and what it ended with. */
+/** Formats a command line, which the summary omits, with its exit code if that is nonzero. */
 function commandLines({ result: { cmd, rc } }: ItemResult): string[] {
   if (typeof cmd !== 'string' && !Array.isArray(cmd)) return []
   const code = typeof rc === 'number' && rc !== 0 ? ` (exit code ${rc})` : ''

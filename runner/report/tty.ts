@@ -15,7 +15,7 @@ import { hostCount, hostList } from './host-list.js'
 import { closingLine, customLines, nextLine, recapLines, summaryLines } from './recap.js'
 import { resultLines } from './results.js'
 
-/** listr2 lays out every line below a play anew for each frame: what is more is written between two drawings. */
+/** listr2 lays out all lines below a play on every frame. Beyond this many, it is restarted and they are printed directly. */
 const maxDrawnLines = 300
 
 export interface TtyOptions {
@@ -30,14 +30,14 @@ type Wrapper = ListrTaskWrapper<unknown, any, any>
 
 interface TaskView {
   readonly task: TaskInfo
-  /** Those that are not shown yet. */
+  /** The results that have not been shown yet. */
   readonly results: HostTaskResult[]
-  /** Failures that were shown before the task was over. */
+  /** The failures that were already shown while the task was running. */
   readonly told: Set<string>
   soon: NodeJS.Timeout | undefined
 }
 
-/** What is known of the play that runs, whether it is drawn yet or not. */
+/** The state of the current play, which is tracked even while it is not drawn. */
 interface PlayView {
   readonly name: string
   readonly hosts: readonly string[]
@@ -46,10 +46,10 @@ interface PlayView {
   task: string
   taskStarted: number
   readonly waiting: Set<string>
-  /** Those that run, by their number. */
+  /** The running tasks, by ID. */
   readonly tasks: Map<TaskInfo['id'], TaskView>
   readonly lines: string[]
-  /** How many lines are below the play in its present drawing. */
+  /** The number of lines below the play in the current drawing. */
   drawnLines: number
   failed: boolean
   /** Ends the drawing. */
@@ -57,12 +57,12 @@ interface PlayView {
   redraw: () => void
 }
 
-/** The terminal: a line per play with the task that runs and the hosts it waits for; what changed stays below it. */
+/** Creates the live reporter. Each play has a line with its current task and pending hosts, with the changes listed below. */
 export function createTtyReporter(options: TtyOptions): Reporter {
   const paint = createPaint(options.colour)
   let play: PlayView | undefined
   let drawn: Promise<unknown> = Promise.resolve()
-  /** Questions that are on their way to the person. */
+  /** The number of pending prompts. */
   let questions = 0
 
   const show = (view: PlayView): void => {
@@ -77,7 +77,7 @@ export function createTtyReporter(options: TtyOptions): Reporter {
     show(play)
   }
 
-  /** listr2 keeps what others write to the terminal to itself, and draws over it: so it ends, and begins again. */
+  /** Stops listr2 during a prompt and restarts it afterwards, because it captures and overdraws other terminal output. */
   const suspend = async (): Promise<() => void> => {
     questions++
     play?.finish()
@@ -109,7 +109,7 @@ export function createTtyReporter(options: TtyOptions): Reporter {
     if (questions === 0) show(play)
   }
 
-  /** Failures are shown soon, but not one by one: hosts often fail alike at the same time. */
+  /** Shows the failures collected so far. They are batched briefly, because hosts often fail together with the same error. */
   const tellFailures = (view: TaskView): void => {
     view.soon = undefined
     const results = view.results.splice(0)
@@ -206,8 +206,8 @@ function newView(event: Extract<RunEvent, { type: 'play_started' }>): PlayView {
 }
 
 /**
- * The lines of a task: one with the hosts that it changed; more where there is more to say than that, or where more
- * was asked for.
+ * Formats a task's results. Simple changes share one line that lists the hosts. Other results, and all results at higher
+ * verbosity, are shown in full.
  */
 function taskLines(
   { task, told }: TaskView,
@@ -232,7 +232,7 @@ function taskLines(
   return full.length === 0 ? lines : [...lines, paint('gray', title), ...full.map((line) => `  ${line}`)]
 }
 
-/** Draws one play with listr2, as a view of events only: it never decides what runs, nor what a signal does. */
+/** Draws one play with listr2. It only displays events, and never controls tasks or handles signals. */
 async function draw(view: PlayView, over: Promise<void>, paint: Paint): Promise<void> {
   const list = new Listr(
     [
@@ -245,7 +245,7 @@ async function draw(view: PlayView, over: Promise<void>, paint: Paint): Promise<
           await over
           clearInterval(tick)
           view.redraw()
-          // What comes while nothing is drawn waits for the next drawing.
+          // Updates that arrive from now on are kept for the next drawing.
           view.redraw = () => undefined
           task.title = heading(view, paint)
           if (view.failed) throw new Error(task.title)

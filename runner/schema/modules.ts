@@ -7,7 +7,7 @@ import { orTemplate, type Schema } from './keywords.js'
 
 type Described = Pick<AnyModule, 'name' | 'doc' | 'args' | 'freeForm' | 'aliases'>
 
-/** What may stand as a module's key in a task, with the schema of its arguments. */
+/** Returns the argument schema of each module and directive that a task can use. */
 export function moduleSchemas(library: Library): Readonly<Record<string, Schema>> {
   const directives = directiveDocs.filter(({ name }) => name !== 'import_playbook')
   return Object.fromEntries(
@@ -41,7 +41,7 @@ function schemaOf(module: Described): Schema {
   return { description: module.doc.summary, anyOf: [args, { type: ['string', 'number', 'null', 'array'] }] }
 }
 
-/** A template may stand for a value at any depth. */
+/** Rewrites a schema to also accept a template for any value, at any depth. */
 function withTemplates(schema: Schema): Schema {
   const { properties, items, additionalProperties, anyOf, ...rest } = schema
   const isSchema = (value: unknown): value is Schema => typeof value === 'object' && value !== null

@@ -5,7 +5,7 @@ import { toPlain } from '../syntax/read.js'
 import { parseYamlData } from '../syntax/yaml.js'
 import { orTemplate, type Schema } from './keywords.js'
 
-/** Variables that tell how a host is reached. */
+/** The connection variables and their descriptions. */
 const connection: Readonly<Record<string, string>> = {
   ansible_host: 'Address or name to connect to (the name of the host).',
   ansible_port: 'SSH port (22).',
@@ -33,14 +33,14 @@ const types: Readonly<Record<string, Schema>> = {
   dict: { type: 'object' },
 }
 
-/** Variables that inventories often set: those of connections, and those of the roles that ship. */
+/** Returns schemas for common inventory variables: the connection variables and those of the shipped roles. */
 export function variableSchemas(): Readonly<Record<string, Schema>> {
   const files = diskFiles()
   const roles = shippedFolder('roles', files)
   const found: Record<string, Schema> = {}
   for (const [name, description] of Object.entries(connection)) found[name] = { description }
   const names = (files.list(roles) ?? []).map(({ name }) => name)
-  // Roles that others depend on describe the shared variables, so they come first.
+  // Base roles document the shared variables, so process roles without dependencies first.
   const hasDependencies = (role: string) => Number(files.isFile(resolve(roles, role, 'meta/main.yaml')))
   for (const role of names.toSorted((a, b) => hasDependencies(a) - hasDependencies(b))) {
     const file = files.read(resolve(roles, role, 'meta/argument_specs.yaml'))

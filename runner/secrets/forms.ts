@@ -1,12 +1,12 @@
 import type { Form } from './matcher.js'
 
-/** A line of a secret that is shorter may stand in any text: `}`, `- name`. */
+/** Shorter lines of a secret are not masked separately, because lines such as `}` or `- name` appear in any text. */
 const shortestLine = 8
-/** The last line of a key in PEM form is often short, and still a part of it. */
+/** The limit for PEM keys is lower, because their last line is often short but still secret. */
 const shortestKeyLine = 4
 const pemBorder = /^-----(BEGIN|END) .*-----$/
 
-/** The whole secret, and its lines: a key is printed indented, or as a list of lines. */
+/** Returns a secret and its individual lines, since a key may be printed indented or as a list of lines. */
 export function piecesOf(secret: string): string[] {
   const lines = secret.split(/\r?\n/).map((line) => line.trim())
   if (lines.length === 1) return [secret]
@@ -14,12 +14,12 @@ export function piecesOf(secret: string): string[] {
   return [secret, ...lines.filter((line) => line.length >= least && !pemBorder.test(line))]
 }
 
-/** A text as it is written in base64, hex, URLs, JSON and between shell quotes (the class of CVE-2018-16876). */
+/** Returns a text's encodings: plain, base64, hex, URL, JSON and shell-quoted. This prevents leaks like CVE-2018-16876. */
 export function formsOf(text: string): Form[] {
   const bytes = Buffer.from(text, 'utf8')
   const json = JSON.stringify(text).slice(1, -1)
   const hex = bytes.toString('hex')
-  // Half of a surrogate pair has no place in a URL.
+  // Use the UTF-8 round trip, because URL encoding throws on a lone surrogate.
   const whole = bytes.toString('utf8')
   const url = [
     encodeURIComponent(whole),
@@ -39,12 +39,12 @@ export function formsOf(text: string): Form[] {
   return [...[...new Set(written)].map((form) => ({ text: form })), ...base64Forms(bytes)]
 }
 
-/** Programs break base64 after so many characters: `base64` and `openssl base64`. */
+/** The line lengths at which `base64` and `openssl base64` wrap their output. */
 const lineLengths = [76, 64]
 
 /**
- * Base64 of the secret within a longer text (`user:password`): three characters hold four, so it is written in one of three
- * ways. The characters at its ends, which hold bits of its neighbours, too, are its edges.
+ * Returns the base64 forms of a secret inside a longer text, such as `user:password`. Base64 encodes three bytes as four
+ * characters, so there are three possible alignments. `edges` marks the end characters that also encode neighbouring bytes.
  */
 function base64Forms(bytes: Buffer): Form[] {
   const whole = [0, 1, 2].map((offset): Form => {

@@ -5,9 +5,9 @@ const isDirectory = (path: string): boolean =>
   statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false
 
 /**
- * Makes a directory and those above it, for their user alone unless a mode is given. Node's own `recursive` never ends where the system refuses a new directory with ENOENT,
- * as it does below /proc.
- * @throws Error of the file system
+ * Creates a directory and its parents, by default accessible only to the owner. Node's `recursive` option is not used, because
+ * it loops forever if mkdir fails with ENOENT, as it does under /proc.
+ * @throws Error if a directory cannot be created
  */
 export function makeDirectory(path: string, mode = 0o700): void {
   if (isDirectory(path)) return
@@ -16,7 +16,7 @@ export function makeDirectory(path: string, mode = 0o700): void {
   try {
     mkdirSync(path, { mode })
   } catch (error) {
-    // Another process may have been faster.
+    // Another process may have created it in the meantime.
     if (!isDirectory(path)) throw error
   }
 }

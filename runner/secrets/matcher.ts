@@ -1,23 +1,23 @@
-/** A text to find, and how many characters of the same encoding on either side hold a part of it, too. */
+/** A text to search for. `edges` is the number of adjacent base64 characters on each side that also encode part of it. */
 export interface Form {
   readonly text: string
   readonly edges?: readonly [before: number, after: number]
 }
 
-/** Shorter texts are not looked for: they would blank out half of an output. */
+/** The minimum length of a text. Masking shorter ones would blank out much of the output. */
 export const shortest = 4
 
 const base64Character = /[A-Za-z0-9+/=_-]/
 
-/** Finds any of many texts in one pass, however many there are. */
+/** Finds any number of texts in a single pass over the input. */
 export interface Matcher {
   add(form: Form): void
   replace(input: string, by: string): string
 }
 
 /**
- * All texts are indexed by their first four characters. A table of hashes of these says for nearly every place of an
- * input that no text begins there.
+ * Creates a matcher that indexes texts by their first four characters. A table of their rolling hashes rules out almost every
+ * input position without a map lookup.
  */
 export function createMatcher(): Matcher {
   const byStart = new Map<string, Form[]>()
@@ -32,7 +32,7 @@ export function createMatcher(): Matcher {
       const key = form.text.slice(0, shortest)
       const forms = byStart.get(key) ?? []
       if (forms.some(({ text }) => text === form.text)) return
-      // The longest first: of two that begin alike, the whole one is replaced.
+      // Sort longest first, so that the longest match is replaced if two texts share a prefix.
       byStart.set(
         key,
         [...forms, form].sort((a, b) => b.text.length - a.text.length),
@@ -62,12 +62,12 @@ export function createMatcher(): Matcher {
   }
 }
 
-/** The hash of the last four characters: older ones are shifted out. */
+/** Updates the rolling hash of the last four characters. Older characters are shifted out. */
 function next(hash: number, character: number): number {
   return ((hash << 4) ^ character) & 0xffff
 }
 
-/** Moves a border outwards over at most so many characters that belong to base64. */
+/** Moves a boundary across up to `by` base64 characters. A negative `by` moves it to the left. */
 function spread(input: string, from: number, by: number): number {
   let border = from
   for (let left = Math.abs(by); left > 0; left--) {

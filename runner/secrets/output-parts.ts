@@ -1,11 +1,11 @@
-/** Shorter lines and fields of an output are words that any other output may hold. */
+/** Shorter lines and fields are not masked, because any other output could contain them too. */
 const shortestPart = 8
-/** A word of a sentence (`your token is …`) is a secret of its own if it is long and mixes letters and digits. */
+/** Matches long words. One that mixes letters and digits, as in `your token is …`, is treated as a secret. */
 const credential = /[A-Za-z0-9_.~+/=-]{16,}/g
 
 /**
- * What a later task may take out of an output that must not be shown: a line, a field of JSON, a word that looks like a
- * token, and what it encodes in base64 (`slurp`).
+ * Returns the parts of a secret output that a later task might extract: its lines, its JSON fields, and words that look like
+ * tokens.
  */
 export function partsOfOutput(output: string): string[] {
   const lines = output.split(/\r?\n/).map((line) => line.trim())
@@ -16,7 +16,7 @@ export function partsOfOutput(output: string): string[] {
   return [...parts, ...words, ...fieldsOf(output)]
 }
 
-/** The texts and numbers of a JSON document; none of what is no JSON. */
+/** Returns the strings and numbers in a JSON document, or an empty list if the output is not JSON. */
 function fieldsOf(output: string): string[] {
   if (!/^\s*[[{]/.test(output)) return []
   try {

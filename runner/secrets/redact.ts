@@ -3,30 +3,30 @@ import { createMatcher, shortest } from './matcher.js'
 import { partsOfOutput } from './output-parts.js'
 import { Secret } from './secret.js'
 
-/** Replaces known secret values in whatever is shown. */
+/** Masks known secret values in all output. */
 export interface Redactor {
-  /** A value that must not be shown from now on, in any of the forms it travels in: a text, a number, or data that holds some. */
+  /** Registers a secret to mask in all its encodings. It can be a string, a number, or data that contains them. */
   add(value: unknown): void
-  /** The same for what a task printed that must not be shown, and for the parts that later tasks may take out of it. */
+  /** Registers a task's secret output, and the parts of it that later tasks might extract. */
   addOutput(value: unknown): void
   text(text: string): string
-  /** Plain data with every text and number redacted: itself where it has nothing to hide, else a copy of it. */
+  /** Redacts every string and number in plain data. Returns the same object if nothing is masked, otherwise a copy. */
   clean(value: unknown): unknown
 }
 
 const mask = '***'
 
-/** How many characters of texts without a secret are remembered. */
+/** The size limit, in characters, of the cache of texts that contain no secret. */
 const maxRemembered = 4 * 1024 * 1024
 
-/** Words that any task may print: to hide them would hide what other tasks say. */
+/** Common words that are never masked as output, because that would also hide them in the output of other tasks. */
 const commonWords = ['true', 'false', 'none', 'null', 'changed', 'unchanged', 'active', 'inactive', 'running']
 
-/** @param names of hosts and groups: a task that prints one of them has told no secret */
+/** @param names the host and group names, which are not treated as secret when a task prints them */
 export function createRedactor(names: Iterable<string> = []): Redactor {
   const matcher = createMatcher()
   const known = new Set<string>()
-  /** Texts that hold no known secret: names of fields and results pass here again and again. */
+  /** The cache of texts that contain no known secret. The same field names and results are checked repeatedly. */
   const clear = new Set<string>()
   let remembered = 0
   const harmless = new Set([...commonWords, ...names])
@@ -72,7 +72,7 @@ export function createRedactor(names: Iterable<string> = []): Redactor {
     return Array.isArray(value) ? cleanArray(value) : cleanObject(value as Record<string, unknown>)
   }
 
-  // Nearly all events have nothing to hide, and they come by the thousand: only what is different is copied.
+  // There are thousands of events and few contain a secret, so copy data only if it changes.
   const cleanArray = (list: readonly unknown[]): readonly unknown[] => {
     const cleaned = list.map(clean)
     return cleaned.some((item, index) => item !== list[index]) ? cleaned : list
@@ -96,7 +96,7 @@ export function createRedactor(names: Iterable<string> = []): Redactor {
   return { add, addOutput, text, clean }
 }
 
-/** The texts and numbers within a value, without white space around them. */
+/** Collects the strings and numbers in a value, with surrounding whitespace trimmed. */
 function textsOf(value: unknown): string[] {
   if (value instanceof Secret) return [value.reveal().trim()]
   if (typeof value === 'string' || typeof value === 'number') return [String(value).trim()]

@@ -1,6 +1,6 @@
 import { inspect } from 'node:util'
 
-/** A value that must not be shown. Only `reveal` gives it; printing, JSON and inspection give `***`. */
+/** A value that must not be shown. Only `reveal` returns it; string conversion, JSON and `inspect` produce `***`. */
 export class Secret {
   readonly #value: string
 

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { resolve } from 'node:path'
 import { InputError } from '../errors.js'
 
-/** Long enough to type a passphrase or touch a hardware key. */
+/** The sops timeout. It is long enough to type a passphrase or touch a hardware key. */
 const timeoutSeconds = 120
 
 export const isSopsValue = (value: unknown): boolean =>
@@ -13,7 +13,7 @@ interface Text {
   readonly text: string
 }
 
-/** The format of a file that sops encrypted, recognized by its metadata; `undefined` for any other file. */
+/** Detects the format of a sops-encrypted file from its metadata. Returns undefined for any other file. */
 export function sopsFormat({ path, text }: Text): 'yaml' | 'json' | 'ini' | 'dotenv' | 'binary' | undefined {
   if (!text.includes('ENC[AES256_GCM,')) return undefined
   if (/^["']?sops["']?:/m.test(text)) return 'yaml'
@@ -28,7 +28,7 @@ export function sopsFormat({ path, text }: Text): 'yaml' | 'json' | 'ini' | 'dot
   }
 }
 
-/** Whether the text is of no use until it is decrypted. A SopsSecret is decrypted by an operator inside the cluster. */
+/** Whether a file must be decrypted before use. A SopsSecret need not be, as an operator decrypts it in the cluster. */
 export const needsSops = (file: Text): boolean =>
   sopsFormat(file) !== undefined && !/^kind: SopsSecret$/m.test(file.text)
 

@@ -11,14 +11,14 @@ import {
 
 type Options = ParseOptions & DocumentOptions & SchemaOptions
 
-/** What the lexer is doing where quotes or brackets hold several lines. */
+/** The lexer internals that handle multi-line quoted scalars and flow collections. */
 interface Inside {
   indentNext: number
   parseQuotedScalar(): Generator<string, unknown>
   parseFlowCollection(): Generator<string, unknown>
 }
 
-/** Within quotes and brackets, PyYAML takes lines of any indentation: people end `"{{ … }}"` at the start of a line. */
+/** Creates a lexer that allows any indentation inside quotes and brackets, as PyYAML does. Real playbooks rely on this. */
 function lenientLexer(): Lexer {
   const lexer = new Lexer()
   const inside = lexer as unknown as Inside
@@ -37,15 +37,15 @@ function lenientLexer(): Lexer {
   return lexer
 }
 
-/** This parser takes up to 160 bytes of memory for each character. */
+/** The input limit. This parser uses up to 160 bytes of memory per character. */
 const maxLength = 10_000_000
 const tooLong =
   'this is too long: YAML may have 20 MB, and 10 MB with anchors, tags or quoted text over several lines'
 
-/** Mistakes that are kept of a document: one bracket too many may make the parser stumble at all that follows. */
+/** The maximum number of errors kept per document. One stray bracket can cause an error on everything after it. */
 const maxErrors = 1000
 
-/** The documents of a text, as `parseAllDocuments` of yaml gives them, but for the indentation within quotes and brackets. */
+/** Parses all documents like `parseAllDocuments` from `yaml`, but allows any indentation inside quotes and brackets. */
 export function parseDocuments(text: string, options: Options): Document.Parsed[] {
   if (text.length > maxLength) {
     const refused = new Document(null, options) as Document.Parsed

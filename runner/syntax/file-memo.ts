@@ -3,11 +3,11 @@ import type { Files } from './files.js'
 
 interface Made<T> {
   readonly value: T
-  /** Each tells whether what was seen of a file is still so. */
+  /** One check per file access, which returns whether its result is still the same. */
   readonly checks: ReadonlyMap<string, () => boolean>
 }
 
-/** Remembers by a key what was made of files, until one of these changes: a task may write what a later one reads. */
+/** Caches values derived from files until one of those files changes, since a task may write a file that a later one reads. */
 export function fileMemo<T>(files: Files): (key: string, make: (files: Files) => T) => T {
   const known = new Map<string, Made<T>>()
   return (key, make) => {

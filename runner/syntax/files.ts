@@ -4,7 +4,7 @@ import { accessSync, openSync, readdirSync, readFileSync, realpathSync, refused,
 import { InputError } from '../errors.js'
 import type { SourceFile } from '../source.js'
 
-/** The largest file that is read as text: 50 MB. Nothing that a person writes comes near. */
+/** The size limit for text files (50 MB). Handwritten files are far smaller. */
 const maxBytes = 50 * 1024 * 1024
 
 export interface DirectoryEntry {
@@ -12,32 +12,32 @@ export interface DirectoryEntry {
   readonly isDirectory: boolean
 }
 
-/** The controller's files as the loaders see them, so that plans can be made without a disk. */
+/** The loaders' interface to the controller's files. It allows building a plan without a disk. */
 export interface Files {
   /**
-   * The text of a file without its byte order mark; `undefined` where there is none.
-   * @throws InputError if it is there and cannot be read: no permission, not UTF-8, over 50 MB
+   * Returns a file's text without its byte order mark, or undefined if the file does not exist.
+   * @throws InputError if the file is unreadable, not UTF-8, or larger than 50 MB
    */
   read(path: string): SourceFile | undefined
-  /** What a folder holds, by name; `undefined` where there is no such folder. */
+  /** Lists a directory, sorted by name. Returns undefined if it does not exist. */
   list(path: string): DirectoryEntry[] | undefined
   isFile(path: string): boolean
   isDirectory(path: string): boolean
-  /** The path with all symbolic links followed, where links exist. */
+  /** Resolves all symlinks in a path. Absent if the implementation has no symlinks. */
   realPath?(path: string): string | undefined
-  /** The content of a file whose text is encrypted by ansible-vault; absent where no run gives passwords. */
+  /** Decrypts the text of an ansible-vault file. Absent if no vault passwords are available. */
   openVaulted?(path: string, text: string): Buffer
-  /** The decrypted form of a file that sops encrypted. @throws InputError */
+  /** Decrypts a sops-encrypted file. @throws InputError */
   openSops?(file: SourceFile): SourceFile
   /** Makes the run's vault passwords available to a text that was not read through `read`. */
   adopt?(file: SourceFile): void
-  /** For `--on kubernetes`: the answers of inventory programs, plugins and Terraform, by absolute path. One that is here is not read again. */
+  /** For `--on kubernetes`: the output of dynamic inventories by absolute path. A source listed here is not read again. */
   readonly inventoryAnswers?: Map<string, Readonly<Record<string, unknown>>>
-  /** May this user execute the file? Absent where files are no programs. */
+  /** Whether the current user can execute the file. Absent if the implementation cannot run programs. */
   isExecutable?(path: string): boolean
 }
 
-/** The real disk. A text is read once, and again if the file has changed since: a task may have written it. */
+/** Returns the real file system. Texts are cached until the file changes, since a task may write it. */
 export function diskFiles(): Files {
   const texts = new Map<string, { readonly stamp: string; readonly file: SourceFile | undefined }>()
   const read = (path: string): SourceFile | undefined => {
@@ -68,7 +68,7 @@ function isExecutable(path: string): boolean {
   }
 }
 
-/** Another one after a file was changed or replaced; '' if there is none. */
+/** Returns a stamp that changes when a file is modified or replaced, or '' if the file does not exist. */
 export const stampOf = (found: Stats | undefined): string =>
   found ? `${found.dev} ${found.ino} ${found.size} ${found.mtimeMs} ${found.ctimeMs} ${found.mode}` : ''
 
@@ -77,7 +77,7 @@ function readText(path: string, info: Stats | undefined): SourceFile | undefined
   return bytes && { path, text: withoutByteOrderMark(decodeUtf8(path, bytes)) }
 }
 
-/** The content of a file or pipe; `undefined` if it does not exist. @throws InputError if it is unreadable or over 50 MB */
+/** Reads a file or pipe. Returns undefined if it does not exist. @throws InputError if it is unreadable or over 50 MB */
 export function readBytes(path: string, info = stat(path)): Buffer | undefined {
   if (!info) return undefined
   if (info.isDirectory()) throw unusable(path, 'it is a directory')
@@ -87,7 +87,7 @@ export function readBytes(path: string, info = stat(path)): Buffer | undefined {
 
 const tooLarge = 'it is larger than 50 MB'
 
-/** A pipe or device has no size to check in advance. */
+/** Reads a pipe or device, enforcing the limit while reading because it has no size to check in advance. */
 function readStream(path: string): Buffer {
   const descriptor = openSync(path, 'r')
   try {
@@ -103,7 +103,7 @@ function readStream(path: string): Buffer {
   }
 }
 
-/** @throws InputError for any other encoding */
+/** @throws InputError if the bytes are not valid UTF-8 */
 export function decodeUtf8(path: string, bytes: Buffer): string {
   if (!isUtf8(bytes)) throw unusable(path, 'it is not UTF-8 text')
   return bytes.toString('utf8')
@@ -124,7 +124,7 @@ function stat(path: string) {
   return orAbsent(path, () => statSync(path, { throwIfNoEntry: false }))
 }
 
-/** A list of hosts that is asked for as a path may be longer than any name of a file. */
+/** Error codes that mean "does not exist". ENAMETOOLONG occurs when a long host list is tested as a path. */
 const absent = new Set(['ENOENT', 'ENOTDIR', 'ENAMETOOLONG'])
 
 function orAbsent<T>(path: string, action: () => T): T | undefined {
@@ -142,7 +142,7 @@ function unusable(path: string, why: string): InputError {
   return new InputError([{ code: 'missing-file', message: `${path} cannot be read: ${why}` }])
 }
 
-/** The files, and one more that is not on the disk. */
+/** Adds one in-memory file to a file system. */
 export function withFile(files: Files, path: string, file: SourceFile): Files {
   return {
     ...files,

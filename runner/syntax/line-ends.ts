@@ -3,7 +3,7 @@ import type { SourceFile } from '../source.js'
 
 const count = (text: string, pattern: RegExp): number => text.length - text.replace(pattern, '').length
 
-/** Such a file would be one long line, and a comment at its start would hide all of it. */
+/** Detects CR-only line endings. Such a file would parse as one line, and a leading comment would hide all of it. */
 export function lineEndProblem(file: SourceFile, code: Diagnostic['code']): Diagnostic | undefined {
   const { text } = file
   if (!text.includes('\r') || count(text, /\r(?!\n|$)/g) <= count(text, /\n(?!$)/g)) return undefined

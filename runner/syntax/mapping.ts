@@ -3,8 +3,8 @@ import { formatPosition, holdsVariables } from '../source.js'
 import type { MappingEntry, Node } from './node.js'
 
 /**
- * The entries of a mapping; a key that stands twice is reported at its second place, with the first. In an inventory, a file of
- * variables or one with Jinja that is a warning, and the last value counts, as in Ansible.
+ * Deduplicates the entries of a mapping and reports each duplicate key. In an inventory, a variable file or a Jinja file, a
+ * duplicate is only a warning and the last value wins, as in Ansible.
  */
 export function onceEach(entries: readonly MappingEntry[], report: Report): readonly MappingEntry[] {
   const seen = new Map<string, MappingEntry>()
@@ -29,8 +29,8 @@ export function onceEach(entries: readonly MappingEntry[], report: Report): read
 }
 
 /**
- * YAML's merge key: what the entries named `<<` hold comes first, a key of the mapping's own wins, and of several merged mappings the
- * first (PyYAML's flatten_mapping).
+ * Applies YAML merge keys (`<<`) like PyYAML's `flatten_mapping`. Merged entries come first, but the mapping's own keys
+ * override them. Among several merged mappings, the first one wins.
  */
 export function mergeEntries(
   own: readonly MappingEntry[],
@@ -58,5 +58,5 @@ function mergeSources(node: Node, report: Report): (readonly MappingEntry[])[] {
   return []
 }
 
-/** A file is parsed before the language of its role is decided. */
+/** Guesses from the text whether a file is Ansible's, because parsing happens before its language is detected. */
 const isOfAnsible = (text: string): boolean => !text.includes('<%') && /\{\{|\bansible\.builtin\./.test(text)

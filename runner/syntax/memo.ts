@@ -1,15 +1,15 @@
 import type { Diagnostic, Report } from '../errors.js'
 
-/** What is known of the keys in one file. Most have nothing to report, and are not given a list for it. */
+/** The cached results for one owner. Most keys have no diagnostics, and get no entry in `reports`. */
 interface Known<K, R> {
   readonly results: Map<K, R>
   readonly reports: Map<K, readonly Diagnostic[]>
 }
 
 /**
- * Work that reports as well as returns, done once for each key: later callers get the same result and the same reports.
- * Roles are used by many plays, and reading them is most of what a start costs. What is known is kept as long as the
- * key's owner, the file that it stands in: one weak reference a file, since collecting thousands costs more than the work.
+ * Memoizes a function that also reports diagnostics, so later callers get the same result and the same diagnostics. This matters
+ * because many plays use the same roles, and loading roles dominates startup. Entries live as long as the key's owner, its file.
+ * Using one weak reference per file instead of per key avoids garbage collection that would cost more than the work saved.
  */
 export function reportingMemo<K extends object, R>(
   ownerOf: (key: K) => object,

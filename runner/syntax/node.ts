@@ -1,15 +1,15 @@
 import type { Span } from '../source.js'
 
-/** A scalar, read with YAML 1.1's rules in PyYAML's flavour (`yes` is true, `0644` is octal, `y` is a string). */
+/** A scalar, typed by PyYAML's variant of YAML 1.1: `yes` is true, `0644` is octal and `y` is a string. */
 export interface ScalarNode {
   readonly kind: 'scalar'
   readonly value: string | number | boolean | null
-  /** `plain` scalars are the ones whose type YAML guessed. */
+  /** Only `plain` scalars have their type inferred. */
   readonly style: 'plain' | 'quoted' | 'block'
-  /** The text as written, without quotes' decoding: what a hint quotes. */
+  /** The undecoded source text, which hints quote. */
   readonly raw: string
   readonly span: Span
-  /** Ansible's own tags: `!vault` before an encrypted text, `!unsafe` before one that is never a template. */
+  /** Ansible's tags: `!vault` marks encrypted text, and `!unsafe` marks text that is never a template. */
   readonly mark?: 'vault' | 'unsafe'
 }
 
@@ -31,5 +31,5 @@ export interface MappingNode {
   readonly span: Span
 }
 
-/** A YAML value that knows where it stands. */
+/** A YAML value with its source location. */
 export type Node = ScalarNode | SequenceNode | MappingNode

@@ -3,7 +3,7 @@ import { type Cursor, surrender } from './plain-scalars.js'
 
 const header = /([|>])(-?)\n/y
 
-/** Text over several lines: `|` keeps them, `>` folds them. Ends at the next line. */
+/** Parses a literal (`|`) or folded (`>`) block scalar. Its span ends at the start of the following line. */
 export function readBlockScalar(cursor: Cursor, parent: number): ScalarNode {
   const { file, text, at: start } = cursor
   header.lastIndex = start
@@ -15,7 +15,7 @@ export function readBlockScalar(cursor: Cursor, parent: number): ScalarNode {
   return { kind: 'scalar', value, style: 'block', raw: text.slice(start, end), span: { file, start, end } }
 }
 
-/** The lines without their indentation, blank ones at the end left out. */
+/** Returns the block's lines without their indentation, and without trailing blank lines. */
 function linesBelow(text: string, from: number, parent: number): { lines: string[]; end: number } {
   const lines: string[] = []
   let [at, end, indent] = [from, from, -1]
@@ -44,7 +44,7 @@ function linesBelow(text: string, from: number, parent: number): { lines: string
   return { lines: lines.slice(0, kept), end }
 }
 
-/** Lines become one, blank lines breaks; those that are indented further stay as they are (YAML 1.2, 8.1.3). */
+/** Joins lines with spaces and turns blank lines into newlines. More-indented lines are not folded (YAML 1.2, 8.1.3). */
 function folded(lines: readonly string[]): string {
   let text = lines[0]!
   let wasIndented = text.startsWith(' ')

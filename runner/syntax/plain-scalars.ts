@@ -3,23 +3,23 @@ import type { SourceFile } from '../source.js'
 import type { ScalarNode } from './node.js'
 import { resolvePlain } from './scalars.js'
 
-/** Where reading stands in a file. */
+/** The parser's position in a file. */
 export interface Cursor {
   readonly file: SourceFile
   readonly text: string
   at: number
-  /** Where the line begins. */
+  /** The offset of the current line. */
   line: number
-  /** Where the line of the last value ended. */
+  /** The offset at which the line of the last value ended. */
   end: number
-  /** The column of the line's first letter; -1 at the end of the file. */
+  /** The column of the line's first non-space character, or -1 at the end of the file. */
   indent: number
   depth: number
-  /** What may surprise whoever wrote it, told if all of the file can be read. */
+  /** Warnings about surprising values. They are reported only if the fast parser handles the whole file. */
   readonly traps: Diagnostic[]
 }
 
-/** Thrown at the first thing that is not of the plain part of YAML. */
+/** Thrown on the first construct that the fast parser does not support, to fall back to the full parser. */
 export const surrender = new Error('not the plain part of YAML')
 
 export function expect(cursor: Cursor, letter: string): void {
@@ -33,7 +33,7 @@ export function skipSpaces(cursor: Cursor): void {
 
 const space = /[ \n]*/y
 
-/** Within brackets, values may stand on lines of their own; one that begins with `---` or `...` ends the document. */
+/** Skips spaces and newlines inside brackets. Falls back on a line that starts with `---` or `...`, which ends a document. */
 export function skipLines(cursor: Cursor): void {
   space.lastIndex = cursor.at
   space.exec(cursor.text)
@@ -45,12 +45,12 @@ export function skipLines(cursor: Cursor): void {
     throw surrender
 }
 
-/** Letters that begin something else than plain text. */
+/** Matches the YAML indicators that cannot start a plain scalar. */
 const indicators = /[-?:](?=[\s,[\]{}]|$)|[?,[\]{}#&*!|>'"%@`]/y
 const blockText = /[^\n]*/y
 const flowText = /[^\n,[\]{}]*/y
 
-/** Text without quotes, to the end of its line or, within brackets, to what ends it there. */
+/** Parses an unquoted scalar, up to the end of the line or, in a flow collection, up to the next delimiter. */
 export function plainNode(cursor: Cursor, isFlow: boolean): ScalarNode {
   const { file, text, at: start } = cursor
   indicators.lastIndex = start
@@ -78,7 +78,7 @@ export function plainNode(cursor: Cursor, isFlow: boolean): ScalarNode {
   return { kind: 'scalar', value, style: 'plain', raw, span }
 }
 
-/** YAML took a template tag apart. */
+/** Whether the text has an unclosed template tag, which means that YAML syntax split it. */
 function isTorn(text: string): boolean {
   return text.includes('<%') && text.split('<%').length > text.split('%>').length
 }
@@ -87,7 +87,7 @@ const double = /"(?:[^"\\\n]|\\(?:["\\nt/]|u[0-9a-fA-F]{4}))*"/y
 const single = /'(?:[^'\n]|'')*'/y
 const escapes: Readonly<Record<string, string>> = { '"': '"', '\\': '\\', n: '\n', t: '\t', '/': '/' }
 
-/** Text in quotes, in one line. */
+/** Parses a single-line quoted scalar. */
 export function quotedNode(cursor: Cursor): ScalarNode {
   const { file, text, at: start } = cursor
   const isDouble = text[start] === '"'
@@ -105,7 +105,7 @@ export function quotedNode(cursor: Cursor): ScalarNode {
   return { kind: 'scalar', value, style: 'quoted', raw, span: { file, start, end: cursor.at } }
 }
 
-/** Nothing, where a value might have been. */
+/** Returns the null node for an omitted value. */
 export function emptyNode({ file }: Cursor, at: number): ScalarNode {
   return { kind: 'scalar', value: null, style: 'plain', raw: '', span: { file, start: at, end: at } }
 }

@@ -16,16 +16,16 @@ import {
 } from './plain-scalars.js'
 
 /*
- * Almost every file of people is written in a small part of YAML: block mappings and lists, values in one line, literal
- * text, and what programs write is JSON. That part is read here, ten times as fast as by a parser of all of YAML, which reads everything else: at the
- * first thing that is not of that part (an anchor, a tag, text over several lines, any mistake), this one gives up.
+ * A fast parser for the subset of YAML that almost all files use: block mappings and lists, single-line values, block scalars
+ * and JSON. It is about ten times as fast as a full YAML parser. It gives up on anything else, such as an anchor, a tag, a
+ * multi-line plain or quoted scalar, or a syntax error. The caller then falls back to the full parser.
  */
 
-/** Deeper than anybody writes. */
+/** The nesting limit. Deeper documents, which are very rare, go to the full parser. */
 const maxDepth = 40
 const surprising = /[^\n\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ud800-\ufefe\uff00-\uffff]|\x85/
 
-/** The document, or nothing where a file holds more than the plain part of YAML, or nothing at all. */
+/** Parses a document. Returns undefined if the file is empty or uses YAML outside the supported subset. */
 export function readPlainYaml(file: SourceFile, report: Report): Node | undefined {
   if (file.text.length > maxLength || !file.text.endsWith('\n') || surprising.test(file.text))
     return undefined
@@ -46,7 +46,7 @@ export function readPlainYaml(file: SourceFile, report: Report): Node | undefine
 
 const blank = /(?: *(?:#[^\n]*)?\n)*/y
 
-/** To the next line that says something: `at` is its first letter, `indent` where that stands, -1 at the end. */
+/** Advances to the first character of the next line with content. Sets `indent` to its column, or to -1 at the end. */
 function nextLine(cursor: Cursor): void {
   blank.lastIndex = cursor.at
   blank.exec(cursor.text)
@@ -56,7 +56,7 @@ function nextLine(cursor: Cursor): void {
   cursor.indent = cursor.at >= cursor.text.length ? -1 : cursor.at - cursor.line
 }
 
-/** A value ended with its line. */
+/** Records that a value's line ends at `at`, and advances to the next line. */
 function endLine(cursor: Cursor, at: number): void {
   cursor.end = at
   cursor.at = at
@@ -67,7 +67,7 @@ function isDash({ text, at }: Cursor): boolean {
   return text[at] === '-' && (text[at + 1] === ' ' || text[at + 1] === '\n')
 }
 
-/** A list or a mapping that begins at the cursor, whose lines all begin in its column. */
+/** Parses the block sequence or mapping at the cursor. All its entries must start in the same column. */
 function blockNode(cursor: Cursor): Node {
   if (++cursor.depth > maxDepth) throw surrender
   const node = isDash(cursor) ? sequence(cursor, cursor.indent) : mapping(cursor, cursor.at - cursor.line)
@@ -108,7 +108,7 @@ function mapping(cursor: Cursor, indent: number): MappingNode {
 
 const restOfLine = / *(?:(?<= )#[^\n]*)?\n/y
 
-/** What stands after the colon, or in the lines below; the cursor is then at the next line. */
+/** Parses the value after a colon, on the same line or below it. Leaves the cursor on the following line. */
 function valueAfter(cursor: Cursor, indent: number): Node {
   const colon = cursor.at
   restOfLine.lastIndex = colon
@@ -118,12 +118,12 @@ function valueAfter(cursor: Cursor, indent: number): Node {
   }
   endLine(cursor, restOfLine.lastIndex)
   if (cursor.indent > indent || (cursor.indent === indent && isDash(cursor))) return blockNode(cursor)
-  // Where nothing stands is told by what is around it.
+  // The position of an empty value depends on trailing spaces and comments, so leave those cases to the full parser.
   if (cursor.text[colon] !== '\n') throw surrender
   return emptyNode(cursor, colon)
 }
 
-/** A value within a line, or literal text below it; lines that are indented further would belong to it. */
+/** Parses an inline value or a block scalar. Falls back if a more-indented line follows, which would continue the value. */
 function inline(cursor: Cursor, indent: number): Node {
   const first = cursor.text[cursor.at]!
   if (first === '|' || first === '>') {
@@ -142,13 +142,13 @@ function inline(cursor: Cursor, indent: number): Node {
 
 const plainKey = /[A-Za-z0-9_./](?:[\w./-]| (?=[\w./-]))*(?=:[ \n])/y
 const quotedKey = /(?:"[^"\\\n]*"|'[^'\n]*')(?=:[ \n])/y
-/** Within brackets, as in JSON. */
+/** Matches a quoted key in a flow mapping. As in JSON, no space is needed after the colon. */
 const flowKey = /(?:"[^"\\\n]*"|'[^'\n]*')(?=:)/y
 
 interface Key {
   readonly text: string
   readonly span: MappingEntry['keySpan']
-  /** After the colon. */
+  /** The offset after the colon. */
   readonly end: number
 }
 
@@ -162,7 +162,7 @@ function keyAt({ file, text, at }: Cursor, quoted = quotedKey): Key | undefined 
   return { text: isQuoted ? found.slice(1, -1) : found, span: { file, start: at, end }, end: end + 1 }
 }
 
-/** A value of a flow collection, or such a collection. */
+/** Parses a flow collection, or a scalar inside one. */
 function flow(cursor: Cursor): Node {
   const { text, at } = cursor
   const first = text[at]
@@ -197,7 +197,7 @@ function flowMapping(cursor: Cursor): Node {
   return { kind: 'mapping', entries: once, span: { file: cursor.file, start, end: cursor.at } }
 }
 
-/** What stands between brackets, with commas between. */
+/** Parses the comma-separated members between brackets. */
 function members(cursor: Cursor, close: ']' | '}', read: () => void): void {
   cursor.at++
   skipLines(cursor)

@@ -1,55 +1,55 @@
 import { didYouMean, type Report } from '../errors.js'
 import type { MappingEntry, MappingNode, Node, ScalarNode, SequenceNode } from './node.js'
 
-/** The node as a mapping, or a report that `what` must be one. */
+/** Returns the node if it is a mapping. Otherwise reports an error about `what`. */
 export function asMapping(node: Node, what: string, report: Report): MappingNode | undefined {
   return node.kind === 'mapping' ? node : mismatch(node, what, 'a mapping', report)
 }
 
-/** The node as a list, or a report that `what` must be one. */
+/** Returns the node if it is a list. Otherwise reports an error about `what`. */
 export function asSequence(node: Node, what: string, report: Report): SequenceNode | undefined {
   return node.kind === 'sequence' ? node : mismatch(node, what, 'a list', report)
 }
 
-/** The node as text. A number or a boolean is refused: YAML has changed what was written. */
+/** Returns the node's string. Rejects numbers and booleans, because YAML has already altered their text. */
 export function asString(node: Node, what: string, report: Report): string | undefined {
   if (node.kind === 'scalar' && typeof node.value === 'string') return node.value
   const guessed = node.kind === 'scalar' && node.style === 'plain' && node.value !== null
   return mismatch(node, what, 'text', report, guessed ? `quote it: "${node.raw}"` : undefined)
 }
 
-/** The node as true or false. */
+/** Returns the node's boolean, or reports an error. */
 export function asBoolean(node: Node, what: string, report: Report): boolean | undefined {
   if (node.kind === 'scalar' && typeof node.value === 'boolean') return node.value
   return mismatch(node, what, 'true or false', report)
 }
 
-/** The node as a number. */
+/** Returns the node's number, or reports an error. */
 export function asNumber(node: Node, what: string, report: Report): number | undefined {
   if (node.kind === 'scalar' && typeof node.value === 'number') return node.value
   return mismatch(node, what, 'a number', report)
 }
 
-/** The entry of that key. */
+/** Returns the entry with this key, if any. */
 export function entryOf(mapping: MappingNode, key: string): MappingEntry | undefined {
-  // A loop, not `find`: each task is asked for each keyword that there is.
+  // A plain loop is faster than `find`, and this runs for every keyword of every task.
   for (const entry of mapping.entries) if (entry.key === key) return entry
   return undefined
 }
 
-/** Is it an absent value: `key:` with nothing behind, `~` or `null`? */
+/** Whether the node is null: an empty value, `~` or `null`. */
 export function isNull(node: Node): node is ScalarNode {
   return node.kind === 'scalar' && node.value === null
 }
 
-/** The value without its places. `__proto__` is a key like any other. */
+/** Converts a node to plain data, without source locations. `__proto__` is treated as an ordinary key. */
 export function toPlain(node: Node): unknown {
   if (node.kind === 'scalar') return node.value
   if (node.kind === 'sequence') return node.items.map(toPlain)
   return Object.fromEntries(node.entries.map(({ key, value }) => [key, toPlain(value)]))
 }
 
-/** Report each key that is not in `known`, with the one that was probably meant. */
+/** Reports each key that is not in `known`, with a suggestion. */
 export function unknownKeys(
   mapping: MappingNode,
   known: Iterable<string>,
@@ -74,7 +74,7 @@ function mismatch(node: Node, what: string, wanted: string, report: Report, hint
   })
 }
 
-/** What a person calls the node's type. */
+/** Describes the node's type for error messages. */
 function kindOf(node: Node): string {
   if (node.kind === 'mapping') return 'a mapping'
   if (node.kind === 'sequence') return 'a list'

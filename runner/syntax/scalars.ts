@@ -1,9 +1,9 @@
-/** What a plain scalar means, and what may surprise whoever wrote it. */
+/** The value of a plain scalar, with any warning or error about it. */
 export interface Plain {
   readonly value: string | number | boolean | null
-  /** Why the text may not be what was meant. */
+  /** A warning that the value may differ from what the author meant. */
   readonly trap?: string | undefined
-  /** Why the text cannot be used as it stands. */
+  /** An error that makes the scalar unusable as written. */
   readonly problem?: string | undefined
 }
 
@@ -25,8 +25,8 @@ const float =
 const special = /^(?:[-+]?\.(?:inf|Inf|INF)|\.(?:nan|NaN|NAN))$/
 
 /**
- * The value of a plain scalar, by the rules of PyYAML's resolver (YAML 1.1, but `y` and `n` are strings, `0o644` and
- * `1e5` too). Dates stay text: PyYAML's date objects have no counterpart in a task's arguments.
+ * Resolves a plain scalar like PyYAML: YAML 1.1, except that `y`, `n`, `0o644` and `1e5` are strings.
+ * Dates stay strings, because task arguments have no equivalent of PyYAML's date objects.
  */
 export function resolvePlain(text: string): Plain {
   if (nulls.has(text)) return { value: null }
@@ -42,7 +42,7 @@ export function resolvePlain(text: string): Plain {
 function resolveInteger(text: string): Plain {
   const value = parseInteger(text)
   if (Number.isNaN(value)) return { value: text }
-  // Its digits are what Ansible prints of it, too.
+  // Keep the digits as a string, which prints the same as in Ansible.
   if (!Number.isSafeInteger(value) && /^-?[1-9]\d*$/.test(text))
     return { value: text, trap: `${text} is read as text: it is too large for a number` }
   if (!Number.isSafeInteger(value))

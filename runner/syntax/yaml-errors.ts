@@ -2,7 +2,7 @@ import type { YAMLParseError } from 'yaml'
 import type { Diagnostic } from '../errors.js'
 import type { SourceFile } from '../source.js'
 
-/** What a message of the parser means to somebody who writes playbooks, and what to do. */
+/** Converts a parser error into a diagnostic for playbook authors, with a hint for common mistakes. */
 export function explainYamlError(error: YAMLParseError, file: SourceFile): Diagnostic {
   const [start, end] = error.pos
   const from = file.text.lastIndexOf('\n', start - 1) + 1

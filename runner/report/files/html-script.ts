@@ -1,4 +1,4 @@
-/** The script of the HTML report. Data becomes text nodes only, never markup. */
+/** The script of the HTML report. It inserts data only as text nodes, never as markup. */
 export const pageScript = String.raw`'use strict'
 const data = JSON.parse(document.getElementById('data').textContent)
 const $ = (id) => document.getElementById(id)

@@ -1,4 +1,4 @@
-/** The style of the HTML report: the reader's light or dark. */
+/** The stylesheet of the HTML report. It follows the browser's light or dark preference. */
 export const pageStyle = `
 :root { color-scheme: light dark; --text: #1c1f23; --soft: #5b6470; --back: #fff; --panel: #f4f5f7; --line: #d9dde2;
   --ok: #8fc79d; --changed: #e0a100; --skipped: #d5d9de; --failed: #d1242f; --unreachable: #8b1a4f; --locked: #8250df; --unknown: #b08bdc; --ignored: #e9a0a5;

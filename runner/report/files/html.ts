@@ -6,10 +6,10 @@ import { pageScript } from './html-script.js'
 import { pageStyle } from './html-style.js'
 import { type CreateReport, detailOf } from './report-file.js'
 
-/** Characters kept of what one result has to say, and of all of them. */
+/** The maximum length of one result's details, and of all details together, in characters. */
 const [longestDetail, mostDetails] = [20_000, 32 * 1024 * 1024]
 
-/** Those of a result, and `ignored` for a failure that the play goes on after. */
+/** The task statuses, plus `ignored` for a failure that does not stop the play. */
 const statuses: readonly string[] = [
   'ok',
   'changed',
@@ -21,7 +21,7 @@ const statuses: readonly string[] = [
   'ignored',
 ]
 
-/** Host, task, status, start and duration in milliseconds, detail: all but times are indices. */
+/** One result: host, task, status, start, duration and detail. Times are in milliseconds, and the rest are indices. */
 type Row = readonly [number, number, number, number, number, number]
 
 interface PageTask {
@@ -31,7 +31,7 @@ interface PageTask {
   readonly play: string
 }
 
-/** A page that needs nothing else: hosts and tasks in time, with all that changed, failed or differs. */
+/** A self-contained HTML page with a timeline of hosts and tasks, and all changes, failures and differences. */
 export const createHtmlReport: CreateReport = (now) => {
   const hosts = indexed<string>()
   const details = indexed<string>()
@@ -108,7 +108,7 @@ export const createHtmlReport: CreateReport = (now) => {
   }
 }
 
-/** Values by the order in which they came, each once. */
+/** Creates a table that gives each distinct value an index, in insertion order. */
 function indexed<T>(): { readonly all: readonly T[]; of(value: T): number } {
   const places = new Map<T, number>()
   const all: T[] = []
@@ -125,7 +125,7 @@ function indexed<T>(): { readonly all: readonly T[]; of(value: T): number } {
 
 const hashOf = (text: string): string => `'sha256-${createHash('sha256').update(text).digest('base64')}'`
 
-/** What hosts and files say is data, which the script shows as text; the browser runs no other script than this one. */
+/** Renders the page. Untrusted text is embedded only as escaped JSON, and the CSP allows no script but the report's. */
 function pageOf(title: string, data: object): string {
   const json = JSON.stringify(data).replace(/[<>&\u2028\u2029]/g, (character) => {
     return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`

@@ -15,16 +15,16 @@ const kinds: Readonly<Record<ReportKind, CreateReport>> = {
 
 export type ReportKind = 'junit' | 'trace' | 'html'
 
-/** A report that was asked for, and its file. */
+/** A requested report and its output path. */
 export interface ReportRequest {
   readonly kind: ReportKind
   readonly path: string
 }
 
 /**
- * The reporter that writes a file when the run is over.
- * @param warn told where the file cannot be written after all
- * @throws InputError before the run, for a place where nothing can be written
+ * Creates a reporter that writes its file when the run ends.
+ * @param warn called if writing the file fails at that point
+ * @throws InputError before the run if the path is not writable
  */
 export function openReport(
   { kind, path }: ReportRequest,
@@ -50,7 +50,7 @@ export function openReport(
 
 function problemOf(file: string): string | undefined {
   try {
-    // One folder, not `recursive`: with that, Node.js never ends where the system refuses a folder as missing (/proc).
+    // Avoid `recursive`: it makes Node.js loop forever if mkdir fails with ENOENT, as it does under /proc.
     if (!existsSync(dirname(file))) mkdirSync(dirname(file))
     const found = statSync(file, { throwIfNoEntry: false })
     if (found?.isDirectory()) return 'it is a directory'

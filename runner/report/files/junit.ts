@@ -11,7 +11,7 @@ interface Suite {
   readonly cases: string[]
 }
 
-/** JUnit's XML: a suite for each play, a case for each task on each host. */
+/** A JUnit XML report, with one suite per play and one test case per task and host. */
 export const createJunitReport: CreateReport = (now) => {
   const suites: Suite[] = []
   return {
@@ -58,7 +58,7 @@ function caseOf(task: TaskInfo, result: HostTaskResult): string {
   return `<testcase${written(attributes)}${body === '' ? '/>' : `>${body}</testcase>`}\n`
 }
 
-/** Failures that were ignored or rescued are none here: the run went on as it was meant to. */
+/** Returns the outcome element of a test case. Ignored failures count as passed, since the run continued as intended. */
 function outcome(task: TaskInfo, result: HostTaskResult): string {
   const { status, ignored } = result
   const message = result.items.find((item) => item.message !== undefined)?.message ?? status
@@ -77,7 +77,7 @@ const written = (attributes: Readonly<Record<string, string | number>>): string 
 
 const entities: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' }
 
-/** Text as XML 1.0 can hold it: there are characters that it has no way to write. */
+/** Escapes text for XML 1.0, and replaces the characters that XML cannot represent. */
 function xmlText(text: string): string {
   return sanitize(text)
     .replace(

@@ -1,16 +1,16 @@
 import type { HostTaskResult, ItemResult, RunEvent } from '../../events.js'
 import { itemLines, notable, unifiedDiff } from '../format.js'
 
-/** A report that is written when the run is over: it takes the run's events, and gives the text of its file. */
+/** A report that collects the events of a run and renders them as a file at the end. */
 export interface ReportFile {
   handle(event: RunEvent): void
   text(): string
 }
 
-/** Makes a report; the clock is given, in milliseconds since 1970. */
+/** Creates a report. `now` returns the current time in milliseconds since the epoch. */
 export type CreateReport = (now: () => number) => ReportFile
 
-/** What the items of a result have to say, as plain text: messages, output, differences. */
+/** Formats the messages, output and differences of a result as plain text. */
 export function detailOf(result: HostTaskResult): string {
   return notable(result).flatMap(itemText).join('\n')
 }

@@ -1,7 +1,7 @@
 import { taskTitle } from '../format.js'
 import type { CreateReport } from './report-file.js'
 
-/** Chrome's trace format, which Perfetto and `chrome://tracing` open: a row for each host, times in microseconds. */
+/** A Chrome trace for Perfetto or `chrome://tracing`, with one row per host. Times are in microseconds. */
 export const createTraceReport: CreateReport = (now) => {
   const events: object[] = []
   const rows = new Map<string, number>()

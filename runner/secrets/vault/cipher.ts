@@ -14,7 +14,7 @@ interface Keys {
   readonly iv: Buffer
 }
 
-/** As ansible-vault derives them. */
+/** Derives the keys and the IV in the same way as ansible-vault. */
 function keysOf(password: string, salt: Buffer): Keys {
   const derived = pbkdf2Sync(password, salt, 10_000, 80, 'sha256')
   return { key: derived.subarray(0, 32), hmacKey: derived.subarray(32, 64), iv: derived.subarray(64) }
@@ -23,7 +23,7 @@ function keysOf(password: string, salt: Buffer): Keys {
 const hmacOf = ({ hmacKey }: Keys, ciphertext: Buffer): Buffer =>
   createHmac('sha256', hmacKey).update(ciphertext).digest()
 
-/** @returns `undefined` if this is not its password */
+/** Decrypts an envelope. Returns undefined if the password is wrong. */
 export function decrypt({ salt, hmac, ciphertext }: Envelope, password: string): Buffer | undefined {
   const keys = keysOf(password, salt)
   const expected = hmacOf(keys, ciphertext)

@@ -1,6 +1,6 @@
-/** A text that `ansible-vault` encrypted, taken apart. */
+/** The parsed parts of a text encrypted by `ansible-vault`. */
 export interface Envelope {
-  /** The label that the password was given under; none in format 1.1. */
+  /** The vault ID label of the password. Format 1.1 has none. */
   readonly id: string | undefined
   readonly salt: Buffer
   readonly hmac: Buffer
@@ -9,10 +9,10 @@ export interface Envelope {
 
 const header = /^\$ANSIBLE_VAULT;(1\.[12]);AES256(?:;([^\s;]+))?\s*$/
 
-/** White space and a byte order mark may precede the header. */
+/** Whether the text starts with a vault header, after optional whitespace or a byte order mark. */
 export const isVaulted = (text: string): boolean => /^\s*\$ANSIBLE_VAULT;/.test(text)
 
-/** @throws Error that says what is wrong with it */
+/** Parses a vaulted text. @throws Error if the format is unsupported or the text is damaged */
 export function readEnvelope(text: string): Envelope {
   const [first = '', ...lines] = text.trim().split(/\r\n?|\n/)
   const [, version, id] = header.exec(first) ?? []

@@ -2,13 +2,13 @@ import type { Secret } from '../secret.js'
 import { decrypt } from './cipher.js'
 import { readEnvelope } from './envelope.js'
 
-/** A vault password, and the label that it was given under. */
+/** A vault password with its vault ID label. */
 export interface VaultKey {
   readonly id: string | undefined
   readonly password: Secret
 }
 
-/** What was decrypted: a value that is a secret by itself, or the values of a whole file. */
+/** Decrypted data: either a single secret value, or the values of a whole file. */
 export interface Revealed {
   readonly values: readonly string[]
   readonly isFile: boolean
@@ -20,7 +20,7 @@ export interface Unlocked {
   readonly key: VaultKey
 }
 
-/** The vault passwords of a run, and who must know what they open. */
+/** The vault passwords of a run. It also notifies a listener of each decrypted value, so that it can be masked. */
 export class Keyring {
   private readonly revealed: Revealed[] = []
   private listener: ((revealed: Revealed) => void) | undefined
@@ -29,8 +29,8 @@ export class Keyring {
   constructor(readonly keys: VaultKey[]) {}
 
   /**
-   * The password with the text's own label is tried first, then all others.
-   * @throws Error that says what is missing
+   * Decrypts a text, trying the password with the matching label first and then all others.
+   * @throws Error if no password decrypts it
    */
   unlock(text: string): Unlocked {
     const known = this.known.get(text)
@@ -60,7 +60,7 @@ export class Keyring {
     this.listener?.(revealed)
   }
 
-  /** Called for everything that is decrypted, and for what was before. */
+  /** Registers the listener for decrypted values, and replays those that were decrypted earlier. */
   onReveal(listener: (revealed: Revealed) => void): void {
     this.listener = listener
     for (const each of this.revealed) listener(each)
