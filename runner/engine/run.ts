@@ -27,7 +27,7 @@ import { taskScope } from './variables/scope.js'
 /**
  * Runs every play. Errors that can be detected without a host are reported first, such as a pattern that matches nothing
  * or a prompt that cannot be answered.
- * @throws InputError before the first task, or before a play if an earlier play wrote invalid `vars_files` for it
+ * @throws InputError for invalid input, before the first task
  */
 export async function executeRun(whole: Run, files: Files): Promise<ExitCode> {
   const started = performance.now()

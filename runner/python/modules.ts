@@ -94,7 +94,7 @@ export class PythonModules {
         return { reason: `${path} does not use AnsibleModule`, hint: 'run it with `script`' }
       this.isUsed = true
       return {
-        // The native name keeps `module_defaults` in effect.
+        // Keep the native module's name, so that its `module_defaults` still apply.
         name: native?.module.name ?? found.name,
         doc: { summary: path, examples: [] },
         args: anyArguments,

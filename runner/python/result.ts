@@ -70,7 +70,7 @@ function noResult(name: string, stdout: string, { code, stderr, truncated }: Com
   })
 }
 
-/** Since ansible-core 2.19 a warning is an object. */
+/** Returns a warning's text. Since ansible-core 2.19, warnings are objects instead of strings. */
 const warningText = (warning: unknown): string =>
   String(isMapping(warning) && isMapping(warning.event) ? warning.event.msg : warning)
 

@@ -25,7 +25,7 @@ export interface TtyOptions {
   write(text: string): void
 }
 
-// biome-ignore lint/suspicious/noExplicitAny: listr2's own parameters of a task's renderers, of which none is used.
+// biome-ignore lint/suspicious/noExplicitAny: these are listr2's renderer type parameters, which are unused here.
 type Wrapper = ListrTaskWrapper<unknown, any, any>
 
 interface TaskView {

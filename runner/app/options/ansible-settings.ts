@@ -250,10 +250,10 @@ function settingValue(
   if (kind === 'list') return words(/,/)
   if (kind === 'path') return path(text)
   if (kind === 'paths') return words(/:/).map(path)
-  // A list of hosts ends in a comma.
+  // A trailing comma marks an inline host list.
   if (kind === 'sources') return /,\s*$/.test(text) ? [text] : words(/,/).map(path)
   if (kind === 'text') return text
-  // A number or a flag cannot contain `#`, so it starts a comment.
+  // Numbers and booleans cannot contain `#`, so treat it as the start of a comment.
   const bare = text.replace(/\s#.*/, '').trim()
   if (kind === 'number') return bare
   const flag = booleanOf(bare)

@@ -100,7 +100,7 @@ function endingOf(
   }
 }
 
-/** Facts are gathered again, because the host may have changed. */
+/** Whether the task gathers facts. Such tasks always run again on resume, because the host may have changed. */
 const isFactTask = ({ action }: Task): boolean => factModules.has(action.module.name)
 
 /** Identifies a handler by name, so that it is still found after its file was edited. */

@@ -39,7 +39,7 @@ export function freeFormArguments(name: string, node: ScalarNode, isShell: boole
 }
 
 const tag = String.raw`\{\{(?:(?!\}\}).)*\}\}`
-/** Quotes inside a Jinja tag do not end a quoted value. */
+/** Returns the pattern for a quoted value. Quotes inside a Jinja tag do not end it. */
 const quoted = (mark: string): string => String.raw`${mark}(?:${tag}|\\${mark}|(?!${tag})[^${mark}])*${mark}`
 const pair = new RegExp(
   String.raw`\s*((?!\d)(?:\w|${tag})+)=(${quoted('"')}|${quoted("'")}|<%=.*?%>|(?:${tag}|\S)*)`,

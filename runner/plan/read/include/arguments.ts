@@ -18,7 +18,7 @@ export function withArgs(value: Node, args: Node | undefined, { report }: Reader
   return { ...extra, entries: [...own, ...extra.entries] }
 }
 
-/** `role` is an alias of `name`. */
+/** Renames the `role` argument to `name`, for which it is an alias. */
 export const withRoleAsName = (mapping: MappingNode): MappingNode => ({
   ...mapping,
   entries: mapping.entries.map((entry) => (entry.key === 'role' ? { ...entry, key: 'name' } : entry)),
