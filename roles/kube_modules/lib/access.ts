@@ -1,6 +1,6 @@
 import type { secretLine } from 'tsplay/kit'
 
-/** The variables of a script that tell how to reach a cluster. Files are words for `eval`; empty means not given. */
+/** Script variables with the cluster connection settings. Paths are quoted for `eval`; an empty string means unset. */
 export const accessVars = [
   'kubeconfigs',
   'config',
@@ -18,8 +18,8 @@ export type Access = Readonly<Record<(typeof accessVars)[number], ReturnType<typ
 export const noAccess = Object.fromEntries(accessVars.map((name) => [name, ''])) as Access
 
 /**
- * `resolve_access` completes the variables from the environment, and exports KUBECONFIG if the task chooses one. `make_private`
- * creates the directory `$private`, which is removed at the exit: credentials are passed in files, never as arguments.
+ * `resolve_access` fills unset variables from the environment, and exports KUBECONFIG if the task sets one. `make_private`
+ * creates the directory `$private`, which is removed on exit. It keeps credentials in files and off the command line.
  */
 export const accessFunctions = `private=''
 # shellcheck disable=SC2317 # called through eval
@@ -79,7 +79,7 @@ default_kubeconfig() {
 }
 `
 
-/** `host_kubectl` runs the kubectl of the host, or the one in k3s, with the access of the task. */
+/** Defines `host_kubectl`, which runs the host's kubectl, or else `k3s kubectl`, with the task's connection settings. */
 export const hostKubectlFunction = `${accessFunctions}# shellcheck disable=SC2317 # called through eval
 host_kubectl() (
   resolve_access

@@ -49,7 +49,7 @@ retry kube get node "$name" -o json 2>/dev/null
 exit 0`,
 )
 
-/** @throws ModuleFailure with what kubectl said, and which step it was */
+/** Runs the planned steps on a node. @throws ModuleFailure with the failed step and kubectl's error output */
 export async function applyNode(
   host: ApplyHost,
   args: NodeArgs,
@@ -76,7 +76,7 @@ export async function applyNode(
   return { node, exists: node !== null, msg: messagesOf(completed) }
 }
 
-/** Without the spaces that the script prints to test the connection. */
+/** Returns stderr without the spaces that the script prints to detect a closed connection. */
 const messagesOf = ({ stderr }: Completed): string => outputText(stderr).replace(/^ +/gm, '').trimEnd()
 
 function stepFailure(args: NodeArgs, step: NodeStep | undefined, output: Completed) {

@@ -1,31 +1,31 @@
 import { joinWords, name, splitShellWords, text } from 'tsplay/kit'
 
-/** The name of a node. k3s makes it of the host's name, in lower case. */
+/** A node name. k3s derives it from the hostname by converting that to lower case. */
 export const nodeName = name
   .transform((v) => v.toLowerCase())
   .refine((v) => /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/.test(v), 'is not the name of a node')
 
-/** A name, kind or version of the API. */
+/** A Kubernetes object name, kind or API version. */
 export const apiName = name.refine((v) => /^[A-Za-z0-9][A-Za-z0-9./:-]*$/.test(v), 'is not a Kubernetes name')
 
-/** How kubectl is run on the host. */
+/** The `kubectl` argument: the command that runs kubectl on the host. */
 export const kubectl = text
   .refine((v) => v.trim() !== '' && !/["'\\]/.test(v), 'must be a command without quotes')
   .default('/usr/local/bin/k3s kubectl')
   .describe('Command that runs kubectl on the host of the task, which must be a server.')
 
-/** The words of the kubectl command, for `eval`. */
+/** Quotes the kubectl command for `eval`. */
 export const kubectlLine = (command: string) => joinWords(splitShellWords(command))
 
-/** `kubectl` with the words given; every request is bounded. */
+/** Defines `kube`, which runs the `$kubectl` command with the given arguments and an empty stdin. */
 export const kubectlFunction = `kube() {
   eval "$kubectl \\"\\$@\\" </dev/null"
 }
 `
 
 /**
- * `retry COMMAND…` runs a command that asks the API, up to ten times while etcd elects a leader: that takes some seconds after a server
- * has left or restarted. The command must print nothing before it fails.
+ * Defines `retry COMMAND…`, which tries an API call up to ten times while etcd elects a leader. An election takes a few seconds
+ * after a server leaves or restarts. A failing command must not write to stdout.
  */
 export const retryFunction = `retry() {
   for _ in 1 2 3 4 5 6 7 8 9 10; do

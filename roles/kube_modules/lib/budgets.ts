@@ -5,18 +5,19 @@ interface Budget extends KubeObject {
   readonly spec?: { readonly selector?: Selector }
 }
 
-/** A pod that its disruption budgets held back. */
+/** A pod whose eviction was blocked by a PodDisruptionBudget. */
 export interface HeldPod {
   /** `namespace/name`. */
   readonly pod: string
-  /** Of the same namespace as the pod: names. */
+  /** Names of the budgets that cover the pod. They are in the pod's namespace. */
   readonly budgets: readonly string[]
 }
 
 /**
- * The pods whose eviction a PodDisruptionBudget refused to the end, and which budgets those are: kubectl names the pod alone.
- * @param said what `kubectl drain` printed on stderr
- * @param pods the pods that are still on the node, and `budgets` those of the cluster: what `kubectl get -o json` prints
+ * Returns the remaining pods whose eviction was blocked, each with its PodDisruptionBudgets. kubectl names only the pod.
+ * @param said the stderr of `kubectl drain`
+ * @param pods the pods still on the node, as printed by `kubectl get -o json`
+ * @param budgets all budgets in the cluster, in the same format
  */
 export function heldPods(said: string, pods: string, budgets: string): HeldPod[] {
   const refused = new Set(
@@ -31,7 +32,7 @@ export function heldPods(said: string, pods: string, budgets: string): HeldPod[]
   })
 }
 
-/** The names of the budgets that cover a pod. */
+/** Returns the names of the budgets that cover a pod. */
 export function budgetsOf(
   { metadata: { namespace, labels = {} } }: KubeObject,
   all: readonly Budget[],
@@ -43,7 +44,7 @@ export function budgetsOf(
     .map(({ metadata }) => metadata.name)
 }
 
-/** One line for each pod. */
+/** Formats one error line per blocked pod. */
 export function heldText(held: readonly HeldPod[]): string {
   const lines = held.map(({ pod, budgets }) => {
     const named = budgets.length > 0 ? ` ${budgets.join(', ')}` : ''
@@ -52,7 +53,7 @@ export function heldText(held: readonly HeldPod[]): string {
   return lines.join('\n')
 }
 
-/** Nothing, where the cluster gave no list: what the drain said is told all the same. */
+/** Parses a kubectl list. Invalid JSON yields an empty list, so that the drain error is still reported. */
 function itemsOf<T extends KubeObject>(json: string): readonly T[] {
   try {
     return (JSON.parse(json) as { items?: readonly T[] }).items ?? []

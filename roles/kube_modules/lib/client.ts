@@ -4,18 +4,18 @@ import { type Access, accessVars, hostKubectlFunction, noAccess } from './access
 import { retryFunction } from './args.js'
 import { isInvalid, isSameObject, type KubeObject, resourceWord, withoutSecretData } from './manifest.js'
 
-/** kubectl on a host. */
+/** The settings for running kubectl on a host. */
 export interface Client {
   readonly host: ProbeHost
-  /** The command, as a line of sh. */
+  /** The kubectl command, quoted for the shell. */
   readonly kubectl: string
-  /** For the command `host_kubectl`. */
+  /** Connection settings, used if the command is `host_kubectl`. */
   readonly access?: Access
-  /** Time limit of one request, in seconds. */
+  /** Timeout per request, in seconds. */
   readonly timeout: number
 }
 
-// Indentation is most of kubectl's JSON, and the output of a script is limited.
+// The script strips indentation, which makes up most of kubectl's JSON, because script output has a size limit.
 const script = shellScript(
   'run-kubectl',
   'apply',
@@ -31,7 +31,7 @@ printf '%s\\n' "$output" | sed 's/^ *//' || exit 1
 exit "$status"`,
 )
 
-/** Runs kubectl with objects on its standard input. Any exit code is returned. */
+/** Runs kubectl with the objects on stdin. Does not throw on a non-zero exit code. */
 export function runKubectl(
   { host, kubectl, access = noAccess, timeout }: Client,
   words: readonly string[],
@@ -39,7 +39,7 @@ export function runKubectl(
 ): Promise<Completed> {
   const readOnly = words[0] === 'get' || words.includes('--dry-run=server')
   const limit = readOnly ? [`--request-timeout=${Math.ceil(timeout)}s`] : []
-  // Not as a List: kubectl would download the whole OpenAPI schema to validate that itself.
+  // Send separate documents. To validate a List, kubectl would download the whole OpenAPI schema.
   const stdin = objects.map((object) => JSON.stringify(object)).join('\n')
   const use = { stdin, timeoutMs: (timeout * (objects.length + 1) + 60) * 1000 }
   return host.run({
@@ -48,7 +48,7 @@ export function runKubectl(
   })
 }
 
-/** kubectl's errors quote patches, so the data of the Secrets among `objects` is masked. */
+/** Builds the error for a failed kubectl call. Masks the data of Secrets in `objects`, because kubectl's errors quote patches. */
 export function kubectlFailure(
   verb: string,
   completed: Completed,
@@ -65,7 +65,7 @@ export function kubectlFailure(
   })
 }
 
-/** The objects that kubectl printed with `-o json`. */
+/** Parses the objects that kubectl printed with `-o json`. */
 export function printedObjects({ stdout, truncated }: Completed): KubeObject[] {
   if (truncated)
     throw new ModuleFailure(`kubectl printed too much (over ${stdout.length} bytes): select fewer objects`)
@@ -75,7 +75,7 @@ export function printedObjects({ stdout, truncated }: Completed): KubeObject[] {
   return printed.kind === 'List' ? ((printed.items ?? []) as KubeObject[]) : [printed]
 }
 
-/** `kubectl get` for one kind. Returns undefined if the cluster does not have the kind. */
+/** Runs `kubectl get` for one kind. Returns undefined if the kind does not exist in the cluster. */
 export async function getKind(client: Client, words: readonly string[]): Promise<KubeObject[] | undefined> {
   const completed = await runKubectl(client, ['get', ...words, '-o', 'json'])
   if (completed.code === 0) return printedObjects(completed)
@@ -83,14 +83,14 @@ export async function getKind(client: Client, words: readonly string[]): Promise
   throw kubectlFailure('get', completed)
 }
 
-/** The arguments of kubectl that select one object. */
+/** Returns the kubectl arguments that select one object. */
 export const objectWords = (object: KubeObject): string[] => [
   resourceWord(object),
   object.metadata.name,
   `--namespace=${object.metadata.namespace ?? 'default'}`,
 ]
 
-/** The live state of each object, read by one kubectl; undefined for those that do not exist. */
+/** Reads the live state of the objects in one kubectl call if possible. The entry for a missing object is undefined. */
 export async function getObjects(
   client: Client,
   objects: readonly KubeObject[],
@@ -127,7 +127,7 @@ export async function getObjects(
   return all
 }
 
-/** A task may name a kind by its plural or without its group, which only kubectl's command line resolves. */
+/** Reads an object whose kind is given as a plural or without its group. kubectl resolves those only on the command line. */
 async function getByShortName(client: Client, object: KubeObject): Promise<KubeObject | undefined> {
   if (object.apiVersion.includes('/') && /^[A-Z]/.test(object.kind)) return undefined
   return (await getKind(client, [...objectWords(object), '--ignore-not-found']))?.[0]

@@ -3,10 +3,10 @@ import { encodeSecret, type KubeObject } from './manifest.js'
 
 const lastAppliedKey = 'kubectl.kubernetes.io/last-applied-configuration'
 
-/** `exact`: items of lists may have no further fields, because a patch may replace the list. */
+/** List comparison mode. With `exact`, list items must not have extra fields, because a patch may replace the whole list. */
 type Lists = 'exact' | 'partial'
 
-/** Whether the live object has every field of the wanted one, with its value; null and absent are the same. */
+/** Whether every field of `wanted` has the same value in `live`. A null field equals a missing one. */
 export function covers(wanted: KubeObject, live: KubeObject, lists: Lists = 'partial'): boolean {
   const { apiVersion: _version, ...rest } = encodeSecret(wanted)
   const { namespace: _namespace, creationTimestamp: _created, annotations, ...metadata } = wanted.metadata
@@ -40,7 +40,7 @@ function lastApplied(live: KubeObject): KubeObject | undefined {
   }
 }
 
-/** Whether this very object was applied last, and none of its fields has changed since. */
+/** Whether `wanted` equals the last applied configuration, and none of its fields has changed since. */
 export function isApplied(wanted: KubeObject, live: KubeObject): boolean {
   const last = lastApplied(live)
   return (
@@ -48,7 +48,7 @@ export function isApplied(wanted: KubeObject, live: KubeObject): boolean {
   )
 }
 
-/** `kubectl apply` does not remove a key that was last applied as `stringData`, unless it is set to null. */
+/** Sets the Secret keys last applied as `stringData` to null unless still wanted. Otherwise `kubectl apply` would keep them. */
 export function withRemovedSecretKeys(wanted: KubeObject, live: KubeObject): KubeObject {
   const keys = wanted.kind === 'Secret' ? Object.keys(lastApplied(live)?.stringData ?? {}) : []
   if (keys.length === 0) return wanted
@@ -60,7 +60,7 @@ export function withRemovedSecretKeys(wanted: KubeObject, live: KubeObject): Kub
 
 const bookkeeping = ['creationTimestamp', 'generation', 'managedFields', 'resourceVersion', 'uid']
 
-/** An object without its status and the bookkeeping of the API server and kubectl. */
+/** Returns the object without its status and without the metadata that the API server and kubectl maintain. */
 export function contentOf({ status: _status, ...object }: KubeObject): KubeObject {
   const { [lastAppliedKey]: _last, ...annotations } = object.metadata.annotations ?? {}
   const kept = Object.entries(object.metadata).filter(([key]) => !bookkeeping.includes(key))
@@ -72,7 +72,7 @@ export function contentOf({ status: _status, ...object }: KubeObject): KubeObjec
   return { ...object, metadata }
 }
 
-/** Whether writing `wanted` left the object as it was. Controllers change the status at any time, so it counts only if it is given. */
+/** Whether writing `wanted` changed nothing. The status is compared only if `wanted` sets it, as controllers keep updating it. */
 export function isUnchanged(wanted: KubeObject, before: KubeObject, after: KubeObject): boolean {
   const hasStatus = Object.keys(wanted.status ?? {}).length > 0
   const compared = (object: KubeObject) => [

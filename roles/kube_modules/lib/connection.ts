@@ -13,7 +13,7 @@ import {
 import type { Access } from './access.js'
 import type { Client } from './client.js'
 
-/** How kubectl and helm reach the cluster. Each argument defaults to its `K8S_AUTH_` variable on the host. */
+/** Connection arguments shared by the kubectl and helm modules. Each defaults to its `K8S_AUTH_` variable on the host. */
 export const connectionArgs = {
   kubeconfig: z
     .union([path, withoutNul(z.record(z.string(), z.unknown()))])
@@ -37,7 +37,7 @@ export const connectionArgs = {
 
 export const connectionAliases = { verify_ssl: 'validate_certs', ssl_ca_cert: 'ca_cert' }
 
-/** The same for the modules that run kubectl. */
+/** Connection arguments of the modules that run kubectl. */
 export const kubectlArgs = {
   ...connectionArgs,
   client_cert: path.optional().describe('File on the host with a client certificate.'),
@@ -49,7 +49,7 @@ export const kubectlArgs = {
 
 export const kubectlAliases = { ...connectionAliases, cert_file: 'client_cert', key_file: 'client_key' }
 
-/** Aliases of the modules that name a kind. */
+/** Argument aliases of the modules that accept `kind`. */
 export const kindAliases = { ...kubectlAliases, api: 'api_version', version: 'api_version' }
 
 type Connection = z.output<z.ZodObject<typeof kubectlArgs>>
@@ -71,7 +71,7 @@ export function accessOf(args: Connection): Access {
   }
 }
 
-/** The kubectl of the host, or the one in k3s. */
+/** Creates a client that runs the host's kubectl, or else `k3s kubectl`. */
 export function clientOf(host: ProbeHost, args: Connection): Client {
   const kubectl = joinWords([
     'host_kubectl',

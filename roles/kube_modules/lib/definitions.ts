@@ -2,15 +2,15 @@ import { ModuleFailure } from 'tsplay'
 import { fromYaml } from 'tsplay/kit'
 import type { KubeObject } from './manifest.js'
 
-/** For objects that do not set these fields. */
+/** Default values for fields that an object omits. */
 export type Defaults = Readonly<
   Partial<Record<'apiVersion' | 'kind' | 'name' | 'generateName', string | undefined>>
 >
 
 /**
- * Objects of Kubernetes out of what people write: YAML with one or more documents, a mapping, or a list of either.
- * The name is empty if the API server generates it.
- * @throws ModuleFailure for what is no object
+ * Parses Kubernetes objects from YAML text with one or more documents, a mapping, or a list of either.
+ * An object's name is empty if the API server will generate it.
+ * @throws ModuleFailure if a value is not a Kubernetes object
  */
 export function readDefinitions(value: unknown, where: string, defaults: Defaults = {}): KubeObject[] {
   if (value === null || value === undefined) return []
@@ -31,7 +31,7 @@ export function readDefinitions(value: unknown, where: string, defaults: Default
   return [{ ...object, apiVersion, kind, metadata: { ...object.metadata, name } }]
 }
 
-/** The documents of a text in YAML; null for one that has only comments. */
+/** Parses multi-document YAML. A document that contains only comments yields null. */
 export const yamlDocuments = (text: string, where: string): unknown[] =>
   text
     .split(/^---(?:[ \t].*)?$/m)

@@ -4,7 +4,7 @@ import { budgetsOf, heldText } from './budgets.js'
 import { type Client, getKind, kubectlFailure, runKubectl } from './client.js'
 import type { KubeObject } from './manifest.js'
 
-/** Which pods a drain may remove, and how. */
+/** Options that control which pods a drain removes, and how. */
 export interface EvictionOptions {
   readonly force: boolean
   readonly ignore_daemonsets: boolean
@@ -27,14 +27,14 @@ const hasEnded = (pod: Pod): boolean => ['Succeeded', 'Failed'].includes(pod.sta
 const isDaemon = (pod: Pod): boolean =>
   pod.metadata.ownerReferences?.some(({ kind }) => kind === 'DaemonSet') ?? false
 
-/** What a drain does with the pods of a node. It may start only without `obstacles`. */
+/** The plan for draining a node. The drain may start only if `obstacles` is empty. */
 export interface Eviction {
   readonly pods: readonly KubeObject[]
   readonly warnings: readonly string[]
   readonly obstacles: readonly string[]
 }
 
-/** Sorts the pods of a node by the rules of `kubectl drain`. */
+/** Classifies the pods of a node by the rules of `kubectl drain`. */
 export function planEviction(all: readonly Pod[], options: EvictionOptions): Eviction {
   const running = all.filter((pod) => !isStatic(pod) && !hasEnded(pod))
   const daemons = running.filter(isDaemon)
@@ -62,7 +62,7 @@ export function planEviction(all: readonly Pod[], options: EvictionOptions): Evi
 export async function evict(client: Client, pod: KubeObject, options: EvictionOptions): Promise<void> {
   const { name, namespace, uid } = pod.metadata
   const url = `/api/v1/namespaces/${namespace}/pods/${name}`
-  // As in kubernetes.core, 0 means the pod's own grace period. The UID spares a new pod of the same name.
+  // As in kubernetes.core, 0 selects the pod's own grace period. The UID precondition protects a new pod with the same name.
   const deleteOptions = {
     gracePeriodSeconds: options.terminate_grace_period || undefined,
     preconditions: { uid },

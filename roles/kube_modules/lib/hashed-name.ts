@@ -4,7 +4,7 @@ import type { KubeObject } from './manifest.js'
 /** Kubernetes avoids these characters in hashes, so that they cannot form words. */
 const substitutes: Readonly<Record<string, string>> = { 0: 'g', 1: 'h', 3: 'k', a: 'm', e: 't' }
 
-/** A ConfigMap or Secret with a hash of its data after its name. The names equal those that kubernetes.core gives. */
+/** Appends a hash of the data to the name of a ConfigMap or Secret. Produces the same names as kubernetes.core. */
 export function withHashedName(object: KubeObject): KubeObject {
   const { kind, metadata, data = '', type = '' } = object
   if (kind !== 'ConfigMap' && kind !== 'Secret') return object
@@ -19,7 +19,7 @@ export function withHashedName(object: KubeObject): KubeObject {
   return { ...object, metadata: { ...metadata, [field]: `${metadata[field]}-${suffix}` } }
 }
 
-/** JSON with sorted keys. An object would put keys of digits first. */
+/** Serializes a JSON member with sorted keys. Builds the text directly, because JavaScript objects list integer keys first. */
 function member([key, value]: [string, unknown]): string {
   if (typeof value !== 'object' || value === null) return `${JSON.stringify(key)}:${JSON.stringify(value)}`
   const sorted = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))

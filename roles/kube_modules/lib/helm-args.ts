@@ -74,14 +74,14 @@ export const helmArgs = z
 
 export type HelmArgs = z.output<typeof helmArgs>
 
-/** Options for the values that are set: `true` is the option alone. */
+/** Converts values to command-line options. `true` becomes a flag without a value; `false` and undefined are omitted. */
 const options = (values: Readonly<Record<string, string | number | boolean | undefined>>): string[] =>
   Object.entries(values).flatMap(([option, value]) => {
     if (value === undefined || value === false) return []
     return value === true ? [`--${option}`] : [`--${option}`, `${value}`]
   })
 
-/** The options that tell where the chart is. */
+/** Returns the helm options that locate the chart. */
 export const chartOptions = (args: HelmArgs): string[] =>
   options({
     repo: args.chart_repo_url,
@@ -90,7 +90,7 @@ export const chartOptions = (args: HelmArgs): string[] =>
     'plain-http': args.plain_http,
   })
 
-/** The options that decide the values, after those for `values_files`. `release_values` are on the standard input. */
+/** Returns the helm options for chart values. They must follow those for `values_files`. `release_values` is read from stdin. */
 export const valueOptions = (args: HelmArgs): string[] => [
   ...options({
     'reset-values': args.reset_values,

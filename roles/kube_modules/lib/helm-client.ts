@@ -16,7 +16,7 @@ export const helmBinary = name.default('helm').describe('Name or path of helm on
 
 export const helmAliases = { ...connectionAliases, kube_context: 'context', kubeconfig_path: 'kubeconfig' }
 
-/** The arguments that name a release. */
+/** The arguments that identify a release. */
 export const releaseArgs = {
   name: word.describe('Name of the release.'),
   release_namespace: word.describe('Namespace of the release.'),
@@ -28,7 +28,7 @@ export const releaseAliases = { ...helmAliases, release_name: 'name', namespace:
 
 type ReleaseArgs = z.output<z.ZodObject<typeof releaseArgs>>
 
-/** Defines `helm` as the program that `$binary` names. */
+/** Defines the shell function `helm`, which runs `$binary`. Exits if the program is not installed. */
 export const findHelm = `${expandPath}fs_expand "$binary"
 binary=$(command -v "$fs_path") || { printf '%s\\n' "$fs_path is not installed on this host" >&2; exit 1; }
 helm() { command "$binary" "$@"; }
@@ -37,7 +37,7 @@ helm() { command "$binary" "$@"; }
 export const helmVars = [...accessVars, 'binary', 'namespace'] as const
 export const releaseVars = [...helmVars, 'name'] as const
 
-/** Defines `helm` with the cluster and the namespace of the task. */
+/** Defines `helm` and configures it for the task's cluster and namespace. */
 export const connectHelm = `${findHelm}${accessFunctions}resolve_access
 default_kubeconfig
 export HELM_NAMESPACE="$namespace"
@@ -55,7 +55,7 @@ export const releaseValues = (args: ReleaseArgs) => ({
   name: args.name,
 })
 
-/** Helm 4 has no `--all`, and another default than Helm 3, so the states are always listed. */
+/** The states are always passed to `helm list` explicitly, because Helm 4 has no `--all` and its default differs from Helm 3. */
 export const releaseStates = [
   'deployed',
   'failed',
@@ -68,7 +68,7 @@ export const releaseStates = [
 /** A row of `helm list`, with the values of the release. */
 export interface Release {
   readonly status: string
-  /** Its chart with the version: `name-1.2.3`. */
+  /** The chart name and version, such as `name-1.2.3`. */
   readonly chart: string
   readonly app_version: string
   readonly revision: string
@@ -85,7 +85,7 @@ printf '%s\\n' "$list"
 case $list in *'"name"'*) helm get values "$name" "--all=$all" -o json ;; esac`,
 )
 
-/** The release, if it is in one of the states. `all` includes the default values of its chart. */
+/** Returns the release if it is in one of `states`. If `all` is true, its values include the chart's defaults. */
 export async function readRelease(
   host: ProbeHost,
   args: ReleaseArgs,
@@ -105,7 +105,7 @@ export async function readRelease(
   return release && { ...release, values: readJson('helm', values) ?? {} }
 }
 
-/** Runs a script that changes something with helm. @throws ModuleFailure with the same fields that it returns */
+/** Runs a mutating helm script and returns its output fields. @throws ModuleFailure with the same fields if it fails */
 export async function runHelm(
   host: ApplyHost,
   script: Parameters<ApplyHost['run']>[0],

@@ -6,7 +6,7 @@ export const hiddenFields = nameList
     'Fields to omit from the result, such as `data`, `spec.containers[0].env` or `metadata.annotations[a.b/c]`.',
   )
 
-/** A copy of the object without the fields. */
+/** Returns a copy of the object without the given fields. */
 export function hideFields<T>(object: T, fields: readonly string[]): T {
   const paths = fields.map((field) =>
     [...field.matchAll(/\[([^\]]*)\]|([^.[\]]+)/g)].map(([, quoted, plain]) => quoted ?? plain!),

@@ -9,7 +9,7 @@ import { isReady, poll } from './readiness.js'
 import { hasLabels } from './selectors.js'
 import { send } from './write.js'
 
-/** The result for one object, with the fields of kubernetes.core. */
+/** The result for one object, with the same fields as in kubernetes.core. */
 interface ObjectResult {
   readonly changed: boolean
   readonly method?: string
@@ -26,17 +26,17 @@ function methodOf({ strategy: { verb }, live }: ObjectPlan): string {
   return verb === 'patch' ? 'update' : verb
 }
 
-/** `label_selectors` test the definition of an object that is written, and the state of one that is deleted. */
+/** Whether `label_selectors` exclude the object. They match the definition when writing, and the live object when deleting. */
 function isFiltered(args: K8sArgs, { object, live }: ObjectPlan): boolean {
   const tested = args.state === 'absent' ? live : object
   return tested !== undefined && !hasLabels(tested, args.label_selectors)
 }
 
-/** Whether the task leaves the object alone. */
+/** Whether the task skips the object. */
 export const isSkipped = (args: K8sArgs, plan: ObjectPlan): boolean =>
   isFiltered(args, plan) || (args.state === 'patched' && !plan.live)
 
-/** The result without writing. */
+/** Returns the expected result for an object, without writing it. */
 export function plannedResult(args: K8sArgs, plan: ObjectPlan): ObjectResult {
   const { changed, predicted, live, object } = plan
   if (isFiltered(args, plan))
@@ -52,7 +52,7 @@ export function plannedResult(args: K8sArgs, plan: ObjectPlan): ObjectResult {
   return { changed, method: methodOf(plan), result, ...(args.wait && { duration: 0 }) }
 }
 
-/** The fields of the task. Entries of `results` also have the fields of their objects. */
+/** Builds the task result. With several objects, each entry of `results` also includes the fields of its object. */
 export function taskFields(args: K8sArgs, results: readonly ObjectResult[]): ResultFields {
   const shown = results.map((one) => ({ ...one, result: hideFields(one.result ?? {}, args.hidden_fields) }))
   if (shown.length !== 1) return { result: { results: shown.map((one) => ({ ...one.result, ...one })) } }
@@ -60,15 +60,15 @@ export function taskFields(args: K8sArgs, results: readonly ObjectResult[]): Res
   return fields
 }
 
-/** Whether `wait` has to wait for an object in this state. */
+/** Whether the task must keep waiting for the object, given its live state. */
 export function isPending(args: K8sArgs, plan: ObjectPlan, live: KubeObject | undefined): boolean {
   if (!args.wait || isSkipped(args, plan)) return false
-  // A controller may create a new object of the same name.
+  // Compare UIDs, because a controller may recreate the object under the same name.
   if (args.state === 'absent') return live !== undefined && live.metadata.uid === plan.live?.metadata.uid
   return !live || !isReady(live, args.wait_condition)
 }
 
-/** Writes all objects before it waits for any, because a workload may need an object that follows it. */
+/** Writes all objects first and then waits for them, because a workload may depend on an object later in the list. */
 export async function applyPlans(
   client: Client,
   args: K8sArgs,
@@ -102,7 +102,7 @@ export async function applyPlans(
   return fields()
 }
 
-/** The line that kubectl prints for a change. */
+/** Formats a change the way kubectl prints it. */
 function outputLine({ object, live, strategy }: ObjectPlan, { metadata } = object): string {
   const { apiVersion, kind } = object
   const resource = [kind.toLowerCase(), ...apiVersion.split('/').slice(0, -1)].join('.')
@@ -115,19 +115,19 @@ async function write(client: Client, plan: ObjectPlan): Promise<Partial<ObjectRe
   const verb = methodOf(plan) === 'create' ? 'create' : strategy.verb
   const options = verb === 'delete' ? ['--wait=false'] : ['-o', 'json']
   let completed = await send(client, [{ object, strategy: { ...strategy, verb } }], options)
-  // Another host, a controller or an earlier object of this task has created it since the probe.
+  // Another host, a controller or an earlier object in this task created the object after the probe.
   if (verb === 'create' && completed.stderr.includes('(AlreadyExists)'))
     completed = await send(client, [plan], options)
   if (completed.code !== 0) throw kubectlFailure(verb, completed, [object, live ?? object])
   if (verb === 'delete') return { changed: true }
-  // The next object may be of the new kind. If this wait fails, writing that object reports it.
+  // The next object may use the new kind. A failed wait is ignored, because writing that object will report the error.
   if (object.kind === 'CustomResourceDefinition' && !live)
     await runKubectl(client, ['wait', ...objectWords(object), '--for=condition=Established', '--timeout=10s'])
   const warnings = outputLines(completed.stderr).flatMap((line) => /^Warning: (.*)/.exec(line)?.[1] ?? [])
   return { changed: true, result: printedObjects(completed)[0], ...(warnings.length > 0 && { warnings }) }
 }
 
-/** `written` has the name, if the API server generated it. */
+/** Waits until the object is ready or deleted. Looks it up by `written`, which includes a server-generated name. */
 async function wait(
   client: Client,
   args: K8sArgs,

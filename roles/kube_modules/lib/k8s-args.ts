@@ -104,12 +104,12 @@ function deleteOptionsOf({ delete_options: options = {} }: K8sArgs): string[] {
   return [
     ...(policy === undefined ? [] : [`--cascade=${policy.toLowerCase()}`]),
     ...(grace === undefined ? [] : [`--grace-period=${grace}`]),
-    // Without it, kubectl turns 0 into 1.
+    // Without --force, kubectl changes a grace period of 0 to 1.
     ...(grace === 0 ? ['--force'] : []),
   ]
 }
 
-/** How a task writes existing objects. */
+/** Returns the strategy for updating or deleting existing objects. */
 export function strategyOf(args: K8sArgs): Strategy {
   if (args.state === 'absent') return { verb: 'delete', deleteOptions: deleteOptionsOf(args) }
   const { server_side_apply: server, validate, merge_type: types } = args

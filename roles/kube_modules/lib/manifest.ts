@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 
-/** The part of an object of Kubernetes that every one has. */
+/** The fields common to all Kubernetes objects. */
 export interface KubeObject {
   readonly apiVersion: string
   readonly kind: string
@@ -13,20 +13,20 @@ export interface KubeObject {
   readonly [field: string]: unknown
 }
 
-/** How kubectl is asked for the kind: with its group and version where it has a group. */
+/** Returns the resource name for kubectl: `kind.version.group`, or just the kind for the core group. */
 export function resourceWord({ apiVersion, kind }: Pick<KubeObject, 'apiVersion' | 'kind'>): string {
   const [group, version] = apiVersion.split('/')
   return version === undefined ? kind : `${kind}.${version}.${group}`
 }
 
-/** A Secret as the server stores it: `stringData` becomes part of `data`. */
+/** Merges a Secret's `stringData` into `data`, as the API server does. */
 export function encodeSecret(wanted: KubeObject): KubeObject {
   if (wanted.kind !== 'Secret' || typeof wanted.stringData !== 'object' || wanted.stringData === null)
     return wanted
   const { stringData, data, ...rest } = wanted
   const encoded = Object.entries(stringData as Record<string, unknown>).map(([key, value]) => [
     key,
-    // The API server rejects other types.
+    // Other types are passed through for the API server to reject.
     typeof value === 'string' ? Buffer.from(value).toString('base64') : value,
   ])
   return {
@@ -35,7 +35,7 @@ export function encodeSecret(wanted: KubeObject): KubeObject {
   }
 }
 
-/** The object with a namespace. kubectl and the API server drop it for kinds that have none. */
+/** Sets the namespace if the object has none. kubectl and the API server ignore it for cluster-scoped kinds. */
 export const inNamespace = (object: KubeObject, namespace: string): KubeObject => ({
   ...object,
   metadata: { ...object.metadata, namespace: object.metadata.namespace || namespace },
@@ -44,19 +44,19 @@ export const inNamespace = (object: KubeObject, namespace: string): KubeObject =
 export const labelOf = ({ kind, metadata }: KubeObject): string =>
   `${kind} ${metadata.namespace === undefined ? '' : `${metadata.namespace}/`}${metadata.name || metadata.generateName}`
 
-/** Whether `live` is the object that `wanted` names. */
+/** Whether both objects have the same kind, name and namespace. */
 export const isSameObject = (wanted: KubeObject, live: KubeObject): boolean =>
   wanted.metadata.name === live.metadata.name &&
   resourceWord(wanted).toLowerCase() === resourceWord(live).toLowerCase() &&
   [undefined, wanted.metadata.namespace].includes(live.metadata.namespace)
 
-/** An object for a diff. For a Secret, it shows only whether the data differs from `before`. */
+/** Formats an object for a diff. Hides the data of a Secret, and shows only whether it differs from `before`. */
 export function objectText(object: KubeObject, before: KubeObject = object): string {
   const data = isDeepStrictEqual(object.data, before.data) ? '(secret)' : '(secret, changed)'
   return `${JSON.stringify(object.kind === 'Secret' ? { ...object, data, stringData: undefined } : object, null, 2)}\n`
 }
 
-/** Masks the data of the Secrets among the objects. */
+/** Masks the data values of any Secrets in `objects` wherever they appear in `text`. */
 export function withoutSecretData(text: string, objects: readonly KubeObject[]): string {
   return objects
     .flatMap(({ kind, data }): unknown[] => (kind === 'Secret' ? Object.values(data ?? {}) : []))
@@ -64,7 +64,7 @@ export function withoutSecretData(text: string, objects: readonly KubeObject[]):
     .reduce((masked, value) => masked.replaceAll(value, '(secret)'), text)
 }
 
-/** Whether the API server, or kubectl by its schema, refuses what an object says: it would do so each time. */
+/** Whether the API server or kubectl's schema validation rejected the object itself, so that a retry cannot succeed. */
 export const isInvalid = (stderr: string): boolean =>
   /\bis invalid: |\((Invalid|BadRequest)\)|error validating data|strict decoding error|cannot unmarshal/.test(
     stderr,

@@ -72,11 +72,11 @@ export type NodeArgs = z.output<typeof nodeArgs>
 
 export interface NodeState {
   readonly node: NodeInfo | null
-  /** Pods that a drain would move: all but those of DaemonSets, static ones and those that have ended. */
+  /** The pods that a drain would evict. Excludes DaemonSet pods, static pods and completed pods. */
   readonly pods: readonly string[]
 }
 
-/** Whether anything of the node shall be as told. */
+/** Whether the arguments request any change to the node. */
 export function changesNode(
   args: Pick<NodeArgs, 'schedulable' | 'drain' | 'taints' | 'labels' | 'annotations'>,
 ): boolean {

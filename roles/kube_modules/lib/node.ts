@@ -1,19 +1,19 @@
 import { ModuleFailure } from 'tsplay'
 
-/** What the cluster tells of a node, short. */
+/** A summary of a Node object. */
 export interface NodeInfo {
   readonly name: string
   readonly ready: boolean
-  /** Of its kubelet. */
+  /** The kubelet version. */
   readonly version: string
-  /** Status by type: `Ready: 'True'`. */
+  /** The status of each condition, keyed by type, such as `Ready: 'True'`. */
   readonly conditions: Readonly<Record<string, string>>
   readonly unschedulable: boolean
   readonly labels: Readonly<Record<string, string>>
   readonly annotations: Readonly<Record<string, string>>
-  /** As kubectl writes them: `key=value:Effect`. */
+  /** Taints in kubectl's format, `key=value:Effect`. */
   readonly taints: readonly string[]
-  /** Whether it votes in etcd; null on a node that is no member. */
+  /** Whether the node is a voting etcd member; null if it is not an etcd member. */
   readonly voter: boolean | null
   readonly addresses: readonly string[]
 }
@@ -35,7 +35,7 @@ interface RawNode {
   }
 }
 
-/** Reads what `kubectl get node NAME -o json` prints. @throws ModuleFailure when it is no node */
+/** Parses the output of `kubectl get node NAME -o json`. @throws ModuleFailure if the output is not a node */
 export function readNode(json: string): NodeInfo {
   const raw = parseNode(json)
   const conditions = Object.fromEntries(
@@ -63,7 +63,7 @@ function parseNode(json: string): RawNode {
     const value: unknown = JSON.parse(json)
     if (typeof value === 'object' && value !== null && 'metadata' in value) return value as RawNode
   } catch {
-    // Said below, with what was printed.
+    // Fall through to the error below, which quotes the output.
   }
   throw new ModuleFailure(`kubectl printed no node: ${json.slice(0, 200)}`)
 }

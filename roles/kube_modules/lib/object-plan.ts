@@ -13,8 +13,8 @@ export interface ObjectPlan extends Write {
 }
 
 /**
- * Reads the objects. Unless one is plainly up to date, a dry run decides: only the API server knows its defaults, the values that it
- * omits, and how it merges lists.
+ * Reads the live objects and plans the writes. Unless an object is clearly up to date, a server-side dry run detects changes,
+ * because only the API server can apply its defaults, drop omitted values and merge lists.
  */
 export async function planObjects(
   client: Client,
@@ -28,9 +28,9 @@ export async function planObjects(
   const predictions = new Map<ObjectPlan, KubeObject | undefined>()
   for (const batch of batchesOf(plans.filter(({ live, changed }) => live && changed))) {
     const completed = await send(client, batch, ['--dry-run=server', '-o', 'json'])
-    // The write itself reports the error, unless an earlier object of the task removes its cause.
+    // Ignore a failed dry run. An earlier object in the task may fix the cause; otherwise the real write reports the error.
     if (completed.code !== 0 || completed.truncated) continue
-    // `kubectl patch` cannot be made strict: it drops unknown fields with a warning.
+    // `kubectl patch` has no strict mode: it drops unknown fields with a warning.
     if (!strategy.lenient && completed.stderr.includes('Warning: unknown field'))
       throw kubectlFailure(strategy.verb, { ...completed, stdout: Buffer.alloc(0) })
     const printed = printedObjects(completed)
@@ -65,7 +65,7 @@ const isLarge = (object: KubeObject): boolean =>
   Buffer.byteLength(JSON.stringify([object, object.metadata.annotations]).replace(/[<>&]/g, '\\u0000')) >
   255 * 1024
 
-/** The summary and differences of the plans; undefined if none changes anything. */
+/** Returns the summary and diff for the plans, or undefined if nothing changes. */
 export function changeOf(
   plans: readonly ObjectPlan[],
   hide: (object: KubeObject) => KubeObject = (object) => object,

@@ -2,15 +2,15 @@ import type { Change } from 'tsplay'
 import type { NodeInfo } from './node.js'
 import { changesNode, type NodeArgs, type NodeState } from './node-args.js'
 
-/** One kubectl that applying runs: what it does, and its words. */
+/** One kubectl call that changes a node: a description and the arguments. */
 export interface NodeStep {
   readonly doing: string
   readonly words: readonly string[]
-  /** Pods may refuse to go. */
+  /** True for a drain, which a disruption budget can block. */
   readonly drains?: true
 }
 
-/** @throws ModuleFailure for a node that the cluster does not know, unless it shall be absent */
+/** Plans the changes to a node. If the node is missing and must be changed, the plan lists it under `requires`. */
 export function planNode(args: NodeArgs, { node, pods }: NodeState): Change<readonly NodeStep[]> | undefined {
   const { name } = args
   if (node === null) {
@@ -68,12 +68,12 @@ type Found = Readonly<Record<string, string>>
 
 const valueAt = (found: Found, key: string) => (Object.hasOwn(found, key) ? (found[key] ?? null) : null)
 
-/** Keys whose value is another than wanted. */
+/** Returns the keys whose current value differs from the requested value. */
 function differing(wanted: Values, found: Found): string[] {
   return Object.keys(wanted).filter((key) => valueAt(found, key) !== wanted[key])
 }
 
-/** As kubectl takes them: `key=value`, and `key-` for one that goes. */
+/** Formats the changes as kubectl arguments: `key=value` to set a key, and `key-` to remove it. */
 function valueWords(wanted: Values, found: Found): string[] {
   return differing(wanted, found).map((key) => (wanted[key] === null ? `${key}-` : `${key}=${wanted[key]}`))
 }
@@ -94,14 +94,14 @@ function annotationSteps({ name, annotations }: NodeArgs, node: NodeInfo): NodeS
   if (words.length === 0) return []
   return [
     {
-      // Keys alone: an annotation may be a page long. The difference has the values.
+      // List only the keys, because annotation values can be very long. The diff shows the values.
       doing: `annotate node ${name}: ${differing(annotations, node.annotations).join(' ')}`,
       words: ['annotate', 'node', name, '--overwrite', ...words],
     },
   ]
 }
 
-// Kubernetes sets and removes these by itself (not-ready, unschedulable, disk pressure, …).
+// Kubernetes manages these taints itself (not-ready, unschedulable, disk pressure, …).
 const isOwn = (taint: string) => /^node(\.cloudprovider)?\.kubernetes\.io\//.test(taint)
 
 function taintSteps({ name, taints }: NodeArgs, node: NodeInfo): NodeStep[] {
@@ -143,7 +143,7 @@ function difference(args: NodeArgs, node: NodeInfo, pods: readonly string[]) {
   }
 }
 
-/** What is found of the values that are asked for. */
+/** Returns the current values of the requested keys. */
 function pick(wanted: Values, found: Found): Values {
   return Object.fromEntries(Object.keys(wanted).map((key) => [key, valueAt(found, key)]))
 }

@@ -32,7 +32,7 @@ interface WorkloadSpec {
   }
 }
 
-/** Whether an object meets the condition or, without one, has finished its rollout. */
+/** Whether the object meets the condition. Without a condition, whether it has finished its rollout. */
 export function isReady(object: KubeObject, condition?: Condition): boolean {
   if (condition?.type) return hasCondition(object, condition)
   if (object.kind === 'Pod') return hasCondition(object, { type: 'Ready', status: 'True' })
@@ -60,10 +60,10 @@ function hasCondition(object: KubeObject, { type, status, reason }: Condition): 
   return found.status.toLowerCase() === status.toLowerCase() && (!reason || found.reason === reason)
 }
 
-// On the host, so that the task's timeout and an interruption end it.
+// Sleeps on the host, so that a task timeout or an interrupt cancels the wait.
 const pauseScript = shellScript('pause-between-checks', 'probe', ['pause'], 'sleep "$pause"')
 
-/** Reads until the value is accepted or the time is over, and returns the last value. Only the last read may fail. */
+/** Polls until `accept` passes or the timeout expires, and returns the last value. Failed reads are retried until the timeout. */
 export async function poll<T>(
   host: ProbeHost,
   args: Pick<WaitArgs, 'wait_timeout' | 'wait_sleep'>,

@@ -14,7 +14,7 @@ export interface Selector {
 
 export type Labels = Readonly<Record<string, string>>
 
-/** Labels against a selector of Kubernetes. An empty one selects all, none selects nothing. */
+/** Whether the labels match a Kubernetes selector. An empty selector matches everything; a missing one matches nothing. */
 export function selects(selector: Selector | undefined, labels: Labels): boolean {
   if (selector === undefined) return false
   const { matchLabels = {}, matchExpressions = [] } = selector
@@ -30,7 +30,7 @@ export function selects(selector: Selector | undefined, labels: Labels): boolean
   )
 }
 
-/** Whether an object matches all selectors, which are written as for `kubectl --selector`. */
+/** Whether an object matches all selectors, given in the syntax of `kubectl --selector`. */
 export function hasLabels({ metadata }: KubeObject, selectors: readonly string[]): boolean {
   const parts = selectors.join(',').match(/(?:\([^)]*\)|[^,])+/g) ?? []
   return selects({ matchExpressions: parts.map(readRequirement) }, (metadata.labels ?? {}) as Labels)

@@ -7,7 +7,7 @@ import { type KubeObject, resourceWord } from './manifest.js'
 
 const word = apiName.optional()
 
-/** The arguments that name the objects of a task. */
+/** The arguments that identify the objects of a task. */
 export const sourceArgs = {
   definition: withoutNul(z.union([z.string(), z.record(z.string(), z.unknown()), z.array(z.unknown())]))
     .optional()
@@ -48,14 +48,14 @@ else echo 'neither curl nor wget is installed on this host' >&2; exit 1
 fi`,
 )
 
-/** Reads a `src` that is on the controller into `definition`. */
+/** If `src` is a file on the controller, reads it into `definition`. */
 export async function withLocalSource<A extends SourceArgs>(args: A, controller: Controller): Promise<A> {
   if (args.src === undefined || isUrl(args.src) || /^(\/|~\/)/.test(args.src)) return args
   const content = await controller.readFile(controller.find('files', args.src))
   return { ...args, definition: content.toString('utf8') }
 }
 
-/** The objects that the task gives. Undefined if `src` does not exist. */
+/** Returns the objects that the task defines, or undefined if `src` does not exist. */
 export async function definitionsOf(
   host: ProbeHost,
   args: SourceArgs,
@@ -72,11 +72,11 @@ export async function definitionsOf(
   return text === '=== absent\n' ? undefined : readDefinitions(text, where, defaults)
 }
 
-/** Whether the task names no objects, and so means those of its kind that the cluster has. */
+/** Whether the task has no `definition`, `src` or `name`, and therefore selects existing objects by kind. */
 export const namesNothing = ({ definition, src, name }: SourceArgs): boolean =>
   (definition ?? src ?? name) === undefined
 
-/** The objects of the task's kind that its selectors match; without a namespace, in all. Undefined if the cluster lacks the kind. */
+/** Lists objects by kind and label selectors, by default in all namespaces. Returns undefined if the kind does not exist. */
 export function selectObjects(client: Client, args: SourceArgs): Promise<KubeObject[] | undefined> {
   return getKind(client, [
     resourceWord({ apiVersion: args.api_version ?? 'v1', kind: args.kind! }),

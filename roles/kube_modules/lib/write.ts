@@ -2,16 +2,16 @@ import { type Completed, outputText } from 'tsplay/kit'
 import { type Client, objectWords, runKubectl } from './client.js'
 import { isInvalid, type KubeObject } from './manifest.js'
 
-/** How objects are written. */
+/** The kubectl verb and options used to write objects. */
 export interface Strategy {
   readonly verb: 'apply' | 'create' | 'delete' | 'patch' | 'replace'
-  /** With `apply`: the server merges. */
+  /** Enables server-side apply. Only used by `apply`. */
   readonly serverSide?: { readonly manager?: string | undefined; readonly force: boolean } | undefined
-  /** With `patch`: the types to try, in this order. */
+  /** The patch types to try, in order. Only used by `patch`. */
   readonly patchTypes?: readonly string[] | undefined
-  /** With `delete`: options of kubectl. */
+  /** Extra kubectl options. Only used by `delete`. */
   readonly deleteOptions?: readonly string[]
-  /** Unknown fields are a warning instead of an error. */
+  /** Whether unknown fields cause a warning instead of an error. */
   readonly lenient?: boolean
 }
 
@@ -20,7 +20,7 @@ export interface Write {
   readonly strategy: Strategy
 }
 
-/** Consecutive writes that one kubectl can do. */
+/** Groups consecutive writes that can share one kubectl call. */
 export function batchesOf<T extends Write>(writes: readonly T[]): T[][] {
   const batches: T[][] = []
   for (const write of writes) {
@@ -32,7 +32,7 @@ export function batchesOf<T extends Write>(writes: readonly T[]): T[][] {
   return batches
 }
 
-/** Sends one batch of `batchesOf`. Any exit code is returned. */
+/** Sends one batch from `batchesOf`. Does not throw on a non-zero exit code. */
 export function send(
   client: Client,
   batch: readonly Write[],
@@ -57,7 +57,10 @@ export function send(
   return runKubectl(client, [verb, '-f', '-', ...flags, ...deleteOptions, ...options], objects)
 }
 
-/** The next type is tried only if the server rejects this one: after a timeout, `merge` would replace lists that were to be merged. */
+/**
+ * Patches an object. Falls back to the next patch type only if the server rejects the current one. Falling back to `merge`
+ * after a timeout would replace lists that should be merged.
+ */
 async function patch(
   client: Client,
   object: KubeObject,

@@ -36,7 +36,7 @@ eval "set -- $words"
 helm show chart "$@"`,
 )
 
-// A dry run with an empty chart: helm merges the values by its own rules, and renders nothing.
+// A dry run with an empty chart makes helm merge the values by its own rules without rendering anything.
 const valuesScript = shellScript(
   'probe-helm-values',
   'probe',
@@ -67,7 +67,7 @@ helm "$@"`,
 
 interface State {
   readonly release: Release | undefined
-  /** What an upgrade would install. It is read only if the release exists. */
+  /** The chart and values that an upgrade would install. Only set if the release exists. */
   readonly wanted?: Pick<Release, 'chart' | 'app_version' | 'values'>
 }
 
@@ -76,7 +76,6 @@ const exists = (release: Release | undefined): release is Release =>
 
 const fileOptions = (args: Args): string[] => args.values_files.flatMap((file) => ['--values', file])
 
-/** Releases of charts. */
 export const helm = defineModule({
   name: 'helm',
   doc: {
@@ -163,7 +162,10 @@ async function readChart(host: ProbeHost, args: Args): Promise<Pick<Release, 'ch
   return { chart: `${field('name')}-${field('version')}`, app_version: field('appVersion') }
 }
 
-/** The values after an upgrade. Undefined if helm cannot tell: an earlier task may write a file, and the upgrade reports errors. */
+/**
+ * Returns the values that the release would have after an upgrade, or undefined if the dry run fails. That failure is ignored,
+ * because an earlier task may still create a values file, and the upgrade reports any real error.
+ */
 async function wantedValues(host: ProbeHost, args: Args, release: Release): Promise<unknown> {
   const stdin = JSON.stringify(args.release_values)
   const merges = !args.reset_values && (args.reuse_values || args.reset_then_reuse_values)

@@ -36,7 +36,6 @@ function statesOf({ release_state: given }: Args): readonly string[] {
   return given.length > 0 ? given : ['deployed', 'failed']
 }
 
-/** What helm knows of a release. */
 export const helmInfo = defineModule({
   name: 'helm_info',
   doc: {

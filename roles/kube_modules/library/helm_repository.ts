@@ -39,7 +39,7 @@ const args = z
 
 type Args = z.output<typeof args>
 
-// Without any repository helm ends with 1 and says so.
+// If no repository is configured, helm prints "no repositories" and exits with 1.
 const probeScript = shellScript(
   'probe-helm-repositories',
   'probe',
@@ -58,7 +58,6 @@ const applyScript = shellScript(
 helm "$@"`,
 )
 
-/** Repositories of charts. */
 export const helmRepository = defineModule({
   name: 'helm_repository',
   doc: {

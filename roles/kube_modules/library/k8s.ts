@@ -9,7 +9,7 @@ import { inNamespace, labelOf } from '../lib/manifest.js'
 import { changeOf, type ObjectPlan, planObjects } from '../lib/object-plan.js'
 import { definitionsOf, namesNothing, selectObjects, sourceAliases, withLocalSource } from '../lib/sources.js'
 
-/** Objects of the cluster, as Ansible's collection asks for them. */
+/** Manages Kubernetes objects. Follows the interface of `kubernetes.core.k8s`. */
 export const k8s = defineModule({
   name: 'k8s',
   doc: {
@@ -59,7 +59,7 @@ async function prepare(args: Args, controller: Controller): Promise<Args> {
   }
 }
 
-/** Undefined if `src` does not exist. */
+/** Plans the objects that the task defines. Returns undefined if `src` does not exist. */
 async function planDefinitions(client: Client, args: Args): Promise<ObjectPlan[] | undefined> {
   const given = await definitionsOf(
     client.host,
@@ -73,7 +73,7 @@ async function planDefinitions(client: Client, args: Args): Promise<ObjectPlan[]
   return objects && planObjects(client, objects, strategyOf(args))
 }
 
-/** The deletion of what `delete_all` or `label_selectors` select. */
+/** Plans the deletion of the objects selected by `delete_all` or `label_selectors`. */
 async function planSelected(client: Client, args: Args): Promise<ObjectPlan[]> {
   const found = (await selectObjects(client, args)) ?? []
   const isUnbounded = args.namespace === undefined && args.label_selectors.length === 0

@@ -61,7 +61,7 @@ const markVerb = ({ state }: Args): string => (state === 'uncordon' ? 'uncordon'
 const refusal = ({ name }: Args, { obstacles }: Eviction): ModuleFailure =>
   new ModuleFailure(`cannot drain node ${name}: ${obstacles.join('; ')}`)
 
-/** `result` has the words of kubernetes.core, because playbooks test them. */
+/** Builds the task result. `result` uses the wording of kubernetes.core, because playbooks match on it. */
 function fieldsOf(args: Args, marks: boolean, { pods, warnings }: Eviction): ResultFields {
   const marked = `${marks ? '' : 'already '}marked ${args.state === 'uncordon' ? '' : 'un'}schedulable`
   return {
@@ -70,7 +70,7 @@ function fieldsOf(args: Args, marks: boolean, { pods, warnings }: Eviction): Res
   }
 }
 
-/** Drains a node as Ansible's collection does. */
+/** Drains a node. Follows the interface of `kubernetes.core.k8s_drain`. */
 export const k8sDrain = defineModule({
   name: 'k8s_drain',
   doc: {
@@ -105,7 +105,7 @@ export const k8sDrain = defineModule({
   async apply(host, args, { data: marks }) {
     const client = clientOf(host, args)
     if (marks) await mark(client, markVerb(args), args.name)
-    // Pods may have been scheduled until the node was cordoned.
+    // Read the pods again, because more may have been scheduled before the node was cordoned.
     const eviction = await readEviction(client, args)
     if (eviction.obstacles.length > 0) {
       if (marks) await mark(client, 'uncordon', args.name)
@@ -124,7 +124,7 @@ async function mark(client: Client, verb: string, node: string): Promise<void> {
   if (completed.code !== 0) throw kubectlFailure(verb, completed)
 }
 
-/** Returns the pods that outlast `wait_timeout`. */
+/** Waits for the pods to terminate, and returns those that remain after `wait_timeout`. */
 async function waitForRemoval(
   client: Client,
   args: Args,

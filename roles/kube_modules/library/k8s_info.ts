@@ -23,7 +23,7 @@ const args = z.strictObject({
 
 type Args = z.output<typeof args>
 
-/** Undefined if the cluster does not have the kind. */
+/** The matching objects, or undefined if the kind does not exist in the cluster. */
 type Found = readonly KubeObject[] | undefined
 
 function read(host: ProbeHost, args: Args): Promise<Found> {
@@ -51,7 +51,6 @@ const fieldsOf = (args: Args, found: Found): ResultFields => ({
   ...(found === undefined && { msg: `the cluster has no kind ${args.kind} in ${args.api_version}` }),
 })
 
-/** What the cluster has. */
 export const k8sInfo = defineModule({
   name: 'k8s_info',
   doc: {

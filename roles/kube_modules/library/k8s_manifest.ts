@@ -57,7 +57,6 @@ const strategyOf = ({ state, server_side }: Args): Strategy =>
     ? { verb: 'delete' }
     : { verb: 'apply', serverSide: server_side ? { force: true } : undefined }
 
-/** Objects of the cluster. */
 export const k8sManifest = defineModule({
   name: 'k8s_manifest',
   doc: {

@@ -28,7 +28,6 @@ echo
 printf '%s\\n' "$out"`,
 )
 
-/** A node of the cluster. */
 export const k8sNode = defineModule({
   name: 'k8s_node',
   doc: {

@@ -40,19 +40,19 @@ const args = z
 
 type Args = z.output<typeof args>
 
-/** What becomes of one object; also its entry in `results`. */
+/** The outcome for one object, also used as its entry in `results`. */
 interface Scaling {
   readonly changed: boolean
   readonly result: KubeObject
   readonly duration?: number
-  /** The precondition that does not hold. */
+  /** Describes the failed precondition, if any. */
   readonly warning?: string
   readonly error?: string
 }
 
 interface State {
   readonly scalings: readonly Scaling[]
-  /** Resources that the task names and that do not exist. */
+  /** Resources that the task refers to but that do not exist. */
   readonly missing: readonly string[]
 }
 
@@ -87,7 +87,6 @@ function fieldsOf(scalings: readonly Scaling[]): ResultFields {
   }
 }
 
-/** The number of pods of workloads. */
 export const k8sScale = defineModule({
   name: 'k8s_scale',
   doc: {
@@ -158,7 +157,7 @@ async function scale(client: Client, args: Args, object: KubeObject): Promise<vo
   if (completed.code !== 0) throw kubectlFailure(words[0]!, completed)
 }
 
-/** Reads a scaled object again; with `wait`, until it is ready. */
+/** Reads an object again after scaling it. If `wait` is set, polls until it is ready. */
 async function settle(client: Client, args: Args, object: KubeObject): Promise<Scaling> {
   const start = Date.now()
   const read = async () => (await getObjects(client, [object]))[0] ?? object

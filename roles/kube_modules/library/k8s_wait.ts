@@ -140,7 +140,7 @@ done
 printf 'met\\n%s\\n' "$seen"`,
 )
 
-/** A time as the API writes it, without its punctuation: 20261223163905. */
+/** Formats epoch seconds as an API timestamp without punctuation, such as 20261223163905. */
 const digitsOf = (epoch: number) => new Date(epoch * 1000).toISOString().slice(0, 19).replace(/\D/g, '')
 
 const yesNo = (value: boolean | undefined) => (value === undefined ? '' : value ? 'yes' : 'no')
@@ -173,7 +173,6 @@ function wish({ node, ready, voter, version, absent, api }: Args): string {
   return parts.filter((part) => part !== '').join(', ')
 }
 
-/** Waits for the cluster. */
 export const k8sWait = defineModule({
   name: 'k8s_wait',
   doc: {
