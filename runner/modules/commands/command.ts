@@ -62,7 +62,7 @@ const script = shellScript(
   ['chdir', 'words'],
   `${textLocale}${enterChdir}enter_chdir || exit 127
 set -- "exec $words"
-# They are no variables of the environment, which the command may name.
+# Unset the script variables, so that the command cannot mistake them for environment variables.
 unset words chdir
 eval "$1"`,
 )

@@ -68,7 +68,7 @@ fs_expand "$removes"
 removes=$fs_path
 there() {
   IFS=''
-  # shellcheck disable=SC2086 # a glob is meant
+  # shellcheck disable=SC2086 # glob expansion is intended
   for there_path in $1; do
     if [ -e "$there_path" ] || [ -L "$there_path" ]; then return 0; fi
   done
@@ -108,7 +108,7 @@ case \${1-} in
   */*) [ -e "$1" ] || printf 'file:%s\\n' "$PWD/\${1#./}" ;;
   *)
     IFS=:
-    # A program, not what the shell has built in: nothing but a program can be run in its place.
+    # Search PATH directly and ignore shell builtins, because exec can only run a program.
     for missing_dir in $PATH; do
       if [ -f "\${missing_dir:-.}/$1" ] && [ -x "\${missing_dir:-.}/$1" ]; then exit 0; fi
     done

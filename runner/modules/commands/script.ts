@@ -51,7 +51,7 @@ put_script() { printf '%s' "$program" >"$folder/script" && chmod 700 "$folder/sc
 can_run() {
   [ -n "$executable" ] || { printf '#!/bin/sh\\n' >"$folder/try" && chmod 700 "$folder/try" && "$folder/try"; }
 }
-# Where /tmp is full or mounted noexec, a script can run from the home directory.
+# Fall back to the home directory if /tmp is full or mounted noexec.
 if ! { folder=$(mktemp -d) && put_script && can_run; } 2>/dev/null; then
   [ -z "$folder" ] || rm -rf -- "$folder"
   folder=$(mktemp -d "\${HOME:?}/.tsplay.XXXXXX") && put_script || exit 1

@@ -13,9 +13,9 @@ PATH=$PATH:/usr/sbin:/sbin
 export LC_ALL PATH
 fail() { printf '%s\\n' "$1" >&2; exit 1; }
 signature() {
-  # The blkid of busybox ignores options, and knows no partition tables.
+  # BusyBox blkid ignores options and does not detect partition tables.
   case $(blkid -V 2>&1) in *util-linux*) ;; *) fail 'the blkid of util-linux is not installed on this host' ;; esac
-  # blkid has the same exit code for an empty device and for one that it cannot open.
+  # Test read access first, because blkid returns the same exit code for an empty device and an unreadable one.
   said=$(dd if="$device" of=/dev/null bs=512 count=1 2>&1) || fail "$said"
   blkid -p -o export -s TYPE -s PTTYPE -s UUID "$device"
   case $? in

@@ -38,14 +38,14 @@ const applyScript = shellScript(
 set -- "$device" -- "$@"
 [ "$align" = undefined ] || set -- -a "$align" "$@"
 if [ "$shrinks" = yes ]; then
-  # With -s, parted answers its own question with no.
+  # With -s, parted would answer No to its confirmation prompt.
   echo Yes | parted ---pretend-input-tty "$@" >&2
 else
-  # After a disk has grown, the copy of its GPT must move to the new end.
+  # If the disk has grown, --fix moves the backup GPT to the new end.
   case $(parted --help) in *--fix*) set -- --fix "$@" ;; esac
   parted -s "$@" >&2
 fi || exit 1
-# The next task may use the device of a new partition.
+# Wait for udev, because the next task may use the device node of a new partition.
 if [ -b "$device" ] && command -v udevadm >/dev/null 2>&1; then udevadm settle >/dev/null 2>&1; fi
 exit 0`,
 )

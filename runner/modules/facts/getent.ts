@@ -25,7 +25,7 @@ set -- "$@" "$database"
 [ -z "$key" ] || set -- "$@" "$key"
 getent "$@"
 code=$?
-# 2: the key is not there.
+# Exit code 2 means that the key was not found.
 [ "$code" -eq 2 ] && { echo '== absent'; exit 0; }
 exit "$code"`,
 )

@@ -19,8 +19,8 @@ PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin
 export PATH
 has() { command -v "$1" >/dev/null 2>&1; }
 say() { printf '\\n== %s\\n' "$1"; }
-# What a file holds, and its first line as $first: a host is asked for dozens of files of a line each, and a program for each
-# would be most of the work.
+# show prints a file, and first reads its first line into $first. Both use only builtins: the script reads dozens of one-line
+# files, and starting a process for each would dominate the run time.
 show() {
   [ -r "$1" ] || return 1
   while IFS= read -r line || [ -n "$line" ]; do printf '%s\\n' "$line"; done 2>/dev/null <"$1"
@@ -48,7 +48,7 @@ ${[...ofRoles].map(([name, { script }]) => `  if wanted ${name}; then (\n${scrip
   fi
   say end
 }
-# Written at once: sshd sends a packet for each of some hundred lines otherwise.
+# Buffer the output and write it once. Otherwise sshd sends a packet for each of several hundred lines.
 { facts=$(facts); } 2>/dev/null
 printf '%s\\n' "$facts"`,
   )

@@ -3,10 +3,10 @@
  * `iptables -S` would load or create the table. Legacy iptables is queried only if the kernel already has the table.
  */
 export const servicesScript = `states=
-# Sets $state to that of a unit. To ask systemd costs as much as five other programs, so it is asked once for all of them.
+# Sets $state to the state of a unit. One cached call covers all units, because systemctl costs as much as five other programs.
 unit_state() {
   [ -n "$states" ] || states=$(systemctl is-active firewalld nftables 2>/dev/null)
-  # shellcheck disable=SC2086 # a word each
+  # shellcheck disable=SC2086 # word splitting is intended
   set -- "$1" $states
   case $1 in
     firewalld) state=\${2-} ;;

@@ -35,7 +35,7 @@ for path; do
   [ "$path" = / ] || path=\${path%/}
   if ! fs_find "$path" || [ ! -d "$path" ]; then printf '%s\\n' "${notThere}$at" >&2; continue; fi
   set -- "$path/" -mindepth 1 -maxdepth "$depth"
-  # shellcheck disable=SC2086 # words without wildcards
+  # shellcheck disable=SC2086 # word splitting is intended, and the words contain no wildcards
   if [ -n "$names" ]; then set -- "$@" '(' $names ')'; fi
   if [ -n "$contains" ]; then set -- "$@" -type f -exec grep -Eq -e "^($contains)" {} \\;; fi
   find "$links" "$@" -exec stat -c '%f %u %g %s %Y %X %Z %d %i %h

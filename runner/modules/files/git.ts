@@ -146,7 +146,7 @@ check_out() {
 }
 finish() {
   if [ "$verify" = yes ]; then
-    # The requested commit, before it is checked out.
+    # Verify the signature of the requested commit before checking it out.
     case $kind:$bare in
       tag:*) git verify-tag "$version" || git verify-commit "$version" ;;
       head:no) git remote set-head "$remote" --auto >/dev/null && git verify-commit "refs/remotes/$remote/HEAD" ;;
@@ -160,11 +160,11 @@ finish() {
     git submodule -q sync --recursive && git submodule -q update --init --recursive --force || return 1
   fi
 }
-# shellcheck disable=SC2120 # its words come from $options and $fetch
+# shellcheck disable=SC2120 # the arguments come from $options and $fetch
 work() {
   eval "set -- $options"
   if [ "$step" = clone ]; then
-    # A clone that is cut off must not look like one.
+    # Clone to a temporary path if possible, so that an interrupted clone is not mistaken for a complete one.
     temp=$dest
     [ -e "$dest" ] || temp=$dest.tsplay
     [ "$temp" = "$dest" ] || rm -rf -- "$temp"
@@ -187,7 +187,7 @@ work() {
     git fetch -q "$@" "$remote" || return 1
   fi
   if [ "$kind" = commit ] && ! git cat-file -e "$version^{commit}" 2>/dev/null; then
-    # Servers do not resolve an abbreviated commit: that needs the whole history.
+    # Servers do not resolve abbreviated commit hashes, so fall back to fetching the whole history.
     git fetch -q "$@" "$remote" "$version" || git fetch -q --depth=2147483647 "$remote" "+refs/heads/*:refs/remotes/$remote/*" || return 1
   fi
   finish || return 1

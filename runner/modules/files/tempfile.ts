@@ -33,9 +33,9 @@ folder=\${fs_path:-\${TMPDIR:-/tmp}}
 flag=''
 [ "$state" = file ] || flag=-d
 tries=0
-# busybox has no suffix for mktemp: an unused name is made, and taken only if nobody else has.
+# BusyBox mktemp does not support a suffix, so generate a name, create it exclusively, and retry on a collision.
 while :; do
-  # shellcheck disable=SC2086 # no word where it is empty
+  # shellcheck disable=SC2086 # an empty $flag must expand to no argument
   made=$(mktemp $flag -u "\${folder%/}/\${prefix}XXXXXXXX") || exit 1
   made=$made$suffix
   if [ "$state" = file ]; then

@@ -76,7 +76,7 @@ END
 }
 dr_in() {
   for dr_glob in $2; do
-    # shellcheck disable=SC2254 # a glob is meant
+    # shellcheck disable=SC2254 # glob matching is intended
     case $1 in $dr_glob) return 0 ;; esac
   done
   return 1

@@ -24,10 +24,10 @@ send() {
 }
 case $src in
   '') send ;;
-  # A file of the controller comes as the standard input, which curl can only open by name if it is a pipe.
+  # A file from the controller arrives on stdin. Pass it through cat, because curl can open it by path only if it is a pipe.
   -) cat | send 3<&0 ;;
   *)
-    # curl would send an empty body instead.
+    # Check the file first, because curl would send an empty body for an unreadable file.
     if [ ! -f "$src" ] || [ ! -r "$src" ]; then printf '%s\\n' "cannot read $src" >&2; exit 1; fi
     send
     ;;

@@ -68,7 +68,7 @@ const script = shellScript(
   `${expandHome}${findPath}${drainedFunction}
 open() {
   if command -v bash >/dev/null 2>&1 && command -v timeout >/dev/null 2>&1; then
-    # shellcheck disable=SC2016 # bash expands it
+    # shellcheck disable=SC2016 # expanded by the inner bash
     timeout "$connect" bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$host" "$port" 2>/dev/null
   elif command -v nc >/dev/null 2>&1; then
     case $(nc 2>&1 </dev/null) in

@@ -106,7 +106,7 @@ if grep -q 'BEGIN PGP PUBLIC KEY BLOCK' "$temp"; then
   awk '/^-----END/ { exit } body && /^[^=]/ { print } /^[ \\t\\r]*$/ { body = 1 }' "$temp" | tr -d '\\r' | base64 -d >"$temp.bin" || exit 1
   mv -f -- "$temp.bin" "$temp" || exit 1
 fi
-# The first byte of a public key: its packet's tag.
+# An OpenPGP public key starts with one of these packet tags.
 case $(od -A n -t x1 -N 1 "$temp" | tr -d ' ') in
   98 | 99 | 9a | c6) ;;
   *)

@@ -106,7 +106,7 @@ $place
 
 /** `show_unit` prints the unit's properties and the path of its file. */
 export const showUnit = `${unitFile}show_unit() {
-  # shellcheck disable=SC2034 # tells the two folders of a scope apart
+  # shellcheck disable=SC2034 # selects the system or user unit directories
   case $scope in system) kind=system ;; *) kind=user ;; esac
   if [ -z "$unit" ]; then
     if [ "$scope" != global ]; then ctl show -p NeedDaemonReload -- '*' | sort -u; fi

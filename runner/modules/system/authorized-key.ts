@@ -55,9 +55,9 @@ else
   entry=$(awk -F: -v name="$user" '$1 == name' /etc/passwd) || exit 1
 fi
 home=$(printf '%s\\n' "$entry" | cut -d: -f6)
-# shellcheck disable=SC2034 # only the script that writes reads it
+# shellcheck disable=SC2034 # used only by the apply script
 ids=$(printf '%s\\n' "$entry" | cut -d: -f3,4)
-# shellcheck disable=SC2088 # the tilde itself is meant
+# shellcheck disable=SC2088 # matches a literal tilde
 case $path in
   '') file=$home/.ssh/authorized_keys ;;
   "~/"*) file=$home/\${path#??} ;;
@@ -75,7 +75,7 @@ const probeScript = shellScript(
   'probe',
   ['user', 'path'],
   `${find}${findPath}[ -n "$entry" ] || { echo nobody; exit 0; }
-# What a user has put in the place of the file is not followed: the task may run as root.
+# Do not follow symlinks, because the user controls these paths and the task may run as root.
 if [ -L "$file" ] || [ -L "$dir" ]; then refuse "a link is not followed: $file"; fi
 fs_find "$file" || { printf 'absent\\n%s\\n' "$file"; exit 0; }
 [ -f "$file" ] || refuse "not a file: $file"

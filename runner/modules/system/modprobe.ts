@@ -74,12 +74,12 @@ const applyScript = shellScript(
 umask 022
 ${isThere}case $load in
   load)
-    # shellcheck disable=SC2086 # parameters are words
+    # shellcheck disable=SC2086 # each parameter is a separate argument
     said=$(modprobe -- "$name" $params 2>&1) || there || { printf '%s\\n' "$said" >&2; exit 1; }
     ;;
   unload) modprobe -r -- "$name" || exit 1 ;;
 esac
-# shellcheck disable=SC2086 # folders are words
+# shellcheck disable=SC2086 # each directory is a separate argument
 if [ -n "$folders" ]; then mkdir -p $folders || exit 1; fi
 exit 0`,
 )

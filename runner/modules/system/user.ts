@@ -21,7 +21,7 @@ if [ -z "$found" ]; then
   exit 0
 fi
 printf '%s\\n' "$found"
-# For a group without a name, id prints the number and fails.
+# For a group without a name, id -gn and id -Gn print the GID and fail, so their exit codes are ignored.
 gids=$(id -G -- "$name") || exit 1
 printf '%s\\n%s:%s\\n' "$(id -gn -- "$name" 2>/dev/null)" "$(id -Gn -- "$name" 2>/dev/null)" "$gids"
 home=\${home:-$(printf '%s' "$found" | cut -d: -f6)}
@@ -61,7 +61,7 @@ const applyScript = shellScript(
   ['words', 'name', 'local', 'password', 'home', 'skeleton', 'mask', 'key_file', 'makes_key', ...keyVars],
   `${accountPrograms}${findPath}${makeKey}eval "$words" >&2 || exit 1
 if [ -n "$password" ]; then printf '%s:%s\\n' "$name" "$password" | chpasswd -e >&2 || exit 1; fi
-# useradd makes the home of a new user; this is for one that has none.
+# Create the missing home directory of an existing user. For a new user, useradd has already created it.
 if [ -n "$home" ] && [ ! -e "$home" ]; then
   mkdir -p -- "\${home%/*}/" && (umask 077 && mkdir -- "$home") || exit 1
   if [ -d "\${skeleton:-/etc/skel}" ]; then cp -R -- "\${skeleton:-/etc/skel}/." "$home" || exit 1; fi
@@ -85,7 +85,7 @@ if [ "$makes_key" != no ]; then
   fi
   if [ "$makes_key" = force ]; then rm -f -- "$key_file" "$key_file.pub" || exit 1; fi
   [ -n "$key_comment" ] || key_comment="ansible-generated on $(uname -n)"
-  # A new account may get a home that has a key already.
+  # The home directory of a new account may already contain a key.
   if ! fs_find "$key_file" && ! fs_find "$key_file.pub"; then
     make_key "$key_file" && chown -- "$owner" "$key_file" "$key_file.pub" || exit 1
   fi

@@ -53,7 +53,7 @@ for tsplay_dir in /usr/local/sbin /usr/local/bin /usr/sbin /usr/bin /sbin /bin; 
   esac
 done
 export LC_ALL PATH
-# Where the user may not see the directory that the connection began in, programs would fail.
+# Leave the initial working directory if this user cannot access it, because programs would fail there.
 if [ ! -r . ] || [ ! -x . ]; then cd 2>/dev/null || cd /; fi
 tsplay_say '\\001%s:0:b:%s\\n' "$tsplay_nonce" "$$"
 tsplay_say '\\001%s:0:b:%s\\n' "$tsplay_nonce" "$$" >&2

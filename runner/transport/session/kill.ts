@@ -15,8 +15,8 @@ const killBody = `look() {
   ppid=$2
   start=\${20}
 }
-# Finds all descendants of the given processes. A kernel without CONFIG_PROC_CHILDREN does not list children: there,
-# the parents of all processes are read.
+# Finds all descendants of the given processes. A kernel without CONFIG_PROC_CHILDREN does not list children, so the
+# fallback reads the parent of every process.
 tree() {
   wanted=" $* "
   found=
@@ -66,7 +66,7 @@ strike() {
     kill -"$1" "$pid" 2>/dev/null
   done
 }
-# Waits until all victims have ended, at most $1 tenths of a second.
+# Waits up to $1 tenths of a second for all target processes to exit.
 gone() {
   tenths=$1
   while :; do

@@ -8,7 +8,7 @@ while [ "$owner" != "$uid" ]; do
   while read -r key value others; do
     case $key in
       PPid:) parent=$value ;;
-      # sudo has the real user ID of its caller, but the effective one of root, and root's groups.
+      # Ignore a process whose real and effective UIDs differ: sudo keeps the real UID of its caller, but has the groups of root.
       Uid:) case $others in "$value"[!0-9]*) owner=$value ;; *) owner= ;; esac ;;
       Gid:) group=$value ;;
       Groups:) had="$value $others" ;;

@@ -39,7 +39,7 @@ code=$?
 if [ -e "$folder/expired" ]; then
   wait "$guard"
 else
-  # Itself first: it may not have a session of its own yet, and would leave its sleep behind.
+  # Kill the guard before its process group: it may not have started its session yet, and would leave its sleep running.
   kill -KILL "$guard"
   kill -KILL "-$guard" 2>/dev/null
 fi

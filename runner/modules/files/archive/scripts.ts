@@ -22,7 +22,7 @@ needed=$packer
 command -v "$needed" >/dev/null 2>&1 || { printf '%s\\n' "$needed is not installed on this host" >&2; exit 1; }
 unpack() {
   if [ "$packer" = cat ]; then tar -f "$archive" "$@"; return; fi
-  # One word tells whether the program failed: a pipe's exit code is only tar's.
+  # Report a decompressor failure on stderr, because the pipeline returns only the exit code of tar.
   { "$packer" -dc <"$archive" || echo 'cut short' >&2; } | tar -f - "$@"
 }
 `
@@ -138,7 +138,7 @@ fi || { why=$(fs_why .why); fail "nothing was changed in \${dest:-/}\${why:+: $w
 if [ -n "$owner" ]; then find . ! -name . -exec chown -h -- "$owner" {} + || exit 1; fi
 if [ -n "$group" ]; then find . ! -name . -exec chgrp -h -- "$group" {} + || exit 1; fi
 if [ -n "$mode" ]; then find . -depth ! -name . ! -type l -exec chmod -- "$mode" {} + || exit 1; fi
-# Directories that the archive only implies.
+# Creates parent directories that have no entry in the archive.
 make_parent() {
   [ ! -d "$1/" ] || return 0
   make_parent "\${1%/*}" && mkdir -p -- "$1" || return 1
@@ -147,7 +147,7 @@ make_parent() {
   [ -z "$parent_mode" ] || chmod -- "$parent_mode" "$1"
 }
 attributes_of() {
-  # With fewer than five digits the set-id bits of a directory stay.
+  # With fewer than five digits, chmod would keep the setuid and setgid bits of a directory.
   chmod -- "00$(stat -c %a -- "$1")" "$2" || return 1
   [ "$(id -u)" -ne 0 ] || chown -- "$(stat -c %u:%g -- "$1")" "$2"
 }

@@ -8,7 +8,7 @@ import { contextFunction } from './selinux-context.js'
 
 /** `fs_expand PATH` sets fs_path, expanding `~/` to the home directory of the user running the script. */
 export const expandPath = sharedFunctions(`fs_expand() {
-  # shellcheck disable=SC2088 # the tilde itself is meant
+  # shellcheck disable=SC2088 # matches a literal tilde
   case $1 in
     '~' | '~/'*) fs_path=\${HOME:?}\${1#?} ;;
     *) fs_path=$1 ;;

@@ -73,7 +73,7 @@ while [ "$i" -lt "$count" ]; do
     fs_sum=\${sums%%"$newline"*}
     sums=\${sums#*"$newline"}
     fs_sum=\${fs_sum%% *}
-    # GNU's way to say that a name holds a backslash.
+    # GNU coreutils prefixes the checksum with a backslash if the file name contains one.
     fs_sum=\${fs_sum#\\\\}
   fi
 ${tell}

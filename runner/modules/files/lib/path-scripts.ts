@@ -65,15 +65,15 @@ const own = `own() {
 export const makeParents = `${own}make() {
   [ -d "\${1:-/}" ] && return 0
   make "\${1%/*}"
-  # a/.. is there as soon as a is.
+  # Check again, because a path such as DIR/.. exists as soon as DIR is created.
   [ -d "$1" ] && return 0
   if [ -n "$mode" ]; then fs_mask=077; else fs_mask=022; fi
   if ! (umask "$fs_mask" && mkdir -- "$1"); then
-    # Another host that shares the file system may have been faster.
+    # Another host that shares the file system may have just created the directory.
     [ -d "$1" ] && [ ! -L "$1" ] && return 0
     exit 1
   fi
-  # The mkdir of uutils takes away the bit that the directory above hands down.
+  # The uutils mkdir clears the setgid bit inherited from the parent directory, so restore it.
   if [ -z "$mode" ] && [ -g "\${1%/*}/" ] && [ ! -g "$1" ]; then chmod g+s -- "$1" || exit 1; fi
   fs_new "$1" "$1" dir
   own "$1"

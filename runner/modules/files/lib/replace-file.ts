@@ -58,7 +58,7 @@ fs_is_same() {
 }
 fs_rename() {
   fs_is_same "$2" "$3" || return $?
-  # What is written again as it is needs no copy.
+  # Skip the backup if the content is unchanged.
   if [ "$4" = yes ] && [ -f "$2" ] && ! cmp -s -- "$1" "$2"; then fs_backup "$2" || return 1; fi
   mv -f -- "$1" "$2"
 }

@@ -7,7 +7,7 @@ import { sharedFunctions } from '../../../transport/session/shared-functions.js'
  */
 export const removeStaleTempFiles = sharedFunctions(`fs_sweep() {
   for fs_old in "$1"/.tsplay.*; do
-    # The lock of a run, which may be older.
+    # Keep the host lock, because a run may hold it for longer than the age limit.
     case $fs_old in */.tsplay.lock) continue ;; esac
     if [ -e "$fs_old" ]; then
       find "$fs_old" -prune -user "$(id -u)" -mmin +60 -exec rm -rf -- {} + 2>/dev/null || :

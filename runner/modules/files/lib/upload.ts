@@ -51,7 +51,7 @@ export const removeParts = sharedFunctions(`fs_parts() {
   fs_run=\${1%-*}
   for fs_part in "\${fs_run%-*}"-*; do
     case $fs_part in "$fs_run"-* | *'*') continue ;; esac
-    # shellcheck disable=SC2010 # the links in /proc are wanted, not names of files here
+    # shellcheck disable=SC2010 # ls is needed to print the symlink targets in /proc
     ls -l /proc/[0-9]*/fd 2>/dev/null | grep -qF -- "$fs_part" || rm -f -- "$fs_part"
   done
 }

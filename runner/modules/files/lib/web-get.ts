@@ -52,7 +52,7 @@ export const webGet = `${webProxy}web_kind() {
 web_verifies() {
   [ "$1" = gnu ] && return 0
   web_tls=$(command -v ssl_client) || return 1
-  # A name alone is a program within busybox itself.
+  # A name without a path means a BusyBox applet.
   case $web_tls,$(readlink -f -- "$web_tls") in
     [!/]* | */busybox*) return 1 ;;
   esac
@@ -78,7 +78,7 @@ web_get() {
   eval "set -- $wget_options"
   if [ "$web_how" = gnu ]; then
     if [ -n "$wget_headers" ]; then
-      # wget reads its configuration from no pipe.
+      # Use a temporary file, because wget cannot read its configuration from a pipe.
       web_config=$(umask 077 && mktemp) || return 1
       printf '%s\\n' "$wget_headers" | sed 's/^/header = /' >"$web_config"
       exec 3<"$web_config"

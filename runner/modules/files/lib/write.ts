@@ -71,7 +71,7 @@ const isAsWanted = `inherit() {
 }
 as_wanted() {
   fs_stat=$(stat -c "$fs_format" -- "$fs_temp") || return 1
-  # shellcheck disable=SC2086 # a word each
+  # shellcheck disable=SC2086 # word splitting is intended
   set -- $fs_stat
   if [ "$((0$3))" = "$((0$mode))" ]; then
     case \${owner:-\${13}}:\${group:-\${14}} in "\${13}:\${14}") return 0 ;; esac
@@ -160,7 +160,7 @@ else
     cat <"$fs_path" >"$fs_temp" || unwritten "could not write to \${dir:-/}"
   else
     printf '%s' "$content" >"$fs_temp" || unwritten "could not write to \${dir:-/}"
-    # The connection has verified the text, and the shell has written all of it.
+    # Skip the checksum: the transport has verified the content, and printf wrote all of it.
     fs_sum=$sha
   fi
 fi`),

@@ -19,7 +19,7 @@ export const probeSync = shellScript(
   'probe',
   ['dest', 'prefix', 'entries', 'hash', 'walk'],
   `${expandHome}${findPath}
-# A file in the place of a folder is not told here, but by that folder's own entry.
+# Tests whether a path exists. A parent that is a file is no error here, because the entry for that parent reports it.
 there() {
   if [ -e "$1" ] || [ -L "$1" ]; then return 0; fi
   above=\${1%/*}
@@ -97,7 +97,7 @@ stage=$(mktemp -d ./.tsplay.XXXXXX) || exit 1
 if [ -n "$temp" ]; then
   got=$(sha256sum <"$temp") || exit 1
   [ "\${got%% *}" = "$sha" ] || fail "not all of the files arrived: nothing was changed in $root"
-  # For users other than root, the tar of busybox applies the umask despite -p. The stage is private.
+  # For non-root users, BusyBox tar applies the umask despite -p. Clearing it is safe, as the staging directory is private.
   (umask 0 && exec tar -x -p -o -f "$temp" -C "$stage") >&2 || {
     why=$(fs_why "$stage/.why")
     fail "nothing was changed in $root\${why:+: $why}"
@@ -131,7 +131,7 @@ printf '%s\\n' "$links" | while IFS= read -r path && IFS= read -r target; do
   place "$stage/link" "./$path" lnk_file
 done || exit 1
 printf '%s\\n' "$modes" | while read -r mode path; do
-  # With fewer than five digits the set-id bits of a directory stay.
+  # With fewer than five digits, chmod would keep the setuid and setgid bits of a directory.
   [ -z "$path" ] || chmod -- "00$mode" "./$path" || exit 1
 done || exit 1
 gone "$remove"`,

@@ -25,9 +25,9 @@ const applyScript = shellScript(
 PATH=$PATH:/usr/sbin:/sbin
 export LC_ALL PATH
 eval "$environment"
-# A full /tmp must not fail what the tool has done.
+# Prefer /run, so that a full /tmp does not fail a successful package operation.
 out=$(mktemp /run/tsplay.XXXXXX 2>/dev/null || mktemp) || exit 1
-# shellcheck disable=SC2317 # called at the end
+# shellcheck disable=SC2317 # called by the EXIT trap
 finish() {
   rm -f -- "$out"
   [ -n "$policy" ] || return 0
@@ -36,7 +36,7 @@ finish() {
 }
 trap finish EXIT
 trap 'exit 143' HUP INT TERM
-# What a run that was killed has left is no policy of the host.
+# Back up an existing policy-rc.d, unless it was left behind by a killed tsplay run.
 rc_d=/usr/sbin/policy-rc.d
 if [ -n "$policy" ]; then
   if [ -e "$rc_d" ] && ! grep -q '^# by tsplay$' "$rc_d"; then mv -f -- "$rc_d" "$rc_d.tsplay" || exit 1; fi
@@ -49,7 +49,7 @@ once() {
   case " $fine " in *" $status "*) status=0 ;; esac
   return "$status"
 }
-# Another run of the tool holds its lock: it is waited for, so long and no longer.
+# Retries while another process holds the package manager lock, for up to $lock_timeout seconds.
 patiently() {
   since=''
   until once "$@"; do
@@ -60,7 +60,7 @@ patiently() {
     sleep 1
   done
 }
-# shellcheck disable=SC2317 # called by what is evaluated
+# shellcheck disable=SC2317 # called through eval
 work() {
   patiently "$@" && return 0
   [ -n "$broken" ] && grep -q -e "$broken" "$out" || return 1

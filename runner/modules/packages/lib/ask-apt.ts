@@ -4,7 +4,7 @@
  */
 export const askApt = `ask_deb() {
   fs_find "$deb" || { printf 'missing %s\\n' "$deb"; return 0; }
-  # shellcheck disable=SC2016 # dpkg-deb reads these
+  # shellcheck disable=SC2016 # expanded by dpkg-deb
   about=$(dpkg-deb -W --showformat '\${Package} \${Version}' -- "$deb") || exit 1
   # shellcheck disable=SC2016
   now=$(dpkg-query -W -f '\${db:Status-Status} \${Version}' -- "\${about%% *}" 2>/dev/null)
@@ -18,7 +18,7 @@ export const askApt = `ask_deb() {
   esac
   printf 'deb %s %s\\n' "$about" "$known"
 }
-# apt-get's simulation names each file that autoclean would remove.
+# Counts the cached package files that clean or autoclean would remove. For autoclean, a simulated run lists them.
 ask_fetched() {
   if [ "$clean" = clean ]; then
     told=$(find /var/cache/apt/archives -type f -name '*.deb') || exit 1
@@ -28,7 +28,7 @@ ask_fetched() {
   fi
   printf 'fetched %s\n' "$(printf '%s' "$told" | grep -c .)"
 }
-# The names that installed packages provide. A real package of such a name wins, as in apt-get.
+# Prints the virtual packages that installed packages provide. As in apt-get, a real package of the same name takes precedence.
 ask_provided() {
   provided=$(dpkg-query -W -f '\${db:Status-Status} \${Provides}\\n' | sed -n 's/^installed //p' | tr , '\\n' | sed 's/^ *//; s/[ (:].*//')
   for virtual; do

@@ -15,7 +15,7 @@ export const askPacman = `ask_pacman() {
   done
   [ "$latest" != no ] || return 0
   [ "$newest" -gt 0 ] || { echo blind; return 0; }
-  # It exits 1 where nothing is newer; each line is NAME OLD -> NEW, or NAME OLD -> NEW [ignored].
+  # pacman exits with 1 if there are no upgrades. Each line is NAME OLD -> NEW, optionally followed by [ignored].
   pacman -Qu 2>/dev/null | while read -r name old _ new ignored; do
     [ -z "$ignored" ] || continue
     printf 'candidate %s %s\\nwill Inst %s [%s] (%s)\\n' "$name" "$new" "$name" "$old" "$new"
@@ -41,7 +41,7 @@ export const askApk = `ask_apk() {
   [ "$latest" != no ] || return 0
   said=$(apk version -l '<' 2>&1) || { printf '%s\\n' "$said" >&2; exit 1; }
   [ "$newest" -gt 0 ] || echo blind
-  # NAME-VERSION-rN < VERSION
+  # Each line has the format NAME-VERSION-rN < VERSION.
   printf '%s\\n' "$said" | sed -n 's/^\\(.*\\)-\\([0-9][^-]*-r[0-9]*\\) *< *\\([^ ]*\\).*/candidate \\1 \\3\\
 will Inst \\1 [\\2] (\\3)/p'
 }

@@ -54,8 +54,8 @@ export const askRpm = `ask_rpm() {
       exit 1
       ;;
   esac
-  # Long lines are broken: three words are one package, the first with its architecture. dnf5 puts a heading above them. What is
-  # obsoleted follows, and is listed twice.
+  # Long lines are wrapped, so parse by words: three per package, starting with NAME.ARCH. Skip the heading that dnf5 prints,
+  # and stop at the "Obsoleting" section, which repeats packages.
   printf '%s\\n' "$said" | awk '
     /^Obsoleting/ { exit }
     {

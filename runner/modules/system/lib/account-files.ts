@@ -24,7 +24,7 @@ acc_put() {
   mv -f -- "$acc_temp" "$1" || exit 1
   acc_temp=''
 }
-# The line of a name in a file; one in its place, or none.
+# acc_get prints the entry for a name in a file. acc_set replaces that entry, or removes it if the new line is empty.
 acc_get() {
   [ -f "$1" ] || return 0
   acc_name=$2 awk -F: '$1 == ENVIRON["acc_name"] { print; exit }' "$1" || exit 1
@@ -40,7 +40,7 @@ acc_set() {
   acc_put "$1" "$acc_new"
 }
 acc_field() { printf '%s\\n' "$2" | cut -d : -f "$1"; }
-# The line with another value in one of its fields.
+# Prints line $3 with field number $1 set to $2.
 acc_with() {
   printf '%s\\n' "$3" | acc_value=$2 awk -F: -v at="$1" '
     { for (i = 1; i <= NF; i++) printf "%s%s", (i == at ? ENVIRON["acc_value"] : $i), (i < NF ? ":" : "\\n") }'
@@ -63,7 +63,7 @@ acc_gid() {
   printf '%s\\n' "$1"
 }
 acc_range() { if [ "$acc_system" = yes ]; then echo '100 999'; else echo '1000 59999'; fi; }
-# What is asked, as the programs take it: acc_u for -u, and so on.
+# Parses options in the syntax of useradd and related tools into variables: acc_u for -u, and so on.
 acc_read() {
   acc_u='' acc_g='' acc_s='' acc_d='' acc_c='' acc_G='' acc_k='' acc_e='' acc_o='' acc_f=''
   acc_system=no acc_home=keep acc_lock=''
@@ -92,7 +92,7 @@ acc_unique() {
 }
 groupadd_files() {
   acc_read "$@"
-  # shellcheck disable=SC2046 # two numbers
+  # shellcheck disable=SC2046 # acc_range prints two arguments
   [ -n "$acc_g" ] || acc_g=$(acc_free /etc/group $(acc_range))
   acc_unique /etc/group "$acc_g"
   acc_set /etc/group "$acc_who" "$acc_who:x:$acc_g:"
@@ -114,7 +114,7 @@ groupdel_files() {
   acc_set /etc/group "$acc_who" ''
   acc_set /etc/gshadow "$acc_who" ''
 }
-# The user in these groups, with commas, and in no others.
+# Adds user $1 to the comma-separated groups in $2, and removes it from all other groups.
 acc_join() {
   acc_left=$2,
   while [ -n "$acc_left" ]; do
@@ -142,7 +142,7 @@ acc_make_home() {
 }
 useradd_files() {
   acc_read "$@"
-  # shellcheck disable=SC2046 # two numbers
+  # shellcheck disable=SC2046 # acc_range prints two arguments
   [ -n "$acc_u" ] || acc_u=$(acc_free /etc/passwd $(acc_range))
   acc_unique /etc/passwd "$acc_u"
   if [ -n "$acc_g" ]; then
@@ -150,9 +150,9 @@ useradd_files() {
   else
     acc_line=$(acc_get /etc/group "$acc_who") || exit 1
     acc_g=$acc_u
-    # shellcheck disable=SC2046 # two numbers
+    # shellcheck disable=SC2046 # acc_range prints two arguments
     ! acc_taken /etc/group "$acc_g" || acc_g=$(acc_free /etc/group $(acc_range))
-    # What an earlier run was cut off from is taken up.
+    # Reuse the group if it exists, because an interrupted run may have created it.
     if [ -n "$acc_line" ]; then
       acc_g=$(acc_field 3 "$acc_line")
     else
@@ -166,7 +166,7 @@ useradd_files() {
   acc_set /etc/passwd "$acc_who" "$acc_who:x:$acc_u:$acc_g:$acc_c:$acc_d:\${acc_s:-/bin/sh}"
   [ "$acc_home" != yes ] || acc_make_home
 }
-# Days since 1970 of a day, none for none.
+# Converts a date to days since 1970. Prints nothing for an empty date.
 acc_day() {
   [ -z "$1" ] || echo $(($(date -u -d "$1" +%s) / 86400))
 }
@@ -211,12 +211,12 @@ userdel_files() {
     acc_set /etc/group "$acc_who" ''
     acc_set /etc/gshadow "$acc_who" ''
   fi
-  # -r of userdel, which means a system account to useradd.
+  # acc_read stores -r as acc_system. For userdel, -r means "remove the home directory".
   [ "$acc_system" = yes ] && [ -d "$acc_old" ] || return 0
   if [ "$(stat -c %u "$acc_old")" = "$(acc_field 3 "$acc_line")" ]; then rm -rf -- "$acc_old" || exit 1; fi
 }
 chage_files() {
-  # The last word is who is meant.
+  # The last argument is the user name.
   for acc_who; do :; done
   while [ "$1" != -- ]; do
     case $1 in -m) acc_at=4 ;; -M) acc_at=5 ;; -W) acc_at=6 ;; *) acc_fail "this host has no chage, and $1 needs it" ;; esac
