@@ -1,4 +1,4 @@
-- name: a group of its own
+- name: creates a new link group
   needs: systemd
   setup: "printf '#!/bin/sh\\n' > one; chmod +x one"
   watch: ls -la /etc/alternatives /usr/local/bin
@@ -6,7 +6,7 @@
   args: { name: case-alt, link: /usr/local/bin/case-alt, path: $DIR/one }
   expect: {}
   verify: test "$(readlink -f /usr/local/bin/case-alt)" = "$DIR/one"
-- name: auto registers the path
+- name: registers the path in auto mode
   needs: systemd
   setup: touch one
   cleanup: update-alternatives --remove-all case-alt

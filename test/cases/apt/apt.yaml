@@ -1,4 +1,4 @@
-- name: a package file
+- name: installs a .deb file
   needs: systemd
   setup: 'mkdir -p deb/DEBIAN && printf ''%s\n'' ''Package: tsplay-case'' ''Version: 1.0'' ''Architecture: all'' ''Maintainer: x <x@example.org>''
     ''Description: x'' >deb/DEBIAN/control && dpkg-deb -b deb "d 1.deb" >/dev/null'
@@ -8,7 +8,7 @@
   expect: {}
   verify: dpkg -s tsplay-case >/dev/null
   cleanup: dpkg -P tsplay-case >/dev/null 2>&1
-- name: a package that goes, with its configuration
+- name: purges a package
   needs: systemd
   setup: 'mkdir -p deb/DEBIAN && printf ''%s\n'' ''Package: tsplay-case'' ''Version: 1.0'' ''Architecture: all'' ''Maintainer: x <x@example.org>''
     ''Description: x'' >deb/DEBIAN/control && dpkg-deb -b deb "d 1.deb" >/dev/null && dpkg -i ''d 1.deb'' >/dev/null'
@@ -20,7 +20,7 @@
   expect: {}
   verify: '! dpkg -s tsplay-case 2>/dev/null'
   cleanup: dpkg -P tsplay-case >/dev/null 2>&1 || true
-- name: packages that are there
+- name: changes nothing if the packages are installed
   needs: systemd
   args:
     name:
@@ -28,13 +28,13 @@
     - openssl
   expect:
     change: none
-- name: a package file that is not there
+- name: fails for a missing .deb file
   needs: systemd
   args:
     deb: $DIR/none.deb
   expect:
     error: none.deb
-- name: package files that were fetched
+- name: clean removes downloaded package files
   needs: systemd
   setup: touch /var/cache/apt/archives/tsplay-none_1.0_all.deb
   args:
@@ -42,7 +42,7 @@
   watch: ls /var/cache/apt/archives
   expect: {}
   verify: '! ls /var/cache/apt/archives/*.deb 2>/dev/null'
-- name: package files that can be fetched no more
+- name: autoclean removes obsolete package files
   needs: systemd
   setup: apt-get clean && touch /var/cache/apt/archives/tsplay-none_1.0_all.deb
   args:
@@ -52,7 +52,7 @@
     change:
     - remove 1 fetched package files
   verify: '! ls /var/cache/apt/archives/*.deb 2>/dev/null'
-- name: what is broken is put right
+- name: state fixed removes a package with broken dependencies
   needs: systemd
   setup: 'mkdir -p deb/DEBIAN && printf ''%s\n'' ''Package: tsplay-case'' ''Version: 1.0'' ''Architecture: all'' ''Maintainer: x <x@example.org>''
     ''Description: x'' ''Depends: tsplay-none'' >deb/DEBIAN/control && dpkg-deb -b deb d.deb >/dev/null && dpkg -i --force-depends d.deb >/dev/null 2>&1'

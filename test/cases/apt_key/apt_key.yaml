@@ -1,4 +1,4 @@
-- name: a key beside another, in a binary keyring
+- name: adds a second key to a binary keyring
   shells: [dash, bash]
   files:
     two.asc: |
@@ -26,7 +26,7 @@
       -----END PGP PUBLIC KEY BLOCK-----
   expect: { change: ["add the key 8C040D985C697851C7FA94226597D5A8D8C21D39"], runs: [2, 3], uploads: 1 }
   verify: test "$(head -c 1 ring.gpg | od -An -tx1)" = ' 98'
-- name: it is there
+- name: skips the download if the key is installed
   files:
     one.asc: |
       -----BEGIN PGP PUBLIC KEY BLOCK-----
@@ -41,7 +41,7 @@
   setup: cp ../controller/one.asc ring.asc
   args: { keyring: $DIR/ring.asc, url: "http://127.0.0.1:1/", id: "0x6597D5A8D8C21D39" }
   expect: { change: none, runs: [2, 2] }
-- name: the only key goes, and the file with it
+- name: removes the keyring together with its last key
   files:
     one.asc: |
       -----BEGIN PGP PUBLIC KEY BLOCK-----
@@ -57,7 +57,7 @@
   args: { keyring: $DIR/ring.asc, id: "D8C21D39", state: absent }
   expect: { change: ["remove the key 8C040D985C697851C7FA94226597D5A8D8C21D39"], runs: [2, 3] }
   verify: test ! -e ring.asc
-- name: one of two keys goes
+- name: removes one of two keys
   files:
     both.asc: |
       -----BEGIN PGP PUBLIC KEY BLOCK-----
@@ -82,7 +82,7 @@
   args: { keyring: $DIR/ring.asc, id: 8C040D985C697851C7FA94226597D5A8D8C21D39, state: absent }
   expect: { change: ["remove the key 8C040D985C697851C7FA94226597D5A8D8C21D39"], runs: [2, 3] }
   verify: grep -c BEGIN ring.asc | grep -qx 1
-- name: another key than the one that was asked for
+- name: rejects a key that does not match the ID
   args:
     keyring: $DIR/ring.asc
     id: 43FC0C45136B299815A28253190A2E1C09E829D9
@@ -97,11 +97,11 @@
       =M3vb
       -----END PGP PUBLIC KEY BLOCK-----
   expect: { error: "contains the key 8C040D985C697851C7FA94226597D5A8D8C21D39, not 43FC0C45136B299815A28253190A2E1C09E829D9" }
-- name: a server that does not answer
+- name: fails if the server is unreachable
   shells: [dash, bash]
   args: { keyring: $DIR/ring.asc, url: "http://127.0.0.1:1/" }
   expect: { error: "could not fetch http://127.0.0.1:1/" }
-- name: a keybox is not overwritten
+- name: refuses to overwrite a keybox
   setup: printf 12345678KBXf >ring.gpg
   args:
     keyring: $DIR/ring.gpg

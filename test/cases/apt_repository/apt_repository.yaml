@@ -1,4 +1,4 @@
-- name: a line
+- name: adds a source line
   needs: systemd
   args:
     repo: deb [trusted=yes] file:/srv/tsplay-case ./
@@ -11,7 +11,7 @@
     - 3
   verify: grep -qx 'deb \[trusted=yes\] file:/srv/tsplay-case \./' /etc/apt/sources.list.d/tsplay-case.list
   cleanup: rm -f /etc/apt/sources.list.d/tsplay-case.list
-- name: a line that goes, with its file
+- name: removes the file together with its last line
   needs: systemd
   setup: echo 'deb [trusted=yes] file:/srv/tsplay-case ./' >/etc/apt/sources.list.d/tsplay-case.list
   args:

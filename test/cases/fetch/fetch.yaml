@@ -1,23 +1,23 @@
-- name: a file, larger than a piece and binary
+- name: fetches a binary file in several chunks
   setup: mkdir -p host; head -c 2500000 /dev/urandom > "f 'x"
   args: { src: "$DIR/f 'x", dest: "$CONTROLLER/to/out", flat: true }
   expect: { runs: [1, 4] }
   verify: cmp "f 'x" $CONTROLLER/to/out && test "$(stat -c %a $CONTROLLER/to/out)" = 600 && test "$(ls -A $CONTROLLER/to)" = out
-- name: under the name of the host
+- name: stores the file under the host name
   setup: printf x > f
   args: { src: $DIR/f, dest: $CONTROLLER/to/ }
   expect: { runs: [1, 2] }
   verify: test "$(cat "$CONTROLLER/to/$HOST$DIR/f")" = x
-- name: a link leads out of the destination
+- name: rejects a symlink that escapes the destination
   setup: printf x > f; mkdir "$CONTROLLER/to" "$CONTROLLER/out"; ln -s ../out "$CONTROLLER/to/$HOST"
   args: { src: $DIR/f, dest: $CONTROLLER/to }
   expect: { error: is outside of }
-- name: a path that goes up
+- name: rejects .. in the source path
   args: { src: $DIR/../../f, dest: $CONTROLLER/to }
   expect: { error: must not contain }
-- name: nothing there
+- name: skips a missing file if fail_on_missing is false
   args: { src: $DIR/f, dest: $CONTROLLER/to, fail_on_missing: false }
   expect: { change: none, result: { msg: the file is not on the host } }
-- name: a directory is left out like what is missing
+- name: skips a directory if fail_on_missing is false
   args: { src: $DIR, dest: $CONTROLLER/to, fail_on_missing: false }
   expect: { change: none }

@@ -1,4 +1,4 @@
-- name: another name
+- name: changes the hostname
   needs: root
   setup: uname -n > old
   watch: uname -n; cat /etc/hostname

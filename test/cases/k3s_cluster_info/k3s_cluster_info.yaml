@@ -1,4 +1,4 @@
-- name: a server whose API answers, and a member of etcd without an agent
+- name: queries a cluster that has an etcd member without a node
   setup: |
     cat >"$DIR/kubectl" <<'END'
     case "$*" in
@@ -14,6 +14,6 @@
     change: none
     runs: [2, 2]
     result: { answered: true, error: null }
-- name: a server that does not answer
+- name: reports an unresponsive server
   args: { kubectl: "false" }
   expect: { change: none, runs: [1, 1], result: { answered: false, error: k3s does not answer } }

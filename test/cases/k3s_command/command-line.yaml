@@ -1,8 +1,8 @@
-- name: a command of k3s on a host with the usual data folder and port
+- name: adds no options for the default data directory and port
   args: { argv: [secrets-encrypt, status], installation: { binary: /bin/echo } }
   expect: { runs: [0, 1], change: [run /bin/echo …], result: { rc: 0, stdout: secrets-encrypt status } }
   second_run: changed
-- name: k3s is told where its data is, and on which port its server listens
+- name: passes a custom data directory and port to k3s
   args:
     {
       argv: [certificate, rotate-ca, --path, /a b],

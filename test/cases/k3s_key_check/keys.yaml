@@ -1,7 +1,7 @@
-- name: nothing is checked without a binary
+- name: skips the check if there is no binary
   args: { binaries: [$DIR/k3s], role: server, keys: [nonsense] }
   expect: { change: none }
-- name: listed, hidden and appended keys are known
+- name: accepts listed, hidden and appended keys
   setup: &k3s |
     cat >$DIR/k3s <<'END'
     #!/bin/sh
@@ -14,7 +14,7 @@
     chmod +x $DIR/k3s
   args: { binaries: [$DIR/missing, $DIR/k3s], role: server, keys: [disable+, disable-agent] }
   expect: { change: none }
-- name: an unknown key fails, with a suggestion
+- name: rejects an unknown key with a suggestion
   setup: *k3s
   args: { binaries: [$DIR/k3s], role: server, keys: [disabel, 'a b'] }
   expect: { error: "no setting 'disabel' (did you mean 'disable'?), 'a b'" }

@@ -1,7 +1,7 @@
-- name: a service that has logged nothing
+- name: returns empty results for a service without logs
   args: { unit: no-such-k3s }
   expect: { change: none, result: { cause: null, errors: [], last: [], text: [] } }
-- name: the last errors of a service, and what they mean
+- name: returns the last errors and their likely cause
   needs: systemd
   setup: |
     cat >/etc/systemd/system/case.service <<'EOF'

@@ -1,4 +1,4 @@
-- name: a service that comes up, and starts at boot
+- name: starts and enables a service
   needs: systemd
   setup: "printf '[Service]\\nExecStart=/bin/sleep 1000\\n[Install]\\nWantedBy=multi-user.target\\n' > /etc/systemd/system/case.service; systemctl daemon-reload"
   watch: systemctl is-active case || systemctl is-enabled case || true
@@ -6,7 +6,7 @@
   args: { unit: case, timeout: 30 }
   expect: { change: [enable case.service, start case.service] }
   verify: systemctl is-active case && systemctl is-enabled case
-- name: a start that is under way
+- name: waits for a start that is in progress
   needs: systemd
   setup: |
     cat >/etc/systemd/system/case.service <<'EOF'
@@ -24,7 +24,7 @@
   args: { unit: case, timeout: 30 }
   expect: { change: [wait for the start of case.service] }
   verify: systemctl is-active case
-- name: a unit file that systemd has not read again
+- name: restarts a service with its modified unit file
   needs: systemd
   setup: |
     printf '[Service]\nExecStart=/bin/sleep 1000\n[Install]\nWantedBy=multi-user.target\n' >/etc/systemd/system/case.service
@@ -36,7 +36,7 @@
   expect: { change: [restart case.service] }
   verify: "tr '\\0' ' ' </proc/$(systemctl show -p MainPID case | cut -d= -f2)/cmdline | grep 'sleep 2000'"
   second_run: changed
-- name: a service that tries for ever what cannot succeed
+- name: fails if the service keeps retrying a permanent error
   needs: systemd
   setup: |
     cat >/etc/systemd/system/case.service <<'EOF'
@@ -51,7 +51,7 @@
   cleanup: systemctl disable --now case; rm /etc/systemd/system/case.service; systemctl daemon-reload
   args: { unit: case, timeout: 60 }
   expect: { error: "could not start case.service because it" }
-- name: a service that ends at first, for a reason that may pass
+- name: retries after a transient failure
   needs: systemd
   setup: |
     cat >/etc/systemd/system/case.service <<'EOF'
@@ -67,7 +67,7 @@
   args: { unit: case, timeout: 60 }
   expect: {}
   verify: systemctl is-active case
-- name: a service that ends
+- name: reports the likely cause if the service exits
   needs: systemd
   setup: |
     cat >/etc/systemd/system/case.service <<'EOF'

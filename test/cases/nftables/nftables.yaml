@@ -1,4 +1,4 @@
-- name: a rule of our own
+- name: adds a rule to the managed table
   needs: systemd
   watch: nft list ruleset
   args:

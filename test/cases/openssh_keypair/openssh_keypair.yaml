@@ -1,39 +1,39 @@
-- name: a new pair, with a passphrase
+- name: generates a key pair with a passphrase
   shells: [dash, bash]
   args: { path: $DIR/k, type: ed25519, comment: "a b", passphrase: "it's $(id)", mode: "0600" }
   expect: { change: [generate the key pair $DIR/k], provides: ["file:$DIR/k", "file:$DIR/k.pub"], result: { type: ed25519, size: 256, comment: a b } }
   verify: |
     test "$(ls -A)" = "$(printf 'k\nk.pub')" && test "$(stat -c %a k k.pub)" = "$(printf '600\n600')"
     grep -q ' a b$' k.pub && ssh-keygen -y -P "it's \$(id)" -f k >/dev/null
-- name: a key of another type is replaced
+- name: replaces a key of another type
   shells: [dash, bash]
   setup: ssh-keygen -q -t ed25519 -N '' -f k
   args: { path: $DIR/k, type: ecdsa, size: 384 }
   expect: { change: [generate the key pair $DIR/k] }
   verify: ssh-keygen -l -f k | grep -q '^384 .*(ECDSA)$'
-- name: unless that is a failure
+- name: fails for a key of another type if regenerate is fail
   shells: [dash, bash]
   setup: ssh-keygen -q -t ed25519 -N '' -f k
   args: { path: $DIR/k, type: ecdsa, regenerate: fail }
   expect: { error: is a key of type ed25519 with 256 bits }
-- name: the public key is lost
+- name: restores a missing public key
   shells: [dash, bash]
   setup: ssh-keygen -q -t ed25519 -N '' -C mine -f k; mv k.pub was
   args: { path: $DIR/k, type: ed25519, comment: mine }
   expect: { change: [write the public key $DIR/k.pub] }
   verify: cmp was k.pub
-- name: of an unknown passphrase
+- name: fails for a key with an unknown passphrase
   shells: [dash, bash]
   setup: ssh-keygen -q -t ed25519 -N secret -f k
   args: { path: $DIR/k, type: ed25519 }
   expect: { error: cannot be read }
-- name: only the mode
+- name: changes only the mode
   shells: [dash, bash]
   setup: ssh-keygen -q -t ed25519 -N '' -f k
   args: { path: $DIR/k, type: ed25519, mode: "u=rw,go=" }
   expect: { change: [set owner and mode of $DIR/k] }
   verify: test "$(stat -c %a k k.pub)" = "$(printf '600\n600')"
-- name: removed
+- name: removes a key pair
   shells: [dash, bash]
   setup: ssh-keygen -q -t ed25519 -N '' -f k
   args: { path: $DIR/k, state: absent }

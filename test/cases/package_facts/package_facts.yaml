@@ -1,8 +1,8 @@
-- name: the packages of apt
+- name: lists apt packages
   shells: [dash, bash]
   args: {}
   expect: { change: none, runs: [1, 1] }
-- name: a manager that the host lacks
+- name: fails for an unavailable package manager
   shells: [dash, bash]
   args: { manager: portage }
   expect: { error: "no package manager was found: portage" }

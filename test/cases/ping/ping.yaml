@@ -1,3 +1,3 @@
-- name: data comes back
+- name: echoes the data
   args: { data: "$(id) 'x'" }
   expect: { change: none, result: { ping: "$(id) 'x'" } }

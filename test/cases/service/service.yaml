@@ -1,4 +1,4 @@
-- name: started and enabled
+- name: starts and enables a service
   needs: systemd
   setup: printf '[Service]\nExecStart=/bin/sleep 1000\n[Install]\nWantedBy=multi-user.target\n' > /etc/systemd/system/case.service;
     systemctl daemon-reload
@@ -13,7 +13,7 @@
       state: started
       enabled: true
   verify: systemctl is-active case && systemctl is-enabled case
-- name: stopped
+- name: stops a service
   needs: systemd
   setup: printf '[Service]\nExecStart=/bin/sleep 1000\n[Install]\nWantedBy=multi-user.target\n' > /etc/systemd/system/case.service;
     systemctl daemon-reload; systemctl start case
@@ -24,14 +24,14 @@
     state: stopped
   expect: {}
   verify: '! systemctl is-active case'
-- name: no such service
+- name: fails for an unknown service
   needs: systemd
   args:
     name: no-such-service
     state: started
   expect:
     error: no-such-service
-- name: unit files that have changed, without a service
+- name: reloads changed unit files without a service name
   needs: systemd
   setup: |
     printf '[Service]\nExecStart=/bin/sleep 1000\n' >/etc/systemd/system/case.service; systemctl daemon-reload; systemctl start case
@@ -40,7 +40,7 @@
   args: { daemon_reload: true }
   expect: { change: [reload the unit files] }
   verify: test "$(systemctl show -p NeedDaemonReload case)" = NeedDaemonReload=no
-- name: a masked service
+- name: unmasks and starts a service
   needs: systemd
   setup: |
     printf '[Service]\nExecStart=/bin/sleep 1000\n' >/usr/lib/systemd/system/case.service; systemctl daemon-reload

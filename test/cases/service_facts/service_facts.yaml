@@ -1,4 +1,4 @@
-- name: the units of systemd
+- name: lists systemd services
   needs: systemd
   args: {}
   expect: { change: none, runs: [1, 1] }

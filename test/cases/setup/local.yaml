@@ -1,4 +1,4 @@
-- name: facts of the host's own, from programs and files
+- name: reads custom facts from programs and files
   setup: |
     printf '#!/bin/sh\nprintf "{\\"a\\": \\"== end\\"}"\n' >'it is.fact'
     chmod +x 'it is.fact'
@@ -19,9 +19,9 @@
           static: { Rack: { row: $(id) 7 } }
           broken: "error: broken.fact ended with exit code 3"
           endless: "error: endless.fact printed more than 64 KiB"
-- name: no folder of facts
+- name: returns no custom facts if the directory is missing
   args: { gather_subset: "!min,local", fact_path: $DIR/none }
   expect: { change: none, runs: [1, 1], result: { facts: { local: {} } } }
-- name: every group
+- name: gathers all groups in one round trip
   args: {}
   expect: { change: none, runs: [1, 1] }

@@ -1,4 +1,4 @@
-- name: lines of fstab go, commented out
+- name: comments out swap entries in fstab
   needs: root
   setup: printf 'UUID=1 / ext4 defaults 0 1\n/dev/sda9 none swap sw 0 0\n' >fstab
   args:
@@ -15,7 +15,7 @@
       # /dev/sda9 none swap sw 0 0
 
       '
-- name: no swap at all
+- name: changes nothing if there is no swap
   needs: root
   setup: printf '# none\n' >fstab
   args:
@@ -26,7 +26,7 @@
     runs:
     - 2
     - 2
-- name: a file with other data is not replaced
+- name: refuses to replace a file that is not a swap file
   setup: echo data >f; touch fstab
   args: { state: present, path: $DIR/f, size: 0M, fstab: $DIR/fstab }
   expect: { error: exists and is not a swap file }

@@ -1,4 +1,4 @@
-- name: now and at the next boot
+- name: applies and persists a setting
   needs: root
   setup: mkdir -p /etc/sysctl.d; cat /proc/sys/net/ipv4/ip_local_port_range > old
   watch: cat /proc/sys/net/ipv4/ip_local_port_range; ls -la /etc/sysctl.d

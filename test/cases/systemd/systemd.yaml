@@ -1,4 +1,4 @@
-- name: started and enabled
+- name: starts and enables a unit
   needs: systemd
   setup: "printf '[Service]\\nExecStart=/bin/sleep 1000\\n[Install]\\nWantedBy=multi-user.target\\n' > /etc/systemd/system/case.service; systemctl daemon-reload"
   watch: systemctl is-active case || systemctl is-enabled case || true
@@ -6,7 +6,7 @@
   args: { name: case, state: started, enabled: true }
   expect: { result: { state: started, enabled: true } }
   verify: systemctl is-active case && systemctl is-enabled case
-- name: restarted every time
+- name: restarts a unit on every run
   needs: systemd
   setup: "printf '[Service]\\nExecStart=/bin/sleep 1000\\n' > /etc/systemd/system/case.service; systemctl daemon-reload; systemctl start case"
   watch: systemctl show -p MainPID case
@@ -14,7 +14,7 @@
   args: { name: case, state: restarted }
   expect: {}
   second_run: changed
-- name: masked
+- name: masks a unit
   needs: systemd
   setup: "printf '[Service]\\nExecStart=/bin/true\\n' > /run/systemd/system/case.service; systemctl daemon-reload"
   watch: ls -la /etc/systemd/system
@@ -22,7 +22,7 @@
   args: { name: case, masked: true }
   expect: {}
   verify: test "$(readlink /etc/systemd/system/case.service)" = /dev/null
-- name: a unit that is enabled only until the next boot
+- name: permanently enables a unit that is enabled only at runtime
   needs: systemd
   setup: printf '[Service]\nExecStart=/bin/true\n[Install]\nWantedBy=multi-user.target\n' >/etc/systemd/system/case-once.service; systemctl enable --runtime case-once
   cleanup: systemctl disable case-once; systemctl disable --runtime case-once; rm /etc/systemd/system/case-once.service; systemctl daemon-reload

@@ -1,4 +1,4 @@
-- name: another one
+- name: changes the time zone
   needs: systemd
   setup: echo Etc/UTC > /etc/timezone
   watch: readlink /etc/localtime; cat /etc/timezone 2>/dev/null || true

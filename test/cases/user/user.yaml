@@ -1,11 +1,11 @@
-- name: a user with all there is
+- name: creates a user with a UID, groups, shell, home and comment
   needs: systemd
   watch: cat /etc/passwd /etc/shadow /etc/group; ls -a /home
   cleanup: 'userdel -r case-u 2>/dev/null || :'
   args: { name: case-u, uid: 4501, groups: [adm, games], shell: /bin/sh, home: $DIR/home, comment: "it's $(id)" }
   expect: { result: { uid: 4501, home: $DIR/home, shell: /bin/sh } }
   verify: test "$(getent passwd case-u)" = "case-u:x:4501:4501:it's \$(id):$DIR/home:/bin/sh" && id -nG case-u | grep -q 'adm games'
-- name: more groups
+- name: appends groups
   needs: systemd
   setup: useradd -G adm case-u
   watch: cat /etc/group
@@ -13,25 +13,25 @@
   args: { name: case-u, groups: games, append: true }
   expect: {}
   verify: test "$(id -nG case-u)" = 'case-u adm games'
-- name: these groups alone
+- name: replaces groups
   needs: systemd
   setup: useradd -G adm case-u
   cleanup: userdel case-u
   args: { name: case-u, groups: games }
   expect: {}
   verify: test "$(id -nG case-u)" = 'case-u games'
-- name: removed, with what is theirs
+- name: removes a user and the home directory
   needs: systemd
   setup: useradd -m case-u
   watch: cat /etc/passwd; ls -a /home
   args: { name: case-u, state: absent, remove: true }
   expect: { result: { state: absent } }
   verify: test ! -e /home/case-u && ! id case-u 2>/dev/null
-- name: none there to remove
+- name: changes nothing if the user is already absent
   needs: root
   args: { name: case-none, state: absent }
   expect: { change: none }
-- name: with a password, which nobody sees
+- name: creates a user without showing the password hash
   needs: systemd
   watch: cat /etc/passwd /etc/shadow
   cleanup: 'userdel -r case-u 2>/dev/null || :'
@@ -39,7 +39,7 @@
   expect: { change: [create user case-u] }
   verify: |
     test "$(getent shadow case-u | cut -d : -f 2)" = '$6$salt$a/b.c'
-- name: another password
+- name: changes the password
   needs: systemd
   setup: |
     useradd -m case-u; echo 'case-u:$6$salt$old' | chpasswd -e
@@ -49,23 +49,23 @@
   expect: { change: [password of case-u] }
   verify: |
     test "$(getent shadow case-u | cut -d : -f 2)" = '!'
-- name: a password for new accounts alone
+- name: keeps an existing password with on_create
   needs: systemd
   setup: useradd case-u
   cleanup: userdel case-u
   args: { name: case-u, password: "$6$salt$a", update_password: on_create, create_home: false }
   expect: { change: none }
-- name: another home, with what is in it
+- name: moves the home directory
   needs: systemd
   setup: useradd -m case-u; touch /home/case-u/mine
   cleanup: userdel -r case-u 2>/dev/null
   args: { name: case-u, home: $DIR/home, move_home: true }
   expect: { change: [home /home/case-u → $DIR/home of case-u, move what is in it] }
   verify: test -e home/mine && test ! -e /home/case-u
-- name: a password in clear
+- name: rejects a plaintext password
   args: { name: case-u, password: s3cret }
   expect: { error: must be a hash }
-- name: when it ends, how old its password may be, and that nobody gets in by it
+- name: sets expiry and password aging, and locks the password
   needs: systemd
   setup: |
     useradd case-u; echo 'case-u:$6$salt$old' | chpasswd -e
@@ -75,7 +75,7 @@
   expect: {}
   verify: |
     getent shadow case-u | grep -q '^case-u:!$6$salt$old:[0-9]*:1:90:9::21915:$'
-- name: it never ends, and its password lets it in again
+- name: clears the expiry and unlocks the password
   needs: systemd
   setup: |
     useradd -e 2030-01-01 case-u; echo 'case-u:!$6$salt$old' | chpasswd -e
@@ -85,7 +85,7 @@
   expect: { change: [case-u expires never, unlock the password of case-u] }
   verify: |
     getent shadow case-u | grep -q '^case-u:$6$salt$old:.*:::$'
-- name: a new one with a password that is locked
+- name: creates a user with a locked password
   needs: systemd
   watch: cat /etc/shadow
   cleanup: userdel -r case-u 2>/dev/null
@@ -93,7 +93,7 @@
   expect: { change: [create user case-u] }
   verify: |
     getent shadow case-u | grep -q '^case-u:!$6$salt$a:'
-- name: a home that begins with a folder of one's own
+- name: creates the home from a custom skeleton
   needs: systemd
   setup: mkdir skel; touch skel/mine
   watch: ls /home
@@ -101,7 +101,7 @@
   args: { name: case-u, skeleton: $DIR/skel, umask: "077", uid: 5, non_unique: true }
   expect: { result: { uid: 5 } }
   verify: test -e /home/case-u/mine && test "$(stat -c %a /home/case-u)" = 700
-- name: a new one on a host that has no useradd
+- name: creates a user without useradd
   needs: root
   shells: [busybox]
   setup: "echo case-g:x:4601: >> /etc/group"
@@ -116,7 +116,7 @@
     grep -qx 'root:x:0:case-u' /etc/group
     test "$(stat -c '%u %g %a' /home/case-u /etc/shadow)" = "$(printf '4601 4601 755\n%s' "$(stat -c '%u %g %a' /etc/shadow)")"
     test "$(ls -A /etc | grep -c 'passwd\|shadow\|group')" = 3
-- name: another uid, home, shell and groups on a host that has no usermod
+- name: changes UID, home, shell and groups without usermod
   needs: root
   shells: [busybox]
   setup: |
@@ -132,7 +132,7 @@
     grep -qx 'case-h:x:4603:case-u' /etc/group && grep -qx 'case-g:x:4602:' /etc/group
     grep -qx 'case-u:!$6$x:19000:0:90:7:::' /etc/shadow
     test "$(stat -c %u /home/case-v/mine)" = 4605 && test ! -e /home/case-u
-- name: removed on a host that has no userdel
+- name: removes a user without userdel
   needs: root
   shells: [busybox]
   setup: |
@@ -144,13 +144,13 @@
   args: { name: case-u, state: absent, remove: true }
   expect: { result: { state: absent } }
   verify: "! grep case-u /etc/passwd /etc/shadow /etc/group && test ! -e /home/case-u"
-- name: a number that is taken, on a host that has no useradd
+- name: rejects a duplicate UID without useradd
   needs: root
   shells: [busybox]
   watch: cat /etc/passwd
   args: { name: case-u, uid: 0 }
   expect: { error: the id 0 is taken in /etc/passwd }
-- name: an account that is there gets the home that it lacks
+- name: creates the missing home of an existing user
   needs: root
   shells: [dash, bash]
   setup: useradd -M -s /bin/sh tsplay-homeless; touch /etc/skel/.tsplay-skel
@@ -159,7 +159,7 @@
   expect: { change: [create /home/tsplay-homeless/] }
   verify: test "$(stat -c %U /home/tsplay-homeless/.tsplay-skel)" = tsplay-homeless
   cleanup: userdel -r tsplay-homeless; rm -f /etc/skel/.tsplay-skel
-- name: with an SSH key
+- name: generates an SSH key
   needs: systemd
   watch: cat /etc/passwd; ls -aR /home
   cleanup: 'userdel -r case-u 2>/dev/null || :'
@@ -169,37 +169,37 @@
     cd /home/case-u/.ssh
     test "$(stat -c '%U %a' . id_ed25519 id_ed25519.pub)" = "$(printf 'case-u 700\ncase-u 600\ncase-u 644')"
     ssh-keygen -y -P "it's \$(id)" -f id_ed25519 | cmp - id_ed25519.pub
-- name: an SSH key that is there stays
+- name: keeps an existing SSH key
   needs: systemd
   setup: useradd -m case-u; mkdir /home/case-u/keys; echo mine > /home/case-u/keys/one
   cleanup: 'userdel -r case-u 2>/dev/null || :'
   args: { name: case-u, generate_ssh_key: true, ssh_key_file: keys/one }
   expect: { change: none, result: { ssh_key_file: /home/case-u/keys/one } }
-- name: a primary group without a name
+- name: handles a primary group without a name
   needs: systemd
   setup: useradd -M -N case-u; sed -i 's/^\(case-u:x:[0-9]*\):[0-9]*/\1:4499/' /etc/passwd
   cleanup: userdel case-u
   args: { name: case-u, group: 4499, comment: new }
   expect: { result: { comment: new, group: "4499" } }
-- name: a group has the name of a new user, whose UID is in a range
+- name: picks a UID from a range for a user named like an existing group
   needs: systemd
   setup: groupadd case-u
   cleanup: 'userdel case-u; groupdel case-u || :'
   args: { name: case-u, create_home: false, uid_min: 4410, uid_max: 4419 }
   expect: { result: { uid: 4410 } }
-- name: groups by their IDs, and the primary one among them
+- name: accepts group IDs and the primary group in groups
   needs: systemd
   setup: groupadd -g 4420 case-g; useradd -M -G case-g case-u
   cleanup: userdel case-u; groupdel case-g
   args: { name: case-u, groups: [4420, case-u] }
   expect: { change: none }
-- name: a public key without its private key stays
+- name: keeps a public key that has no private key
   needs: systemd
   setup: useradd -m case-u; echo mine > /home/case-u/one.pub
   cleanup: 'userdel -r case-u 2>/dev/null || :'
   args: { name: case-u, generate_ssh_key: true, ssh_key_file: one }
   expect: { change: none }
-- name: a new account keeps the SSH key in a home that is there
+- name: keeps the SSH key in an existing home when creating a user
   needs: systemd
   setup: mkdir -p /home/case-u/.ssh; echo mine > /home/case-u/.ssh/id_rsa
   cleanup: userdel case-u; rm -r /home/case-u

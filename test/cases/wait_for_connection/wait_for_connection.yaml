@@ -1,3 +1,3 @@
-- name: it answers
+- name: returns immediately if the host is reachable
   args: {}
   expect: { change: none }
