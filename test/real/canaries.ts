@@ -3,10 +3,10 @@ import { setTimeout } from 'node:timers/promises'
 import { stateOf } from '../lab/lab.js'
 import type { Cluster } from './cluster.js'
 
-/** The stand-in has no images and runs no containers. */
+/** Whether the lab runs real k3s. The k3s stand-in has no images and runs no containers. */
 export const isReal = ({ lab }: Cluster): boolean => stateOf(lab.dir).k3s !== undefined
 
-/** Repeats a check for up to three minutes. */
+/** Retries a check until it passes, for up to three minutes. */
 export async function eventually<T>(check: () => Promise<T>): Promise<T> {
   for (const end = Date.now() + 180_000; Date.now() < end; await setTimeout(2000)) {
     const [result] = await Promise.allSettled([check()])
@@ -15,7 +15,7 @@ export async function eventually<T>(check: () => Promise<T>): Promise<T> {
   return check()
 }
 
-/** The busybox of the release's images. */
+/** Returns the name of the busybox image bundled with the k3s release. */
 export const busybox = async (cluster: Cluster): Promise<string> =>
   isReal(cluster)
     ? cluster.sh(cluster.topology.agent, "k3s ctr images ls -q | grep -m 1 'busybox:'")
@@ -47,7 +47,7 @@ spec:
 END`)
 }
 
-/** Every API server reads the Secret, all nodes are Ready, and a pod runs with the Secret. */
+/** Asserts that every API server returns the Secret, all nodes are Ready, and a running pod can read the Secret. */
 export async function checkCanaries(cluster: Cluster): Promise<void> {
   for (const read of await cluster.onAll(
     'k3s kubectl get secret canary -o jsonpath={.data.CANARY}',
@@ -57,13 +57,13 @@ export async function checkCanaries(cluster: Cluster): Promise<void> {
   await eventually(async () => {
     assert.doesNotMatch(await cluster.kubectl('get nodes'), /NotReady|SchedulingDisabled/)
     assert.equal((await cluster.kubectl('get pods -l app=canary')).match(/Running/g)?.length, 2)
-    // Restored data says Running whether or not a container runs.
+    // After a restore, the API reports pods as Running even if their containers are not, so exec into one.
     if (isReal(cluster))
       assert.equal(await cluster.kubectl("exec deployment/canary -- sh -c 'echo $CANARY'"), secret)
   })
 }
 
-/** The hosts have this release installed, and all nodes run it. */
+/** Asserts that the release is installed on all hosts and running on all nodes. */
 export async function checkRelease(cluster: Cluster, release: string): Promise<void> {
   for (const printed of await cluster.onAll('k3s --version')) assert.ok(printed.includes(release), printed)
   await eventually(async () => {

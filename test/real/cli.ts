@@ -61,7 +61,7 @@ async function prepare(name: TopologyName): Promise<void> {
   await open(name).configure(values.token ? { token: 'the-token-of-the-inventory' } : {})
 }
 
-/** Prints a row for each step. Steps build on each other, so the first failure ends the topology. */
+/** Runs the steps of a topology and prints a row for each. Stops at the first failure, because steps depend on earlier ones. */
 async function test(name: TopologyName): Promise<void> {
   const steps = chosen ?? topologies[name].steps
   if (steps.includes('create')) await prepare(name)

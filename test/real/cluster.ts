@@ -9,16 +9,16 @@ import { type Group, labVariables, placeHosts, readCluster } from './inventory.j
 import { balancerPort, channelPort, removeNameServers, startBalancer, startChannels } from './services.js'
 import { databaseHost, type Topology, type TopologyName, topologies } from './topologies.js'
 
-/** The tsplay under test. */
+/** The tsplay build under test. */
 export interface Build {
-  /** The directory with playbooks/ and inventories/. */
+  /** The directory that contains playbooks/ and inventories/. */
   readonly root: string
   readonly program: string
 }
 
 export const buildIn = (root: string): Build => ({ root, program: join(root, 'dist/runner/cli.cjs') })
 
-/** A topology in a lab. Its state is in `dir`, so that another process can continue with it. */
+/** A test cluster in a lab. Its state is stored in `dir`, so that a later process can reuse the cluster. */
 export class Cluster {
   readonly topology: Topology
   readonly hosts: readonly string[]
@@ -27,7 +27,7 @@ export class Cluster {
   /** The address of the controller in the lab's network. */
   private readonly controller: string
 
-  /** @param releases the release to start with, and the one to upgrade to */
+  /** @param releases the initial k3s release and the upgrade target */
   constructor(
     readonly lab: Lab,
     readonly name: TopologyName,
@@ -41,7 +41,7 @@ export class Cluster {
     this.controller = `${stateOf(lab.dir).subnet}.1`
   }
 
-  /** Starts the load balancer and the channel server. Returns the function that stops them. */
+  /** Starts the load balancer and the channel server. Returns a function that stops both. */
   async serve(): Promise<() => void> {
     const stopBalancer = await startBalancer(
       this.controller,
@@ -87,13 +87,13 @@ export class Cluster {
     this.save({ ...readCluster(this.inventory), vars: { ...this.vars, ...vars } })
   }
 
-  /** Sets the release of the inventory, or moves its channel. */
+  /** Selects a k3s release: sets `k3s_version`, or points the channel at the release if the inventory uses one. */
   want(release: string): void {
     const url = `http://${this.controller}:${channelPort}/${release}`
     this.set(this.vars.k3s_channel ? { k3s_channel_url: url } : { k3s_version: release })
   }
 
-  /** Sets the hosts of the inventory: those of the topology, with some groups replaced. */
+  /** Writes the topology's hosts to the inventory. Entries in `groups` override the topology's groups. */
   place(groups: Topology['groups']): void {
     const cluster = readCluster(this.inventory)
     placeHosts(this.lab, cluster, { ...this.topology.groups, ...groups })
@@ -105,17 +105,17 @@ export class Cluster {
     removeNameServers(this.lab, hosts)
   }
 
-  /** Runs a playbook that must succeed, and returns its output. Words are options, or variables as NAME=VALUE. */
+  /** Runs a playbook, asserts success and returns the output. Each of `words` is an option or a NAME=VALUE variable. */
   play(playbook: string, ...words: string[]): Promise<string> {
     return this.expectExit(0, playbook, words)
   }
 
-  /** Runs a playbook that must fail, and returns its output as one line. */
+  /** Runs a playbook, asserts failure and returns the output as a single line. */
   async fails(playbook: string, ...words: string[]): Promise<string> {
     return (await this.expectExit(2, playbook, words)).replace(/\s+/g, ' ')
   }
 
-  /** Runs a playbook that must fail for this reason, without stopping or starting k3s anywhere. */
+  /** Asserts that a playbook fails with output matching `reason`, and does not stop or start k3s on any host. */
   async refuses(reason: RegExp, playbook: string, ...words: string[]): Promise<void> {
     const starts = () => this.onAll('systemctl show -P StateChangeTimestampMonotonic k3s k3s-agent')
     const before = await starts()
@@ -123,7 +123,7 @@ export class Cluster {
     assert.deepEqual(await starts(), before)
   }
 
-  /** Runs a script as root, which must succeed. */
+  /** Runs a script as root, asserts success and returns the output. */
   async sh(host: string, script: string): Promise<string> {
     const { code, text } = await k3sHosts(this.lab).sh(host, script)
     assert.equal(code, 0, `${host}: ${script}\n${text}`)

@@ -5,7 +5,7 @@ import { busybox, eventually, isReal } from './canaries.js'
 import type { Cluster } from './cluster.js'
 import { leftovers } from './leftovers.js'
 
-/** No playbook joins a spare host. Ends with that host as a node, with a label that needs the API. */
+/** Checks that playbooks skip a spare host until its pool grows. The host then joins, with a label that is set through the API. */
 export async function pools(cluster: Cluster): Promise<void> {
   const { pool, agent, spare } = cluster.topology
   cluster.place({ [pool]: [spare, agent] })
@@ -28,7 +28,7 @@ export async function pools(cluster: Cluster): Promise<void> {
   assert.match(await cluster.play('scale'), /^no changes on /m)
 }
 
-/** Writes hooks that log their calls to /var/tmp/hooks, and returns their variables. */
+/** Writes hooks that log their calls to /var/tmp/hooks, and returns the variables that enable them. */
 function hooks(cluster: Cluster): string[] {
   return ['before', 'after'].map((time) => {
     const task = `- shell: test <%= vars.hook_passes ?? 1 %> = 1 && echo ${time} <%= k3s_node_action %> >>/var/tmp/hooks\n`
@@ -37,7 +37,7 @@ function hooks(cluster: Cluster): string[] {
   })
 }
 
-/** After `pools`: a failed hook and a budget each keep a node, and a pod selector lets it leave. */
+/** Checks that a failed hook or a disruption budget blocks node removal, and a pod selector unblocks it. Run after `pools`. */
 export async function budget(cluster: Cluster): Promise<void> {
   const { pool, spare } = cluster.topology
   await cluster.kubectl(`apply -f - <<END
@@ -66,7 +66,7 @@ END`)
   cluster.place({})
 }
 
-/** Playbooks work with --limit, or refuse it before a change. */
+/** Checks that playbooks either honour --limit or reject it before changing anything. */
 export async function limit(cluster: Cluster): Promise<void> {
   const { agent } = cluster.topology
   const only = `--limit=${agent}`
@@ -103,7 +103,7 @@ spec:
           command: [sh, -c, 'echo "$CONFIG" >/cni/10-lab.conflist; sleep 86399']
 `
 
-/** After `reset`: a cluster without flannel is created, and the network plugin of its manifests makes it Ready. */
+/** Creates a cluster without flannel, and checks that a network plugin in `k3s_manifests` makes it Ready. Run after `reset`. */
 export async function plugin(cluster: Cluster): Promise<void> {
   const faults = '/etc/tsplay-lab/k3s-faults.json'
   if (!isReal(cluster))

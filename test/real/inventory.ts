@@ -14,7 +14,7 @@ export interface Group {
 export const readCluster = (path: string): Group =>
   (parse(readFileSync(path, 'utf8')) as { k3s_cluster: Group }).k3s_cluster
 
-/** Replaces the example hosts of an inventory with hosts of the lab. */
+/** Replaces the example hosts in an inventory with lab hosts. */
 export function placeHosts(lab: Lab, { children = {} }: Group, groups: Topology['groups']): void {
   for (const [name, child] of Object.entries(children)) {
     const hosts = lab.hosts.filter((host) => groups[name]?.includes(host.name))
@@ -23,7 +23,7 @@ export function placeHosts(lab: Lab, { children = {} }: Group, groups: Topology[
   }
 }
 
-/** What a user with these hosts would add to an inventory: the login, and the settings for a network without internet. */
+/** Returns the inventory variables that lab hosts need: SSH credentials and air-gap settings. */
 export function labVariables(lab: Lab): Record<string, unknown> {
   const { key, knownHosts, k3s } = labFiles(lab.dir)
   const kubelet = '--kubelet-arg=fail-cgroupv1=false'

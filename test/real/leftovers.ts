@@ -1,4 +1,4 @@
-/** A script that prints what k3s has left on a host. */
+/** A script that lists the k3s files, units, interfaces, firewall rules and processes remaining on a host. */
 export const leftovers = `ls -d /etc/rancher /var/lib/rancher /var/lib/kubelet /run/k3s /run/flannel /usr/local/bin/k3s* 2>/dev/null
 ls -d /usr/libexec/kubernetes /run/containerd /run/nri /root/.kube 2>/dev/null
 systemctl list-units --state=active --no-legend 'kubepods*'

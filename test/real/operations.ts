@@ -17,8 +17,8 @@ export async function verify(cluster: Cluster): Promise<void> {
 }
 
 /**
- * cluster.yaml starts stopped nodes, but not with settings that an existing cluster cannot take.
- * An upgrade of stopped etcd is refused, because it could take no snapshot.
+ * Checks that cluster.yaml starts stopped nodes, but rejects settings that cannot change on an existing cluster.
+ * An upgrade must be refused while etcd is stopped, because no snapshot can be taken.
  */
 export async function stopped(cluster: Cluster): Promise<void> {
   await cluster.play('stop')
@@ -38,7 +38,7 @@ export async function stopped(cluster: Cluster): Promise<void> {
   await cluster.play('cluster')
 }
 
-/** While one member of etcd is down, no other one is rebooted. */
+/** Checks that no etcd member is rebooted while another one is down. */
 export async function quorum(cluster: Cluster): Promise<void> {
   await cluster.sh('server-3', 'systemctl stop k3s')
   await cluster.refuses(
@@ -51,7 +51,7 @@ export async function quorum(cluster: Cluster): Promise<void> {
   await cluster.play('start')
 }
 
-/** An agent joins with the release of the servers, and leaves a clean host. */
+/** Checks that a new agent joins with the servers' release, and that removing it leaves the host clean. */
 export async function scale(cluster: Cluster): Promise<void> {
   const { pool, agent, spare } = cluster.topology
   const release = (await cluster.sh('server-1', 'k3s --version')).split(' ')[2]!
@@ -65,7 +65,7 @@ export async function scale(cluster: Cluster): Promise<void> {
   cluster.place({})
 }
 
-/** A reboot with a drain replaces all pods of the Deployment. */
+/** Checks that a reboot with `drain=true` replaces all pods of the Deployment. */
 export async function drain(cluster: Cluster): Promise<void> {
   const pods = async () => (await cluster.kubectl('get pods -l app=canary -o name')).split('\n')
   const before = await pods()
@@ -84,7 +84,7 @@ export async function upgrade(cluster: Cluster): Promise<void> {
   await checkRelease(cluster, cluster.releases[1])
 }
 
-/** The checks of versions also hold for a channel that moves. */
+/** Checks that the version rules also apply when a release channel changes. */
 export async function channel(cluster: Cluster): Promise<void> {
   const [old, next] = cluster.releases
   await cluster.refuses(/has no channel unknown/, 'upgrade', 'k3s_channel=unknown')
@@ -104,7 +104,7 @@ export async function reset(cluster: Cluster): Promise<void> {
   assert.equal((await cluster.onAll(leftovers)).join(''), '')
 }
 
-/** On hosts without k3s: a wrong argument of the kubelet reaches only the first server, and a corrected run creates the cluster. */
+/** Checks that an invalid kubelet argument affects only the first server, and that a corrected run succeeds. Needs clean hosts. */
 export async function typo(cluster: Cluster): Promise<void> {
   const output = await cluster.fails(
     'cluster',

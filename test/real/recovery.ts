@@ -17,14 +17,14 @@ function lastBackup(cluster: Cluster): string {
   return join(folder, readdirSync(folder).sort().at(-1)!)
 }
 
-/** As the playbooks advise after the token has changed. */
+/** Updates the token in the inventory, as the playbooks advise after a token change. */
 async function updateToken(cluster: Cluster): Promise<void> {
   if (cluster.vars.token) cluster.set({ token: await password(cluster) })
 }
 
-/** Restores data of the first release. Later changes are gone, and cluster.yaml has nothing to repair. */
+/** Restores data saved under the initial release. Asserts that later changes are reverted and cluster.yaml changes nothing. */
 async function goBack(cluster: Cluster, source: string): Promise<void> {
-  // After a failure the API may be down, and this step must be able to continue.
+  // The API may be down after a failed restore. Tolerate that, so that the step can be rerun.
   await cluster.kubectl(
     'create namespace later --request-timeout=20s || [ -e /etc/rancher/k3s/.tsplay-restore ]',
   )
@@ -44,17 +44,17 @@ export async function backup(cluster: Cluster): Promise<void> {
   writeFileSync(join(cluster.dir, 'token'), await password(cluster))
 }
 
-/** Follows the advice of restore.yaml for an external database. */
+/** Restores an external database by following the instructions that restore.yaml prints. */
 async function restoreDatabase(cluster: Cluster): Promise<void> {
   await cluster.play('stop')
   await cluster.sh(databaseHost, 'runuser -u postgres -- psql -q -v ON_ERROR_STOP=1 k3s </root/k3s.sql')
-  // Both: k3s writes the kubeconfigs in cred only together with new certificates.
+  // Move both directories, because k3s regenerates the kubeconfigs in cred only when it issues new certificates.
   await cluster.onAll(`cd ${server} && mv cred tls "$(mktemp -d)"`, cluster.topology.servers)
   cluster.set({ token: readFileSync(join(cluster.dir, 'token'), 'utf8') })
   await cluster.play('cluster')
 }
 
-/** After a rotation, every server refuses the old token and accepts the new one. */
+/** Rotates the token, and checks that every server rejects the old token and accepts the new one. */
 export async function token(cluster: Cluster): Promise<void> {
   const old = await password(cluster)
   const output = await cluster.play('token')
@@ -67,7 +67,7 @@ export async function token(cluster: Cluster): Promise<void> {
   await updateToken(cluster)
 }
 
-/** A truncated snapshot and a wrong token are found before a node stops. */
+/** Checks that a truncated snapshot and a wrong token are detected before any node is stopped. */
 export async function refusals(cluster: Cluster): Promise<void> {
   const confirm = `confirm=${contextOf(cluster)}`
   await cluster.sh(
@@ -91,7 +91,7 @@ export const restore = (cluster: Cluster): Promise<void> =>
     ? restoreDatabase(cluster)
     : goBack(cluster, `backup=${lastBackup(cluster)}`)
 
-/** Restores what the upgrade has saved, on the first server. */
+/** Restores the pre-upgrade snapshot stored on the first server. */
 export async function rollback(cluster: Cluster): Promise<void> {
   const listed = await cluster.play('snapshots')
   const name = /server-1 .* ((?:before|db)-v\S+)/.exec(listed)?.[1]
@@ -106,20 +106,20 @@ export async function move(cluster: Cluster): Promise<void> {
   await restore(cluster)
 }
 
-/** Continues with the data of one server after etcd has lost its majority. */
+/** Recovers the cluster from one server's data after etcd has lost quorum. */
 export async function survivor(cluster: Cluster): Promise<void> {
   await cluster.onAll('systemctl stop k3s', ['server-1', 'server-3'])
   await cluster.play('restore', 'from=server-2', `confirm=${contextOf(cluster)}`)
 }
 
-/** After `authorities` and `backup`: another CA of the same root replaces that of the API, and a restore brings the former one back. */
+/** Replaces the API server CA with one from the same root, then restores the old CA. Run after `authorities` and `backup`. */
 export async function newAuthority(cluster: Cluster): Promise<void> {
   const next = await makeAuthorities(cluster, 'next')
   for (const name of ['client-ca', 'request-header-ca', 'etcd/server-ca', 'etcd/peer-ca'])
     for (const file of [`${name}.crt`, `${name}.key`])
       copyFileSync(join(cluster.dir, 'pki', file), join(next, file))
   await cluster.play('certificates', `ca_dir=${next}`)
-  // Not `chain`: k3s keeps the certificate that it serves, which still leads to the root.
+  // `chain` would not detect the change: k3s keeps its serving certificate, which still chains to the root.
   for (const found of await cluster.onAll(`cat ${server}/tls/server-ca.crt`, cluster.topology.servers))
     assert.equal(found, readFileSync(join(next, 'server-ca.crt'), 'utf8').trim())
   await restore(cluster)

@@ -9,7 +9,7 @@ import { databaseHost } from './topologies.js'
 export const balancerPort = 16444
 export const channelPort = 16480
 
-/** Returns the function that stops the server. */
+/** Starts listening, and returns a function that stops the server. */
 async function listen(server: Server, address: string, port: number): Promise<() => void> {
   const sockets = new Set<Socket>()
   server.on('connection', (socket) => sockets.add(socket.on('close', () => sockets.delete(socket))))
@@ -31,7 +31,7 @@ function forward(client: Socket, [address, ...others]: readonly string[]): void 
   })
 }
 
-/** A load balancer for `api_endpoint`: it uses the first server that accepts the connection. */
+/** Starts a load balancer for `api_endpoint`, which forwards to the first server that accepts the connection. */
 export const startBalancer = (address: string, servers: readonly string[]) =>
   listen(
     createServer((client) => forward(client, servers)),
@@ -39,7 +39,7 @@ export const startBalancer = (address: string, servers: readonly string[]) =>
     balancerPort,
   )
 
-/** A channel server: the path of the URL is the release that `stable` has. */
+/** Starts a channel server that returns the URL path as the latest release of the `stable` channel. */
 export const startChannels = (address: string) =>
   listen(
     createHttpServer(({ url = '' }, response) => {
@@ -50,7 +50,7 @@ export const startChannels = (address: string) =>
     channelPort,
   )
 
-/** Installs PostgreSQL from Debian's mirror, so it comes before the lab is isolated. */
+/** Installs PostgreSQL. Needs the package mirror, so call it before isolating the lab. */
 export async function installDatabase(lab: Lab): Promise<void> {
   const { code, text } = await k3sHosts(lab).sh(
     databaseHost,
@@ -65,7 +65,7 @@ export async function installDatabase(lab: Lab): Promise<void> {
   assert.equal(code, 0, text)
 }
 
-/** Replaces the name server of hosts with their own address. With none, or a loopback one, k3s would use a public server. */
+/** Sets each host's name server to its own address. With no name server or a loopback one, k3s would use a public server. */
 export function removeNameServers(lab: Lab, hosts: readonly string[]): void {
   const { write, address } = k3sHosts(lab)
   for (const host of hosts) write(host, '/etc/resolv.conf', `nameserver ${address(host)}\n`, 0o644)

@@ -14,7 +14,7 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
 
 export const stepNames = Object.keys(steps)
 
-/** Runs a step, and checks that the canaries have survived it. */
+/** Runs a step, then checks that the canary Secret and Deployment still work. */
 export async function runStep(cluster: Cluster, name: string): Promise<void> {
   await steps[name]!(cluster)
   if (!['authorities', 'reset', 'plugin'].includes(name)) await checkCanaries(cluster)

@@ -1,12 +1,12 @@
-/** A cluster of the matrix: an inventory that users start from, on hosts of the lab. */
+/** A cluster layout in the test matrix: an example inventory mapped onto lab hosts. */
 export interface Topology {
-  /** The hosts of each group of the inventory. Other groups are empty. */
+  /** The hosts in each inventory group. Groups that are not listed are empty. */
   readonly groups: Readonly<Record<string, readonly string[]>>
   readonly servers: readonly string[]
-  /** The servers with an API. */
+  /** The servers that run the API server. */
   readonly api: readonly string[]
   readonly agent: string
-  /** The group that the step `scale` adds the host `spare` to. */
+  /** The group to which the `scale` step adds the `spare` host. */
   readonly pool: string
   readonly spare: string
   readonly datastore: 'sqlite' | 'etcd' | 'external'
@@ -23,10 +23,13 @@ const plain = (servers: string[], pool = 'agent') => ({
   spare: 'agent-2',
 })
 
-/** The host of PostgreSQL. */
+/** The host that runs PostgreSQL. */
 export const databaseHost = 'server-3'
 
-/** `init` is the inventory of `tsplay init`; the others are files in inventories/. A step runs where its topology matters. */
+/**
+ * The test matrix. `init` uses the inventory written by `tsplay init`; the others use the files in inventories/.
+ * Each step is listed only for the topologies that affect its behaviour.
+ */
 export const topologies = {
   single: {
     ...plain(['server-1']),

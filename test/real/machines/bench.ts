@@ -8,7 +8,7 @@ import { run } from '../../lab/run.js'
 
 export const program = resolve(import.meta.dirname, '../../../dist/runner/cli.cjs')
 
-/** A lab, and a directory in which tsplay runs. */
+/** A test fixture: a lab and a working directory for tsplay. */
 export class Bench {
   readonly dir: string
 
@@ -21,12 +21,12 @@ export class Bench {
     return k3sHosts(this.lab).address(host)
   }
 
-  /** A path of a host, as the controller sees it. */
+  /** Maps a path on a host to the corresponding path on the controller. */
   pathOn(host: string, path: string): string {
     return join(this.lab.hosts.find(({ name }) => name === host)!.root, path)
   }
 
-  /** Options that make one host the inventory. */
+  /** Writes an inventory with a single host, and returns the options that select it. */
   only(host: string): string[] {
     const { key, knownHosts } = labFiles(this.lab.dir)
     const login = {
@@ -39,14 +39,14 @@ export class Bench {
     return ['-i', `${host}.json`]
   }
 
-  /** Runs a script as root, which must succeed. */
+  /** Runs a script as root, asserts success and returns the output. */
   async sh(host: string, script: string): Promise<string> {
     const { code, text } = await k3sHosts(this.lab).sh(host, script)
     assert.equal(code, 0, `${host}: ${script}\n${text}`)
     return text.trim()
   }
 
-  /** Runs tsplay, which must end with this code. Returns its output in one line. */
+  /** Runs tsplay, asserts the exit code and returns the output as a single line. */
   async tsplay(expected: number, ...argv: string[]): Promise<string> {
     const { code, stdout, stderr } = await run(process.execPath, [program, ...argv], {
       cwd: this.dir,
@@ -61,7 +61,7 @@ export class Bench {
 
 export type Steps = Readonly<Record<string, (bench: Bench) => Promise<void>>>
 
-/** Installs Debian's Docker for the user debian. It needs the mirror, so it comes before the lab is isolated. */
+/** Installs Debian's Docker and gives the `debian` user access. Needs the package mirror, so call it before isolating the lab. */
 export async function installDocker(bench: Bench, host: string): Promise<void> {
   const become = ['adhoc', host, ...bench.only(host), '--become']
   const packages = 'name=docker.io,docker-cli,busybox-static update_cache=true install_recommends=false'

@@ -27,7 +27,7 @@ const pod = (name: string, image: string) =>
     },
   })
 
-/** Not the upstream test, but its interface. It leaves an image and a static pod that the host's kubelet really runs. */
+/** A stub with the interface of the upstream node test. It leaves behind an image and a static pod, which the kubelet runs. */
 const test = `#!/bin/sh
 echo "$FOCUS,$SKIP,$TEST_ARGS" >/var/result/given
 mkdir /var/result/logs && echo report >/var/result/logs/junit.xml
@@ -66,7 +66,7 @@ const files = {
     '[Service]\nExecStart=/var/lib/lab/kubelet --config /etc/test-kubelet.yaml --kubeconfig=/etc/test-kubeconfig',
 }
 
-/** crictl is in no package of Debian, but k3s has it. */
+/** Sets up the host. Uses the crictl bundled with k3s, because Debian does not package it. */
 const setUp = `set -e
 cd /var/lib/lab
 chmod +x kubelet k3s
@@ -92,7 +92,7 @@ const holdings = (bench: Bench) =>
     'docker ps -aq; docker images -q; crictl pods -q; crictl images -q; ls /etc/test-pods /var/lib; systemctl is-active kubelet',
   )
 
-/** Runs the test, which must leave the host as it was. Returns the output, and what the image was given. */
+/** Runs the conformance playbook and asserts that the host is unchanged. Returns the output and the image's parameters. */
 async function tested(bench: Bench, code: number, vars: object): Promise<string> {
   const results = join(bench.dir, 'conformance')
   rmSync(results, { recursive: true, force: true })
@@ -160,7 +160,7 @@ export const conformance = (k3s: string): Steps => ({
     )
   },
 
-  /** The next run also removes what a killed one has left. */
+  /** Checks that the next run cleans up after a killed run. */
   async killed(bench) {
     const before = await holdings(bench)
     const argv = [program, ...command(bench, { conformance_focus: 'Slow' })]

@@ -16,8 +16,8 @@ import { type Bench, installDocker, type Steps } from './bench.js'
 const host = 'server-1'
 
 /**
- * The layout of the official image, from the files that a release unpacks. Its entry point keeps the kubelet from the kernel settings
- * of this machine, and from public name servers.
+ * Builds an image with the layout of the official one from the files of a k3s release. Its entry point stops the kubelet from
+ * changing this machine's kernel settings and from using public name servers.
  */
 const assemble = `set -e
 cd /var/lib/image
@@ -71,7 +71,7 @@ interface NodeList {
   }[]
 }
 
-/** The controller, with nothing but the kubeconfig, finds exactly these nodes, and all are Ready. */
+/** Asserts that the cluster has exactly these nodes and that all are Ready. Connects from the controller with the kubeconfig. */
 async function checkNodes(bench: Bench, ...names: string[]): Promise<void> {
   const { clusters, users } = kubeconfig(bench)
   const [{ cluster }, { user }] = [clusters.at(-1), users.at(-1)]
@@ -111,7 +111,7 @@ export const docker: Steps = {
     writeFileSync(join(bench.dir, 'kubeconfig'), JSON.stringify({ clusters: [other] }))
   },
 
-  /** Check mode and refusals create nothing. */
+  /** Checks that check mode and rejected settings create no Docker objects. */
   async guards(bench) {
     const before = await objects(bench)
     assert.match(await play(bench, 0, settings(bench), '--check', '--diff'), /create from \S+ k3s-server-1/)
@@ -150,7 +150,7 @@ export const docker: Steps = {
     assert.match(await play(bench, 2, { ...vars, k3s_docker_name: 'second' }), /k3s-server-1 uses port 6443/)
   },
 
-  /** A pod on a new agent answers at a published port. Its budget keeps the agent. */
+  /** Checks that a pod on a new agent is reachable on a published port, and that its disruption budget blocks scaling down. */
   async resize(bench) {
     await play(bench, 0, { k3s_docker_agents: 2 })
     await checkNodes(bench, 'server-1', 'agent-1', 'agent-2')
@@ -180,7 +180,7 @@ export const docker: Steps = {
     await checkNodes(bench, 'server-1', 'agent-1')
   },
 
-  /** A stopped container starts, and a removed one joins again under its name. */
+  /** Checks that a stopped container is restarted, and that a removed one rejoins under the same name. */
   async repair(bench) {
     await bench.sh(host, 'docker rm -fv k3s-agent-1 && docker stop k3s-server-1')
     await play(bench, 0, { k3s_docker_agents: 1 })
@@ -198,7 +198,7 @@ export const docker: Steps = {
     assert.match(await play(bench, 0, { k3s_docker_state: 'absent' }), /no changes on/)
   },
 
-  /** Three servers, which also come back after a restart of Docker. */
+  /** Creates a three-server cluster, and checks that it recovers from a Docker restart. */
   async etcd(bench) {
     await play(bench, 0, { ...settings(bench), k3s_docker_servers: 3 })
     await checkNodes(bench, 'server-1', 'server-2', 'server-3')
@@ -208,7 +208,7 @@ export const docker: Steps = {
     await play(bench, 0, { k3s_docker_state: 'absent' })
   },
 
-  /** tsplay runs on the Docker host itself, without root. */
+  /** Runs tsplay on the Docker host itself, as a non-root user. */
   async local(bench) {
     for (const part of ['package.json', 'dist/runner', 'roles', 'playbooks'])
       cpSync(resolve(import.meta.dirname, '../../..', part), bench.pathOn(host, `/opt/tsplay/${part}`), {

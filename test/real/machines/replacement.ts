@@ -23,7 +23,7 @@ const kubectlOf = (bench: Bench) =>
   isKubeadm(bench) ? 'kubectl --kubeconfig=/etc/kubernetes/admin.conf' : 'k3s kubectl'
 const kubectl = (bench: Bench, words: string) => bench.sh('server-1', `${kubectlOf(bench)} ${words}`)
 
-/** The nodes of the pool, as `NAME STATUS`. */
+/** Returns the nodes of the pool as `NAME STATUS` lines. */
 const pool = async (bench: Bench) =>
   (await kubectl(bench, 'get nodes -l pool=web --no-headers'))
     .split('\n')
@@ -60,7 +60,7 @@ spec:
           readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 2, timeoutSeconds: 5 }
 END`
 
-/** What the Deployment answers on a new connection, or the error. */
+/** Sends a request to the Deployment on a new connection. Returns the response body or the error message. */
 const ask = (bench: Bench): Promise<string> =>
   new Promise<string>((resolve, reject) => {
     const options = { agent: false, signal: AbortSignal.timeout(10_000) }
@@ -69,7 +69,7 @@ const ask = (bench: Bench): Promise<string> =>
     ).on('error', reject)
   }).catch((error: Error) => error.message)
 
-/** The number of Ready nodes without a cordon after each event of `kubectl get --watch`. */
+/** Returns the number of Ready, uncordoned nodes after each event in the output of `kubectl get --watch`. */
 function countsIn(events: string): number[] {
   const usable = new Map<string, boolean>()
   return events
@@ -82,7 +82,7 @@ function countsIn(events: string): number[] {
     })
 }
 
-/** While `work` runs, the Deployment answers every request, and the pool never has fewer usable nodes than its size. */
+/** Runs `work`, and asserts that no request to the Deployment fails and the usable nodes never drop below the pool size. */
 async function watching(bench: Bench, work: (events: () => string) => Promise<void>): Promise<void> {
   const events = () => readFileSync(bench.pathOn('server-1', '/root/events'), 'utf8')
   const watch = `${kubectlOf(bench)} get nodes -l pool=web --no-headers --watch --output-watch-events`
@@ -113,7 +113,7 @@ async function watching(bench: Bench, work: (events: () => string) => Promise<vo
 }
 
 export const replacement: Steps = {
-  /** A cluster with a firewall and the pool web, from OpenTofu's output. Then OpenTofu adds the green hosts. */
+  /** Creates a cluster with a firewall and the `web` pool from OpenTofu's output, then adds the green hosts in OpenTofu. */
   async create(bench) {
     const { lab } = bench
     if (!isKubeadm(bench)) {
@@ -138,7 +138,7 @@ export const replacement: Steps = {
     await applyMachines(bench, { server, blue, green })
   },
 
-  /** Check mode and a wrong limit change nothing, and no node leaves while a new host is down. */
+  /** Checks that check mode and an invalid --limit change nothing, and that no node is removed while a new host is down. */
   async guards(bench) {
     assert.match(await bench.tsplay(0, ...command, '--check'), /web afterwards: agent-3, agent-4/)
     assert.match(
@@ -155,7 +155,7 @@ export const replacement: Steps = {
     assert.deepEqual((await pool(bench)).slice(0, 2), ready(blue))
   },
 
-  /** A run is killed during its drain, and the same command finishes. */
+  /** Kills a run during the drain, and checks that running the same command again completes the replacement. */
   async replace(bench) {
     await watching(bench, async (events) => {
       const child = spawn(process.execPath, [program, ...command], {
@@ -182,14 +182,14 @@ export const replacement: Steps = {
     }
   },
 
-  /** A second run changes nothing, nor does cluster.yaml after the old hosts are destroyed. */
+  /** Checks that a second run changes nothing, and neither does cluster.yaml after the old hosts are destroyed. */
   async again(bench) {
     assert.match(await bench.tsplay(0, ...command), /no changes on /)
     await applyMachines(bench, { server, green })
     assert.match(await bench.tsplay(0, ...sources, 'cluster.yaml'), /no changes on /)
   },
 
-  /** On the way back, a new node fails after the first check of its state. The old nodes stay, without a cordon. */
+  /** Switches back to blue, and stops a new node after its first readiness check. The old nodes must remain, uncordoned. */
   async loss(bench) {
     await applyMachines(bench, { server, blue, green })
     const unit = isKubeadm(bench) ? 'kubelet' : 'k3s-agent'

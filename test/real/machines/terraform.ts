@@ -6,7 +6,7 @@ import { must } from '../../lab/run.js'
 import { readCluster } from '../inventory.js'
 import type { Bench, Steps } from './bench.js'
 
-/** `terraform_data` stands for machines: it is the only resource that needs no provider. */
+/** Simulates machines with `terraform_data`, the only resource that needs no provider. */
 const configuration = `variable "machines" { type = map(object({ address = string, group = string })) }
 
 resource "terraform_data" "machine" {
@@ -35,12 +35,12 @@ output "password" {
 }
 `
 
-/** The sources that `applyMachines` and `writeSettings` write. */
+/** The options that select the inventory files written by `applyMachines` and `writeSettings`. */
 export const sources = ['-i', 'hosts.json', '-i', 'settings.yaml']
 
 const tofu = (bench: Bench, ...words: string[]) => must('tofu', words, { cwd: bench.dir })
 
-/** Lets OpenTofu put hosts of the lab into the groups server, blue and green. */
+/** Runs OpenTofu to assign lab hosts to the server, blue and green groups, and saves its output as hosts.json. */
 export async function applyMachines(
   bench: Bench,
   groups: Readonly<Record<string, readonly string[]>>,
@@ -54,14 +54,14 @@ export async function applyMachines(
   writeFileSync(join(bench.dir, 'hosts.json'), await tofu(bench, 'output', '-json'))
 }
 
-/** Writes the variables of the lab's inventory, without its hosts. */
+/** Writes the variables of the lab's inventory to settings.yaml, without the hosts. */
 export function writeSettings(bench: Bench, more: Readonly<Record<string, unknown>> = {}): void {
   const vars = { ...readCluster(bench.lab.inventoryPath).vars, ...more }
   writeFileSync(join(bench.dir, 'settings.yaml'), stringify({ all: { vars } }, { version: '1.1' }))
 }
 
 export const terraform: Steps = {
-  /** The output, the state and a program each lead to the hosts. */
+  /** Checks that the JSON output, the state file and an inventory script all work as an inventory. */
   async read(bench) {
     await applyMachines(bench, { server: ['server-1'], blue: ['agent-1'] })
     writeSettings(bench)
@@ -78,7 +78,7 @@ export const terraform: Steps = {
     }
   },
 
-  /** Other forms of OpenTofu, and a state without machines, are refused with their cause. */
+  /** Checks that unsupported OpenTofu formats and an output without hosts are rejected with an explanation. */
   async refusals(bench) {
     const refuses = async (reason: RegExp, text: string) => {
       writeFileSync(join(bench.dir, 'other.json'), text)

@@ -10,7 +10,7 @@ const recipes = readFileSync(new URL('../../../docs/access.md', import.meta.url)
 const block = (language: string, start: string): string =>
   new RegExp(`^\`\`\`${language}\n(${start}.*?)^\`\`\`$`, 'ms').exec(recipes)![1]!
 
-/** Follows the recipe in the docs, which writes FOLDER/pki. The root is that of the cluster's directory. */
+/** Creates CAs in FOLDER/pki with the recipe from docs/access.md, signed by the root CA in the cluster's directory. */
 export async function makeAuthorities(cluster: AnyCluster, folder: string): Promise<string> {
   const cwd = join(cluster.dir, folder)
   mkdirSync(cwd, { recursive: true })
@@ -26,7 +26,7 @@ export async function makeAuthorities(cluster: AnyCluster, folder: string): Prom
 
 const apiCa = (cluster: AnyCluster): string => (isKubeadm(cluster) ? 'ca' : 'server-ca')
 
-/** Before `create`: gives the inventory own CAs. A wrong key is refused although no host can be reached. */
+/** Configures custom CAs, and checks that a mismatched key is rejected without connecting to a host. Run before `create`. */
 export async function authorities(cluster: AnyCluster): Promise<void> {
   const root =
     'req -x509 -newkey rsa:2048 -nodes -subj /CN=root -days 4000 -keyout root-ca.key -out root-ca.crt'
@@ -49,7 +49,7 @@ export async function authorities(cluster: AnyCluster): Promise<void> {
   assert.equal(await cluster.sh('server-1', 'find /etc /var/lib -name "*ca.key"'), '')
 }
 
-/** The certificate of each API server leads to the root, whose key is on no host. Other CAs are refused. */
+/** Checks that API server certificates chain to the root CA, that no host has the root key, and that other CAs are rejected. */
 export async function chain(cluster: AnyCluster): Promise<void> {
   const pki = join(cluster.dir, String(cluster.vars.cluster_ca_dir))
   const served = await cluster.onAll(

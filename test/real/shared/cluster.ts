@@ -1,6 +1,6 @@
 import type { Lab } from '../../lab/lab.js'
 
-/** What the steps for both distributions need of a cluster. Its first server is server-1. */
+/** The cluster interface used by the steps that k3s and kubeadm share. The first server must be named server-1. */
 export interface AnyCluster {
   readonly lab: Lab
   readonly dir: string

@@ -3,13 +3,13 @@ import { eventually } from '../canaries.js'
 import { type AnyCluster, isKubeadm } from './cluster.js'
 
 interface Fault {
-  /** The scripts that break the subject of a check on a node, and repair it. */
+  /** The script that injects the fault on a node. `repair` reverts it. */
   readonly make: string
   readonly repair: string
   readonly reported: string
 }
 
-/** Lets a program of containerd and kubelet run this code first, if its arguments match the pattern. */
+/** Returns scripts that wrap a program used by containerd or the kubelet, so that it first runs `code` if its arguments match. */
 function wrapped(program: string, pattern: string, code: string) {
   const find = `set -e; file=$(PATH=$(tr '\\0' '\\n' </proc/"$(pgrep -ox containerd)"/environ | sed -n 's/^PATH=//p') command -v ${program})`
   const make = `${find}; mkdir -p /opt/unwrapped; cp -pL "$file" /opt/unwrapped/${program}; cat >"$file.new" <<'END'
@@ -25,7 +25,7 @@ const liftLimits = `for name in memory.memsw.limit_in_bytes memory.limit_in_byte
   find /sys/fs/cgroup/ -name $name -exec grep -lx 33554432 {} + | while read -r file; do echo 1G >"$file"; done
 done`
 
-/** The running kubelet keeps its driver. */
+/** Returns scripts that switch containerd's cgroup driver. The kubelet keeps its driver, which causes a mismatch. */
 function otherDriver(cluster: AnyCluster) {
   const flip =
     "sed -i 's/SystemdCgroup = true/SystemdCgroup = was/; s/SystemdCgroup = false/SystemdCgroup = true/; s/SystemdCgroup = was/SystemdCgroup = false/'"
@@ -52,7 +52,7 @@ const faultsOf = (cluster: AnyCluster): Record<string, Fault> => ({
   },
 })
 
-/** Each check of a node fails when its subject is broken on the agent, and no other node is blamed. */
+/** Injects each fault on the agent, and asserts that the matching check of verify.yaml fails for that node only. */
 export async function faults(cluster: AnyCluster): Promise<void> {
   const agent = cluster.hosts.at(-1)!
   for (const [check, { make, repair, reported }] of Object.entries(faultsOf(cluster))) {

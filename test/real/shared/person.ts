@@ -22,7 +22,7 @@ function kubeconfigOf(cluster: AnyCluster) {
   }
 }
 
-/** The HTTP status when the user of this kubeconfig lists the ConfigMaps of a namespace, or creates one. */
+/** Lists or creates ConfigMaps in a namespace with the given kubeconfig, and returns the HTTP status. */
 function statusOf(
   cluster: AnyCluster,
   { server, ...files }: ReturnType<typeof kubeconfigOf>,
@@ -32,7 +32,7 @@ function statusOf(
   const written = Object.entries(files).map(([name, text]) => `echo '${text}' >${name}`)
   const body =
     verb === 'create' ? `-H 'Content-Type: application/json' -d '{"metadata":{"generateName":"a-"}}'` : ''
-  // The firewall lets only nodes reach the API, so the agent is the machine of the user.
+  // Send the request from the agent, because the firewall allows only nodes to reach the API.
   return cluster.sh(
     cluster.hosts.at(-1)!,
     `cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT; ${written.join('; ')}
@@ -40,7 +40,7 @@ curl -sS --noproxy '*' -m 30 -o /dev/null -w '%{http_code}' --cacert cacert --ce
   )
 }
 
-/** A user can act in one namespace, is refused in another, and is refused in both after the withdrawal. */
+/** Checks that a user has access to one namespace only, and loses it after revocation. */
 export async function person(cluster: AnyCluster): Promise<void> {
   await cluster.kubectl(`apply -f - <<END\napiVersion: v1\nkind: Namespace\nmetadata: { name: shop }\nEND`)
   await cluster.play('kubeconfig', ...alice, 'role=edit')
@@ -52,7 +52,7 @@ export async function person(cluster: AnyCluster): Promise<void> {
   assert.equal(await statusOf(cluster, own, 'list', 'shop'), '403')
 }
 
-/** After `person`: refusals, check mode, another role, lifetimes, and what the groups of an old certificate keep. */
+/** Checks invalid input, check mode, role changes, lifetimes, and group access that survives revocation. Run after `person`. */
 export async function groups(cluster: AnyCluster): Promise<void> {
   const first = kubeconfigOf(cluster)
   await cluster.refuses(

@@ -3,5 +3,5 @@ import { faults } from './faults.js'
 import { groups, person } from './person.js'
 import { zones } from './zones.js'
 
-/** The steps for both distributions. */
+/** The steps shared by the k3s and kubeadm tests. */
 export const sharedSteps = { authorities, chain, person, groups, faults, zones }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import type { AnyCluster } from './cluster.js'
 
-/** With three servers: preflight warns by the inventory, and status by the labels of the nodes. */
+/** Checks the zone warning, which preflight derives from the inventory and status from node labels. Needs three servers. */
 export async function zones(cluster: AnyCluster): Promise<void> {
   const warning = /zone a has 2 of 3 etcd members/
   cluster.set({ k3s_zone: "<%= inventory_hostname === 'server-3' ? 'b' : 'a' %>" })
