@@ -1,4 +1,4 @@
-# Small projects on which tsplay once differed from ansible-core 2.19. Without an inventory, the hosts are a, b and c.
+# Regression cases: small projects that must behave the same in tsplay and ansible-core 2.19. The default hosts are a, b and c.
 an include loop goes host by host:
   files:
     site.yml:

@@ -14,7 +14,7 @@ const [count = 300, first = Date.now() % 2 ** 30] = positionals.map(Number)
 process.env.TSPLAY_ANSIBLE_PLAYBOOK = 'none'
 const judge = startAnsible(values.workers)
 
-/** Both programs must still accept the smaller project. */
+/** Whether the results differ and both programs still accept the project. Shrinking must not make it invalid. */
 async function differs(project: Project): Promise<boolean> {
   const { verdict, expected, actual } = await compare(project, judge.run)
   return (

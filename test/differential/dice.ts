@@ -2,7 +2,7 @@ import { randomFrom } from '../lab/engine/faults/random.js'
 
 export type Data = Record<string, unknown>
 
-/** Seeded choices. */
+/** Makes reproducible random choices from a seed. */
 export class Dice {
   private readonly next: () => number
 
@@ -18,7 +18,7 @@ export class Dice {
     return choices[Math.floor(this.next() * choices.length)]!
   }
 
-  /** One of the makers, by weight. */
+  /** Picks one of the factories at random, by weight, and calls it. */
   weighted<T>(makers: readonly (readonly [weight: number, make: () => T])[]): T {
     let left = this.next() * makers.reduce((sum, [weight]) => sum + weight, 0)
     for (const [weight, make] of makers) {
@@ -28,12 +28,12 @@ export class Dice {
     throw new Error('no maker has a weight')
   }
 
-  /** Between `least` and `most` things. */
+  /** Generates between `least` and `most` values. */
   some<T>(least: number, most: number, make: () => T): T[] {
     return Array.from({ length: least + Math.floor(this.next() * (most - least + 1)) }, make)
   }
 
-  /** Keys to spread into a mapping, or none. */
+  /** Returns the result of `make` with the given probability, or else an empty object. Meant for use with spread. */
   maybe(probability: number, make: () => Data): Data {
     return this.chance(probability) ? make() : {}
   }

@@ -3,8 +3,8 @@ import type { Effects, Project } from './project.js'
 type Applies = (project: Project, ansible: Effects, tsplay: Effects) => boolean
 
 /**
- * The differences that generated projects may show. Each name is the first cell of a row in docs/come-from-ansible.md.
- * The generator avoids the other rows: `add_host` and `group_by` have `changed_when`, and no play gathers facts.
+ * Known differences that are allowed in generated projects. Each key is the first cell of a row in docs/come-from-ansible.md.
+ * The generator avoids the other known differences: it sets `changed_when` on `add_host` and `group_by`, and gathers no facts.
  */
 export const exclusions: Readonly<Record<string, Applies>> = {
   '`--tags` of which no task has any': (_, __, { exitCode, messages }) =>

@@ -3,7 +3,7 @@ import type { Data, Dice } from './dice.js'
 export const hosts = ['a', 'b', 'c']
 export const tags = ['red', 'blue', 'always', 'never']
 
-/** Some of the variables x, y, z and m. Each value names its source, so that a difference shows which one won. */
+/** Generates one or two of the variables x, y, z and m. Each value names its source, so a diff shows which took precedence. */
 export function variables(dice: Dice, source: string): Data {
   const makers = {
     x: () => dice.pick([source, source, `${source}@{{ inventory_hostname }}`]),
@@ -53,7 +53,7 @@ const ofOthers = (dice: Dice): string => {
   ])
 }
 
-/** A template that shows one value. */
+/** Generates a template that prints one value. */
 export const probe = (dice: Dice): string =>
   `{{ ${dice.weighted([
     [5, () => dice.pick(plain)],
@@ -78,7 +78,7 @@ export function condition(dice: Dice, loopVariable?: string): string {
   ])
 }
 
-/** The keywords of a loop. Its items are names of hosts. */
+/** Generates the keywords for a loop over host names. */
 export function loop(dice: Dice, variable: string): Data {
   const list = dice.pick([['a', 'b'], ['c', 'a', 'c'], [], '{{ ansible_play_batch }}', '{{ groups.db }}'])
   const own = [

@@ -39,7 +39,7 @@ function writeInventory({ dice, files }: Place): void {
     if (dice.chance(0.15)) files[`${name}.yml`] = variables(dice, name)
 }
 
-/** An entry of `roles` or of `dependencies`. */
+/** Generates an entry for `roles` or `dependencies`. */
 function roleEntry(place: Place): unknown {
   const { dice } = place
   const role = dice.pick(place.roles)
@@ -107,7 +107,7 @@ function playOrImport(place: Place): Data {
   }
 }
 
-/** The project of a seed, made of Ansible's ordinary constructs. */
+/** Generates a project from a seed, using common Ansible constructs. */
 export function generate(seed: number): Project {
   const dice = new Dice(seed)
   const files: Record<string, unknown> = {}

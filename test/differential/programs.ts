@@ -52,7 +52,7 @@ export interface Judge {
   close(): void
 }
 
-/** ansible-core, through judge.py. It reads ansible.cfg when it is loaded, so each text of that file has a process. */
+/** Runs ansible-core through judge.py. Ansible reads ansible.cfg only at startup, so each distinct config gets its own process. */
 export function startAnsible(hasWorkers = false): Judge {
   const start = (cwd: string) => {
     const child = spawn(

@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { stringify } from 'yaml'
 
-/** A small Ansible project: its files as text or as data for YAML, and the options that `site.yml` runs with. */
+/** A small Ansible project: its files (text, or data to write as YAML) and the command-line options for `site.yml`. */
 export interface Project {
   readonly files: Readonly<Record<string, unknown>>
   readonly options?: readonly string[]
 }
 
-/** The result of a task on a host. Results with the same `step` come from one start of the task. */
+/** The result of a task on a host. Results with the same `step` belong to the same execution of the task. */
 export interface Result {
   readonly step: number
   readonly task: string
@@ -23,7 +23,7 @@ export interface Outcome {
   readonly results: readonly Result[]
   readonly recap: Readonly<Record<string, Readonly<Record<string, number>>>>
   readonly exitCode: number
-  /** Situations that judge.py has seen, for exclusions.ts. */
+  /** Special situations detected by judge.py, which exclusions.ts checks for. */
   readonly notes?: readonly string[]
   /** Errors and warnings, which are not compared. */
   readonly messages: string
@@ -44,7 +44,7 @@ export const toYaml = (data: unknown): string =>
 
 const counters = ['ok', 'changed', 'unreachable', 'failed', 'skipped', 'rescued', 'ignored']
 
-/** One line for each step, with its hosts sorted: they run at the same time. An include shows through its tasks. */
+/** Formats one line per step. Hosts are sorted because they run concurrently. Includes are omitted unless they fail. */
 function stepLines(results: readonly Result[]): string[] {
   const steps = new Map<number, string[]>()
   for (const { step, task, module, host, status, says } of results)
@@ -64,7 +64,7 @@ const recapLines = (recap: Outcome['recap']): string[] =>
     .map(([host, counts]) => `recap ${host} ${counters.map((name) => `${name}=${counts[name]}`).join(' ')}`)
     .sort()
 
-/** Runs a project in a new directory. Files that it writes into `out/` count as effects. */
+/** Runs a project in a temporary directory and returns its effects, including the files written to `out/`. */
 export async function effectsOf(project: Project, program: Program): Promise<Effects> {
   const cwd = mkdtempSync(join(tmpdir(), 'tsplay-differential-'))
   const out = join(cwd, 'out')

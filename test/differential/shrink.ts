@@ -2,7 +2,7 @@ import type { Project } from './project.js'
 
 type Path = readonly (string | number)[]
 
-/** Keys without which the rest would mean something else. */
+/** Keys that are never removed, because that would change the meaning of the rest of the project. */
 const essential = new Set([
   'name',
   'hosts',

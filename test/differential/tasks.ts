@@ -1,13 +1,13 @@
 import type { Data, Dice } from './dice.js'
 import { condition, hosts, loop, probe, tags, variables } from './expressions.js'
 
-/** The place of a list of tasks. */
+/** The context in which a task list is generated. */
 export interface Place {
   readonly dice: Dice
   readonly files: Record<string, unknown>
-  /** A name that is unique in the project. */
+  /** Returns a name that is unique in the project. */
   readonly name: (kind: string) => string
-  /** The directory of the role with a slash, or nothing. */
+  /** The role directory with a trailing slash; empty outside a role. */
   readonly role: string
   /** The roles that tasks may use. */
   readonly roles: readonly string[]
@@ -21,7 +21,7 @@ const deeper = (place: Place): Place => ({ ...place, depth: place.depth + 1 })
 export const taskList = (place: Place, least: number, most: number): Data[] =>
   place.dice.some(least, most, () => task(place))
 
-/** Keywords that tasks, blocks, imports, includes and entries of roles all take. */
+/** Generates the keywords that are valid on tasks, blocks, imports, includes and role entries alike. */
 export const common = ({ dice }: Place, name: string, loopVariable?: string): Data => ({
   ...dice.maybe(loopVariable ? 0.5 : 0.2, () => ({ when: condition(dice, loopVariable) })),
   ...dice.maybe(0.15, () => ({ tags: [dice.pick(tags)] })),
@@ -117,7 +117,7 @@ function block(place: Place): Data {
   }
 }
 
-/** The keywords of an include: it may loop. */
+/** Generates the keywords for an include, sometimes with a loop. */
 function included(place: Place, name: string): Data {
   const { dice } = place
   const variable = dice.chance(0.45) ? dice.pick(['item', 'outer']) : undefined
@@ -178,7 +178,7 @@ function task(place: Place): Data {
   ])
 }
 
-/** Handlers with these names. Each may notify those after it. */
+/** Generates handlers with the given names. Each handler may notify later ones. */
 export function handlerList(place: Place, names: readonly string[]): Data[] {
   const { dice, files, role } = place
   return names.map((name, index) => {

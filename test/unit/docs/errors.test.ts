@@ -9,7 +9,7 @@ import { temporaryFolder } from '../../support/playbook.js'
 
 const codes = Object.entries<CodeDoc>(diagnosticCodes)
 
-/** What a terminal shows of files, and the lines of JSON that programs read. */
+/** Runs the example for a diagnostic code in check mode, and returns its output with relative paths. */
 async function check(
   { files, options }: CodeDoc,
   output: string,

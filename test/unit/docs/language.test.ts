@@ -12,7 +12,7 @@ interface Example {
 
 const page = readFileSync(new URL('../../../docs/language.md', import.meta.url), 'utf8')
 
-/** A section's playbook, the files beside it (their name on the first line), and what its hosts say. */
+/** Extracts a section's playbook, its extra files (named in a comment on their first line) and the expected output. */
 function exampleOf(section: string): Example[] {
   const title = section.split('\n', 1)[0]!
   const fences = [...section.matchAll(/^```(\w*)\n([\s\S]*?)^```$/gm)].map(([, kind, text]) => ({

@@ -10,7 +10,7 @@ const pages = [...readdirSync(root), ...['docs', 'roles', 'test/lab'].flatMap(be
   name.endsWith('.md'),
 )
 
-/** The names of headings as GitHub makes them. */
+/** Returns the anchors that GitHub generates for the headings in a file. */
 function anchorsOf(path: string): string[] {
   const text = readFileSync(path, 'utf8').replaceAll(/^```[\s\S]*?^```$/gm, '')
   return [...text.matchAll(/^#+ (.+)$/gm)].map(([, title]) =>

@@ -10,7 +10,7 @@ const all = [
   ...directiveDocs,
 ] as readonly unknown[] as AnyModule[]
 
-/** The arguments without a description, and the fields of mappings, by `argument.field`. */
+/** Returns the names of arguments that lack a description. Nested fields are named `argument.field`. */
 const bare = (rows: readonly ArgumentDoc[], prefix = ''): string[] =>
   rows.flatMap((row) => [
     ...(/^(Alias(es)?: .*)?$/.test(row.description) ? [`${prefix}${row.name}`] : []),

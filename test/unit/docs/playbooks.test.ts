@@ -63,7 +63,7 @@ it('names in docs/configure.md are playbooks, roles or their variables', () => {
   expect(names.filter((name) => !known.includes(name))).toEqual([])
 })
 
-/** The variables of an example: those of an inventory, or all of it. */
+/** Returns the variables in an example, which is either an inventory or a plain mapping of variables. */
 function variablesIn(example: Readonly<Record<string, unknown>>): [string, unknown][] {
   return Object.entries(example).flatMap(([key, value]): [string, unknown][] => {
     const inner = (value ?? {}) as Record<string, unknown>

@@ -5,7 +5,7 @@ import { rolePages, shippedRoles } from '../../../scripts/docs/roles.js'
 const here = new URL('../../../', import.meta.url)
 const roles = shippedRoles()
 
-/** What is between fences, each with its language: '' for commands. */
+/** Returns the fenced code blocks with their language, which is empty for commands. */
 const blocksOf = (text: string) =>
   [...text.matchAll(/^```(\w*)\n(.*?)^```$/gms)].map(([, language, lines]) => ({
     language,

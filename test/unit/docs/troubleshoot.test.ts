@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 const root = new URL('../../../', import.meta.url)
 const page = readFileSync(new URL('docs/troubleshoot.md', root), 'utf8')
 
-/** The code without its comments. Values in a message are `…` on the page and `${…}` there. */
+/** The source code without comments. A `…` in a documented message matches an interpolated value in the source. */
 const source = ['runner/', 'roles/', 'playbooks/']
   .flatMap((folder) =>
     readdirSync(new URL(folder, root), { recursive: true, encoding: 'utf8' })
