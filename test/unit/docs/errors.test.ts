@@ -50,14 +50,14 @@ async function check(
   return { stderr: shown(stderr!), stdout: shown(stdout!) }
 }
 
-it.each(codes)('%s: the example prints what the page says', async (code, doc) => {
+it.each(codes)('%s: the example prints the documented message', async (code, doc) => {
   const { stderr } = await check(doc, 'plain')
   const [start, end = ''] = doc.prints.split('…')
   expect(end || start).toMatch(new RegExp(` \\[${code}\\]$`))
   expect(stderr.split('\n').filter((line) => line.startsWith(start!) && line.endsWith(end))).toHaveLength(1)
 })
 
-it('tsplay explain CODE prints the entry', async () => {
+it('tsplay explain CODE prints the documentation for the code', async () => {
   const parts: string[] = []
   const stream = { write: (text: string) => void parts.push(text) }
   expect(await explainCommand(['unknown-key'], { stdout: stream, stderr: stream, cwd: '/' })).toBe(0)
@@ -74,7 +74,7 @@ ${prints}
 `)
 })
 
-it('has its parts in JSON lines', async () => {
+it('JSON Lines output includes the structured fields of an error', async () => {
   const { stderr, stdout } = await check(diagnosticCodes['undefined-variable'], 'jsonl')
   const events = stdout.trimEnd().split('\n')
   expect(events.map((line) => JSON.parse(line))).toEqual([
@@ -94,7 +94,7 @@ it('has its parts in JSON lines', async () => {
   ])
 })
 
-it('has those of warnings, before the events of the run', async () => {
+it('JSON Lines output reports structured warnings before the run starts', async () => {
   const { stderr, stdout } = await check(diagnosticCodes['yaml-trap'], 'jsonl')
   const events = stdout
     .trimEnd()

@@ -34,8 +34,8 @@ function exampleOf(section: string): Example[] {
 
 const examples = page.split(/^## /m).slice(1).flatMap(exampleOf)
 
-describe('the examples of docs/language.md say what the page says', () => {
-  it('are all found', () => expect(examples.length).toBe([...page.matchAll(/^## /gm)].length))
+describe('the examples in docs/language.md', () => {
+  it('cover every section', () => expect(examples.length).toBe([...page.matchAll(/^## /gm)].length))
 
   it.each(examples)('$title', async ({ playbook, files, args, says }) => {
     const ran = await play(playbook, { files, args, hosts: 3 })

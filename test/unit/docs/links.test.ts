@@ -22,7 +22,7 @@ function anchorsOf(path: string): string[] {
   )
 }
 
-it.each(pages)('links in %s lead to files and headings that exist', (page) => {
+it.each(pages)('links in %s point to existing files and headings', (page) => {
   const text = readFileSync(join(root, page), 'utf8').replaceAll(/^```[\s\S]*?^```$/gm, '')
   const links = [...text.matchAll(/\]\(([^)\s]+)\)/g)].map(([, link]) => link!)
   const broken = links.filter((link) => {

@@ -19,7 +19,7 @@ const options = new Map<string, ArgumentOption>(
   ),
 )
 
-it('docs/operate.md describes each playbook once, with a command, and no other', () => {
+it('docs/operate.md documents exactly the shipped playbooks, each once and with a command', () => {
   const described = [...operate.matchAll(/^### (.+)$/gm)].map(([, name]) => name)
   const parts = /^(.*) are parts of other playbooks\.$/m.exec(operate)![1]!.match(/[a-z-]+\.yaml/g)!
   expect([...described, ...parts].toSorted()).toEqual(playbooks.toSorted())
@@ -29,7 +29,7 @@ it('docs/operate.md describes each playbook once, with a command, and no other',
     expect(playbooks).toContain(name)
 })
 
-it('each playbook declares the options that docs/operate.md gives it', () => {
+it('each playbook declares the options documented in docs/operate.md', () => {
   for (const section of operate.split(/^### /m).slice(1)) {
     const name = section.split('\n')[0]!
     const [{ description, options = {} }] = parse(read(`playbooks/${name}`))
@@ -48,13 +48,13 @@ it('each role is named in docs/operate.md, docs/configure.md or docs/architectur
   expect(roles.filter((role) => !words.has(role))).toEqual([])
 })
 
-it('roles that docs/operate.md names exist', () => {
+it('all roles mentioned in docs/operate.md exist', () => {
   const named = [...operate.matchAll(/Roles?: (.*?)\.\n/gs)].flatMap(([, list]) => list!.match(/\w+/g)!)
   expect(named.length).toBeGreaterThan(20)
   expect(named.filter((name) => !roles.includes(name))).toEqual([])
 })
 
-it('names in docs/configure.md are playbooks, roles or their variables', () => {
+it('docs/configure.md refers only to existing playbooks, roles and variables', () => {
   const names = [...configure.matchAll(/`([a-z0-9]+(?:_[a-z0-9]+)+|[a-z-]+\.yaml)(?:: [^`]*)?`/g)].map(
     ([, name]) => `${name}`,
   )

@@ -16,18 +16,18 @@ describe.each(roles)('the README of %s', (role) => {
   const path = `roles/${role}/README.md`
   const text = readFileSync(new URL(path, here), 'utf8')
 
-  it('has the table of its variables, which is made of its argument spec', () => {
+  it('has a variable table generated from the argument spec', () => {
     expect(Object.keys(rolePages())).toContain(path)
   })
 
-  it('has an example: YAML that has a role or variables, or a command', () => {
+  it('has a YAML or command-line example', () => {
     const examples = blocksOf(text).filter(({ language, lines }) =>
       language === 'yaml' ? /\w+: *\S/.test(lines) : /^tsplay -i \S+ [a-z-]+\.yaml/m.test(lines),
     )
     expect(examples).not.toEqual([])
   })
 
-  it('says what it leaves on a host, once, and in words', () => {
+  it('has exactly one non-empty section "What it leaves on a host"', () => {
     const [, section = '', ...others] = text.split(/^## What it leaves on a host$/m)
     expect(section.split(/^## /m)[0]!.trim()).toMatch(/\w{3}/)
     expect(others).toEqual([])

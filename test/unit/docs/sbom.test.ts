@@ -7,7 +7,7 @@ import { temporaryFolder } from '../../support/playbook.js'
 const root = resolve(import.meta.dirname, '../../..')
 const readJson = (path: string) => JSON.parse(readFileSync(join(root, path), 'utf8'))
 
-it('the bill of materials of a release has all that is installed with the package, and nothing else', () => {
+it('the SBOM lists exactly the production dependencies', () => {
   const path = join(temporaryFolder(), 'sbom.json')
   execFileSync(process.execPath, ['--import', 'tsx', 'scripts/sbom.ts', path], { cwd: root })
   const { metadata, components, dependencies } = JSON.parse(readFileSync(path, 'utf8'))
@@ -20,7 +20,7 @@ it('the bill of materials of a release has all that is installed with the packag
   expect(dependencies[0].dependsOn).toEqual(direct)
 }, 60_000)
 
-it('a release is packed with it', () => {
+it('the release package includes the SBOM', () => {
   const { scripts, files } = readJson('package.json')
   expect(scripts.prepack).toContain('scripts/sbom.ts')
   expect(files).toContain('dist/sbom.cdx.json')

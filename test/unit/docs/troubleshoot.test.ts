@@ -21,9 +21,9 @@ const messages = [...page.matchAll(/^\| message[^|]*\|.*\n\|.*\n((?:\|.*\n)+)/gm
     .flatMap((row) => [...(row.split(' | ')[0] ?? '').matchAll(/`([^`]+)`/g)].map(([, text]) => text!)),
 )
 
-it('has messages to look for', () => expect(messages.length).toBeGreaterThan(15))
+it('finds the messages in docs/troubleshoot.md', () => expect(messages.length).toBeGreaterThan(15))
 
-it.each(messages)('tsplay prints: %s', (message) => {
+it.each(messages)('the source contains the documented message: %s', (message) => {
   const parts = message.split('…').map((part) => part.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&'))
   expect(source).toMatch(new RegExp(parts.join('.*')))
 })
