@@ -1,7 +1,7 @@
-"""Runs ansible-playbook for each line of stdin, {"cwd", "args"}, and answers with a line that lists its results.
+"""Reads one JSON request per line from stdin, runs ansible-playbook for it, and prints the results as one JSON line.
 
-Ansible is loaded once and forked for each project. Its hosts race within a task; here each sees the state from before the task, and
-results arrive in the order of the hosts. Without `--workers`, tasks run in that process, which takes a fraction of the time.
+Ansible is loaded once and forked for each project. Normally hosts race within a task; here each host sees the state from before
+the task, and results arrive in host order. Without `--workers`, tasks run inside the forked process, which is much faster.
 """
 import faulthandler
 import gc
@@ -44,7 +44,7 @@ def record(_manager, event, *args, **_options):
 
 
 def has_ending(task):
-    """Whether something still runs after the failure of this task."""
+    """Whether a rescue, an always or forced handlers still run after this task fails."""
     while task and not getattr(task, 'rescue', None) and not getattr(task, 'always', None):
         task = task._parent
     return bool(task) or forces_handlers
