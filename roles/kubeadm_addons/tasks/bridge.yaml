@@ -13,12 +13,16 @@
   delay: 1
   register: kubeadm_pod_subnets
 
+- name: Ask the plugin for its versions of CNI
+  inspect: { script: 'CNI_COMMAND=VERSION /opt/cni/bin/bridge </dev/null 2>/dev/null || true' }
+  register: kubeadm_cni_versions
+
 - name: Create the directory of the CNI configuration
   file: { path: /etc/cni/net.d, state: directory }
 
 - name: Write the routes and the CNI configuration
   copy: { content: <%= item.content %>, dest: <%= item.dest %>, mode: '0644' }
-  loop: <%= kubeadmBridgeFiles(kubeadm_pod_subnets.stdout_lines, kubeadm_node_name, kubeadm_pod_subnet) %>
+  loop: <%= kubeadmBridgeFiles(kubeadm_pod_subnets.stdout_lines, kubeadm_node_name, kubeadm_pod_subnet, kubeadm_cni_versions.stdout) %>
   loop_control: { label: <%= item.dest %> }
   register: kubeadm_routes
 

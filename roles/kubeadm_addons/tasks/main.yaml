@@ -29,3 +29,6 @@
       run_once: true
 
     - import_tasks: ready.yaml
+
+    - include_tasks: dns.yaml
+      when: kubeadm_may_have_network && !ansible_check_mode

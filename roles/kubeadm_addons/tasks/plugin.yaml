@@ -1,13 +1,25 @@
-- name: Download the manifest of the pod network
-  uri: { url: <%= kubeadm_manifest_source %>, return_content: true, timeout: 60 }
-  delegate_to: localhost
-  become: false
+- include_tasks: fetch.yaml
+  when: vars.kubeadm_network_download === undefined
+
+# Calico reads the mode only when it creates its pool, and another value would restart it.
+- name: Read the mode of a running Calico
+  command:
+    argv: <%= [...kubeadm_kubectl_argv, 'get', 'daemonset', 'calico-node', '--namespace=kube-system', '--ignore-not-found', '-o', kubeadm_columns] %>
+    expand_argument_vars: false
+  vars:
+    kubeadm_columns: 'jsonpath={.spec.template.spec.containers[*].env[?(@.name=="CALICO_IPV4POOL_VXLAN")].value}'
+  delegate_to: <%= kubeadm_api_host %>
   run_once: true
   check_mode: false
-  when: kubeadm_is_download
-  register: kubeadm_network_download
+  changed_when: false
+  when: kubeadm_pod_network === 'calico'
+  register: kubeadm_running_mode
 
 - name: Apply the pod network
-  k8s_manifest: { definition: "<%= kubeadmNetworkObjects(kubeadm_manifest_text, kubeadm_pod_subnet) %>", kubectl: <%= kubeadm_kubectl %> }
+  k8s_manifest:
+    definition: <%= kubeadmNetworkObjects(kubeadm_manifest_text, kubeadm_pod_subnet, kubeadm_running_mode.stdout || kubeadm_new_mode) %>
+    kubectl: <%= kubeadm_kubectl %>
+  vars:
+    kubeadm_new_mode: "<%= kubeadm_calico_vxlan_mode ?? (kubeadm_network_manifest === null ? 'Always' : '') %>"
   delegate_to: <%= kubeadm_api_host %>
   run_once: true

@@ -1,7 +1,8 @@
 kubeadm_default_manifests:
   flannel: https://github.com/flannel-io/flannel/releases/download/v0.28.4/kube-flannel.yml
   calico: https://raw.githubusercontent.com/projectcalico/calico/v3.31.2/manifests/calico-vxlan.yaml
-kubeadm_manifest_source: <%= kubeadm_network_manifest ?? kubeadm_default_manifests[kubeadm_pod_network] %>
+kubeadm_manifest_source: >-
+  <%= kubeadm_network_manifest ?? kubeadmDefaultManifest(kubeadm_default_manifests[kubeadm_pod_network], vars.airgap_dir ?? null, inventory_dir) %>
 kubeadm_is_download: <%= /^https?:/.test(kubeadm_manifest_source) %>
 kubeadm_manifest_text: >-
   <%= kubeadm_is_download ? vars.kubeadm_network_download.content : readFile(kubeadm_manifest_source.replace(/^(?!\/)/, inventory_dir + '/')) %>

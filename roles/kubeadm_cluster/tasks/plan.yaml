@@ -1,3 +1,6 @@
+- include_role: { name: kubeadm_addons, tasks_from: fetch }
+  when: kubeadm_mode === 'cluster' && ['flannel', 'calico'].includes(kubeadm_pod_network)
+
 - import_tasks: wake.yaml
 
 - include_role: { name: kubeadm_adopt, tasks_from: check }

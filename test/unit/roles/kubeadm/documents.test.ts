@@ -1,6 +1,10 @@
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { kubeadmNetworkObjects } from '../../../../roles/kubeadm_addons/functions/network.js'
+import {
+  kubeadmBridgeFiles,
+  kubeadmDefaultManifest,
+  kubeadmNetworkObjects,
+} from '../../../../roles/kubeadm_addons/functions/network.js'
 import {
   argumentList,
   initDocuments,
@@ -8,6 +12,7 @@ import {
   kubeletFiles,
 } from '../../../../roles/kubeadm_cluster/lib/documents.js'
 import { kubeadmRestorePod } from '../../../../roles/kubeadm_restore/functions/restore.js'
+import { temporaryFolder } from '../../../support/playbook.js'
 import { settings } from './given.js'
 
 it('every server advertises its own address, not that of its default route', () => {
@@ -67,4 +72,29 @@ spec: { template: { spec: { containers: [{ name: kube-flannel, args: [--ip-masq]
   })
   expect(daemonSet!.spec!.template!.spec.containers[0]!.args).toEqual(['--ip-masq', '--iface=$(NODE_IP)'])
   expect(() => kubeadmNetworkObjects('kind: ConfigMap', '10.1.0.0/16')).toThrow(/no container/)
+})
+
+it.each([
+  ['CrossSubnet', 'Always', 'Always'],
+  ['CrossSubnet', '', 'CrossSubnet'],
+  ['Never', 'Always', 'Never'],
+])('a manifest of Calico with the VXLAN mode %s, and the wanted mode %j, gets %s', (given, wanted, value) => {
+  const text = `spec: { template: { spec: { containers: [{ name: calico-node, env: [{ name: CALICO_IPV4POOL_VXLAN, value: ${given} }] }] } } }`
+  const [daemonSet] = kubeadmNetworkObjects(text, '10.1.0.0/16', wanted)
+  expect(daemonSet!.spec!.template!.spec.containers[0]!.env![0]!.value).toBe(value)
+})
+
+it.each([
+  ['{"cniVersion":"0.4.0","supportedVersions":["0.3.1","0.4.0"]}', '0.4.0'],
+  ['{"cniVersion":"1.0.0","supportedVersions":["0.4.0","1.0.0"]}', '1.0.0'],
+])('bridge follows the plugin that answers %s', (answer, version) => {
+  const files = kubeadmBridgeFiles(['a|10.1.0.0/24|192.0.2.1'], 'a', '10.1.0.0/16', answer)
+  expect(JSON.parse(files[1]!.content).cniVersion).toBe(version)
+})
+
+it('takes the manifest from airgap_dir if it is there', () => {
+  const dir = temporaryFolder({ 'files/kube-flannel.yml': '' })
+  const url = 'https://example.com/v1/kube-flannel.yml'
+  expect(kubeadmDefaultManifest(url, 'files', dir)).toBe(`${dir}/files/kube-flannel.yml`)
+  expect(kubeadmDefaultManifest(url, '.', dir)).toBe(url)
 })

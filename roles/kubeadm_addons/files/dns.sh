@@ -1,0 +1,10 @@
+#!/bin/sh
+# Fails with the last warning of a pod while CoreDNS should run and does not. dns.sh KUBECTL...
+counts=$("$@" get deployment coredns --namespace kube-system --ignore-not-found --request-timeout=30s \
+  -o 'jsonpath={.spec.replicas} {.status.availableReplicas}') || exit 1
+case $counts in
+  '' | '0 '* | *' '[1-9]*) exit 0 ;;
+esac
+"$@" get events --namespace kube-system --field-selector type=Warning --sort-by .lastTimestamp --request-timeout=30s \
+  -o 'jsonpath={range .items[*]}{.involvedObject.name}: {.message}{"\n"}{end}' | grep '^coredns-' | tail -n 1 >&2
+exit 1

@@ -1,0 +1,19 @@
+# A node is Ready as soon as it has a file of CNI. Only a running pod shows that the network works.
+- name: Wait until CoreDNS runs
+  script: dns.sh <%= kubeadm_kubectl_argv.map(quote).join(' ') %>
+  delegate_to: <%= kubeadm_api_host %>
+  run_once: true
+  changed_when: false
+  failed_when: false
+  # `failed_when` does not cover an `until` that stays false.
+  until: kubeadm_dns.rc === 0 || (kubeadm_dns.attempts ?? 1) > kubeadm_timeout / 2
+  retries: <%= kubeadm_timeout %>
+  delay: 2
+  register: kubeadm_dns
+
+- name: Check that CoreDNS runs
+  assert:
+    that: kubeadm_dns.rc === 0
+    fail_msg: "no pod of CoreDNS runs after <%= kubeadm_timeout %> s: <%= kubeadm_dns.stderr || 'see kubectl describe pods --namespace kube-system' %>"
+    quiet: true
+  run_once: true

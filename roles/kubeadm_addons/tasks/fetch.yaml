@@ -1,0 +1,15 @@
+# Also runs before any host is changed.
+- name: Download the manifest of the pod network
+  uri: { url: <%= kubeadm_manifest_source %>, return_content: true, timeout: 60 }
+  delegate_to: localhost
+  become: false
+  run_once: true
+  check_mode: false
+  when: kubeadm_is_download
+  register: kubeadm_network_download
+
+- name: Read the manifest of the pod network
+  assert:
+    that: kubeadmNetworkObjects(kubeadm_manifest_text, kubeadm_pod_subnet).length > 0
+    quiet: true
+  run_once: true
