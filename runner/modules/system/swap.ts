@@ -42,7 +42,7 @@ const args = z
 
 type Args = z.output<typeof args>
 
-// Skips units generated from fstab, which disappear with their line. zram and gpt-auto units have no fstab line.
+// The unit of a line in fstab goes with that line, and a unit without a file is only another name of a device.
 const probeScript = shellScript(
   'probe-swap',
   'probe',
@@ -54,9 +54,9 @@ if fs_find "$path"; then
 fi
 command -v systemctl >/dev/null 2>&1 || exit 0
 systemctl list-units --all --no-legend --plain --type=swap 2>/dev/null | while read -r unit _; do
-  case $(systemctl show -p FragmentPath,SourcePath -- "$unit") in
-    *zram* | *gpt-auto*) printf 'unit %s\\n' "$unit" ;;
-    *) [ "$(systemctl show -p SourcePath --value -- "$unit")" = /etc/fstab ] || printf 'unit %s\\n' "$unit" ;;
+  case $(systemctl show -p FragmentPath,SourcePath,LoadState -- "$unit") in
+    *LoadState=masked* | *SourcePath=/etc/fstab*) ;;
+    *FragmentPath=/*) printf 'unit %s\\n' "$unit" ;;
   esac
 done
 for unit in zramswap.service zram-config.service dphys-swapfile.service; do
@@ -78,10 +78,10 @@ const offScript = shellScript(
   ['units'],
   `PATH=$PATH:/usr/sbin:/sbin
 eval "set -- $units"
-for unit in "$@"; do
-  systemctl stop -- "$unit" >/dev/null 2>&1 || :
-  systemctl mask -- "$unit" >&2 || exit 1
-done
+if [ "$#" -gt 0 ]; then
+  systemctl stop -- "$@" >/dev/null 2>&1 || :
+  systemctl mask -- "$@" >&2 || exit 1
+fi
 swapoff -a || exit 1
 if sed 1d /proc/swaps | grep . >&2; then
   echo 'is still swapped to' >&2

@@ -90,11 +90,15 @@ describe.each(available.filter(({ name }) => name !== 'busybox'))('under $name',
     expect((await runModule(swap, { state: 'absent', fstab: table }, on, false)).change).toBeUndefined()
   })
 
-  test('masks a unit whose name contains systemd escapes', async () => {
+  test('masks a unit with a file, whose name has escapes, and no alias of its device', async () => {
     const unit = 'dev-disk-by\\x2dlabel-data.swap'
     const systemctl = `#!/bin/sh
 printf 'systemctl %s\\n' "$*" >>'${log}'
-[ "$1" != list-units ] || printf '%s loaded active active\\n' '${unit}'
+[ "$1" != list-units ] || printf '%s loaded active active\\n' '${unit}' dev-vdb.swap
+case $* in
+  show*dev-vdb*) printf 'LoadState=loaded\\nFragmentPath=\\nSourcePath=\\n' ;;
+  show*) printf 'LoadState=loaded\\nFragmentPath=/etc/systemd/system/data.swap\\nSourcePath=\\n' ;;
+esac
 `
     writeFileSync(join(folder, 'systemctl'), systemctl, { mode: 0o755 })
     const table = join(folder, 'none')
