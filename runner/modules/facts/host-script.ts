@@ -26,7 +26,9 @@ export const hostScript = `facts_min() {
   say fqdn; if has timeout; then timeout 2 hostname -f 2>/dev/null; fi
   say machine_id; show /etc/machine-id || show /var/lib/dbus/machine-id
   say boot_id; show /proc/sys/kernel/random/boot_id
-  say selinux; show /sys/fs/selinux/enforce
+  say selinux
+  # Without a policy, every process has the context "kernel".
+  if [ -e /sys/fs/selinux/enforce ] && ! grep -qa '^kernel' /proc/self/attr/current; then show /sys/fs/selinux/enforce; fi
   say apparmor; show /sys/module/apparmor/parameters/enabled
   ids=$(id)
   say user; printf '%s\\n' "$ids" "\${HOME-}"

@@ -83,7 +83,8 @@ export const keepContext = sharedFunctions(`${findSelinux}fs_new() {
 }
 fs_keep() {
   [ "$fs_selinux" = yes ] || return 0
-  if [ -e "$2" ] && [ ! -L "$2" ]; then chcon -h --reference="$2" -- "$1"; else fs_new "$1" "$2" "$3"; fi
+  # A kernel without a policy gives files no context.
+  if [ ! -L "$2" ] && stat -c %C -- "$2" 2>/dev/null | grep -q :; then chcon -h --reference="$2" -- "$1"; else fs_new "$1" "$2" "$3"; fi
 }
 `)
 
