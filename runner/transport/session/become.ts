@@ -133,7 +133,7 @@ export function refusal(become: Become, end: ChannelEnd, output: string, answere
       'sudo requires a terminal (requiretty)',
       'remove `Defaults requiretty` from sudoers for this user',
     )
-  if (/not in the sudoers|not allowed to|may not run/.test(output))
+  if (/not in the sudoers|not allowed to|may not run|I'm afraid I can't do that/.test(output))
     return new ConnectError(
       'become',
       `${method} does not allow this user to become ${user}`,
