@@ -20,6 +20,7 @@ export { versionCompare } from '../expression/versions.js'
 export { command } from '../modules/commands/command.js'
 export { expandPath, findPath } from '../modules/files/lib/fragments.js'
 export type { Completed, ResultFields } from '../modules/kit/module.js'
+export { HostError } from '../modules/kit/module.js'
 export { mustRun, outputFields, outputLines, outputText, readJson } from '../modules/kit/outcome.js'
 export {
   bool,

@@ -1,5 +1,5 @@
-import { defineModule, ModuleFailure, z } from 'tsplay'
-import { bool, int, name, outputText, seconds, shellScript } from 'tsplay/kit'
+import { defineModule, ModuleFailure, type ProbeHost, z } from 'tsplay'
+import { bool, HostError, int, name, outputText, seconds, shellScript } from 'tsplay/kit'
 import { kubectl, kubectlFunction, kubectlLine, nodeName } from '../lib/args.js'
 
 const args = z
@@ -186,16 +186,13 @@ export const k8sWait = defineModule({
   },
   args,
   canOverlap: true,
-  async probe(host, args: Args) {
-    return answerOf(outputText((await host.query(scriptFor(args, 0))).stdout))
-  },
+  probe: (host, args: Args) => ask(host, scriptFor(args, 0)),
   diff(args, { met }) {
     return met ? undefined : { summary: [`wait for ${wish(args)}`], waits: true, data: undefined }
   },
   async apply(host, args) {
     const start = Date.now()
-    const { stdout } = await host.query({ ...scriptFor(args, args.timeout), repeatable: true })
-    const { met, seen } = answerOf(outputText(stdout))
+    const { met, seen } = await ask(host, { ...scriptFor(args, args.timeout), repeatable: true })
     const fields = { seen, elapsed: Math.round((Date.now() - start) / 1000) }
     if (met) return fields
     throw new ModuleFailure(`waited ${args.timeout} s for ${wish(args)}; last seen: ${seen}`, fields)
@@ -203,7 +200,14 @@ export const k8sWait = defineModule({
   result: (_args, { seen }) => ({ seen, elapsed: 0 }),
 })
 
-function answerOf(said: string): { met: boolean; seen: string } {
-  const [head, ...rest] = said.split('\n')
-  return { met: head === 'met', seen: rest.join('\n').trim() }
+/** A check that takes too long means "not yet": kubectl can need a minute on a slow host. */
+async function ask(host: ProbeHost, script: Parameters<ProbeHost['query']>[0]) {
+  try {
+    const [head, ...rest] = outputText((await host.query(script)).stdout).split('\n')
+    return { met: head === 'met', seen: rest.join('\n').trim() }
+  } catch (error) {
+    if (error instanceof HostError && error.kind === 'timedOut')
+      return { met: false, seen: 'kubectl did not answer' }
+    throw error
+  }
 }

@@ -2,6 +2,7 @@ import { chmodSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { k8sWait } from '../../../../roles/kube_modules/library/k8s_wait.js'
+import { HostError } from '../../../../runner/modules/kit/module.js'
 import { localHost } from '../../../support/local-host.js'
 import { temporaryFolder } from '../../../support/playbook.js'
 
@@ -34,4 +35,14 @@ test('after a restart, only what the kubelet has reported since then counts', as
 test('`since` is about Ready', () => {
   const { error } = k8sWait.args.safeParse({ node: 'a', absent: true, since: noon })
   expect(error?.issues[0]?.message).toBe('since needs ready: true')
+})
+
+test('a check that times out means "not yet", and a lost host is an error', async () => {
+  const look = (kind: HostError['kind']) =>
+    k8sWait.probe(
+      { ...localHost(['sh']), query: () => Promise.reject(new HostError(kind, kind)) },
+      k8sWait.args.parse({ api: true }),
+    )
+  expect(await look('timedOut')).toMatchObject({ met: false })
+  await expect(look('lost')).rejects.toThrow('lost')
 })
