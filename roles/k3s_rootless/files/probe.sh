@@ -1,7 +1,7 @@
 #!/bin/sh
 # What a user's k3s needs and facts do not tell; reads only.
 # probe.sh USER [SECONDS]; SECONDS: how long it waits for a service of the user to run
-# One finding a line: uid N, home PATH, controllers WORDS, subuid / subgid FIRST COUNT, userns N, clone N, linger
+# One finding a line: uid N, home PATH, controllers WORDS, subuid / subgid FIRST COUNT, userns N, clone N, confined, module NAME, linger
 user=$1 left=${2:-0}
 uid=$(id -u "$user" 2>/dev/null) || exit 0
 echo "uid $uid"
@@ -20,4 +20,9 @@ for kind in subuid subgid; do
 done
 [ ! -r /proc/sys/user/max_user_namespaces ] || echo "userns $(cat /proc/sys/user/max_user_namespaces)"
 [ ! -r /proc/sys/kernel/unprivileged_userns_clone ] || echo "clone $(cat /proc/sys/kernel/unprivileged_userns_clone)"
+if grep -qsx 1 /proc/sys/kernel/apparmor_restrict_unprivileged_userns && ! grep -qs k3s /sys/kernel/security/apparmor/profiles; then echo confined; fi
+# A user cannot load modules.
+for module in tun fuse overlay br_netfilter; do
+  case $(PATH=$PATH:/usr/sbin:/sbin modinfo -n "$module" 2>/dev/null) in /*) echo "module $module" ;; esac
+done
 [ ! -e "/var/lib/systemd/linger/$user" ] || echo linger

@@ -12,6 +12,7 @@ export const k3sRootlessProblems = pure(
     facts: HostFacts
     k3s_rootless_seen: readonly (readonly string[])[]
     k3s_rootless_args: string
+    k3s_binary_path: string
   }) => {
     const { inventory_hostname: host, facts, k3s_nodes: nodes } = input
     const hasNoNamespaces = input.k3s_rootless_seen.some(
@@ -36,6 +37,11 @@ export const k3sRootlessProblems = pure(
       ],
       [hasNoNamespaces, 'the kernel allows no user namespaces: raise user.max_user_namespaces'],
       [
+        input.k3s_rootless_seen.some(([kind]) => kind === 'confined'),
+        'AppArmor allows no user namespaces: write "abi <abi/4.0>, ' +
+          `profile k3s ${input.k3s_binary_path} flags=(unconfined) { userns, }" to /etc/apparmor.d/k3s, and run systemctl reload apparmor`,
+      ],
+      [
         /--(agent-)?token[ =]/.test(input.k3s_rootless_args),
         'every user of the host could read a token in k3s_rootless_args: set it in server_config_yaml',
       ],
@@ -48,10 +54,11 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   debian: ['uidmap', 'libpam-systemd', 'dbus-user-session'],
 }
 
-/** The packages for newuidmap, the systemd user instance and its bus. */
-export const k3sRootlessPackages = pure(({ facts }: { facts: HostFacts }) =>
-  facts.os.family === 'redhat' ? ['shadow-utils'] : (packages[facts.os.family] ?? ['shadow']),
-)
+/** The packages for newuidmap, the systemd user instance, its bus and the snapshotter. */
+export const k3sRootlessPackages = pure(({ facts }: { facts: HostFacts }) => [
+  ...(facts.os.family === 'redhat' ? ['shadow-utils'] : (packages[facts.os.family] ?? ['shadow'])),
+  'fuse3',
+])
 
 /** The ranges of user and group IDs that the user lacks, after all ranges of others. */
 export const k3sRootlessRanges = pure(

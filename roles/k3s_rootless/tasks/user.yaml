@@ -1,5 +1,5 @@
 # As root: what a user cannot give itself.
-- name: Install newuidmap and a systemd for users
+- name: Install newuidmap, FUSE and a systemd for users
   package: { name: <%= k3s_rootless_packages %>, state: present }
 
 - name: Reserve user and group ids for namespaces
@@ -10,6 +10,10 @@
     mode: '0644'
   loop: <%= k3s_rootless_ranges %>
   loop_control: { label: <%= item.kind %> }
+
+- name: Load kernel modules, now and at boot
+  modprobe: { name: <%= item %>, persistent: present }
+  loop: <%= k3s_rootless_seen.filter(([kind]) => kind === 'module').map(([, name]) => name) %>
 
 - name: Enable IP forwarding
   sysctl: { name: <%= item.name %>, value: <%= item.value %>, sysctl_file: /etc/sysctl.d/90-k3s-rootless.conf }

@@ -11,7 +11,7 @@ k3s_rootless_undelegated: <%= ['cpu', 'cpuset', 'memory', 'pids'].filter(name =>
 
 k3s_rootless_problems: >-
   <%= k3sRootlessProblems({
-    k3s_rootless_uid, k3s_rootless_user, inventory_hostname, k3s_nodes, facts, k3s_rootless_seen, k3s_rootless_args
+    k3s_rootless_uid, k3s_rootless_user, inventory_hostname, k3s_nodes, facts, k3s_rootless_seen, k3s_rootless_args, k3s_binary_path
   }) %>
 
 # newuidmap, and what gives a user a systemd and a bus of its own.
