@@ -5,15 +5,15 @@
 - name: Look for an installed runtime
   inspect: { script: 'PATH=$PATH:/usr/local/bin:/usr/sbin; command -v "$1" || true', argv: [<%= container_runtime_default.program %>] }
   register: container_runtime_installed
-  when: container_runtime_default?.package === container_runtime_packages.join()
+  when: container_runtime_is_default
 
 - name: Install the runtime
   when: (container_runtime_installed.stdout ?? '') === ''
   block:
     - name: Install the runtime with apt, and remove no other package
-      apt: { name: <%= container_runtime_packages %>, update_cache: true, fail_on_autoremove: true }
+      apt: { name: <%= container_runtime_packages %>, update_cache: true, lock_timeout: 600, fail_on_autoremove: true }
       when: facts.package_manager === 'apt'
 
     - name: Install the runtime
-      package: { name: <%= container_runtime_packages %>, update_cache: true }
+      package: { name: <%= container_runtime_packages %>, update_cache: true, lock_timeout: 600 }
       when: facts.package_manager !== 'apt'

@@ -6,3 +6,4 @@ container_runtime_defaults:
   containerd: { package: containerd, program: containerd }
   crio: { package: cri-o, program: crio }
 container_runtime_default: <%= container_runtime_defaults[container_runtime] ?? null %>
+container_runtime_is_default: <%= container_runtime_default?.package === container_runtime_packages.join() %>

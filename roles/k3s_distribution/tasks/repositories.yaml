@@ -9,6 +9,6 @@
     description: Rancher K3s Common
     baseurl: <%= node_prep_selinux_repository ?? k3s_selinux_found.url %>
     gpgcheck: true
-    gpgkey: https://rpm.rancher.io/public.key
+    gpgkey: <%= node_prep_selinux_key %>
     reposdir: "<%= node_prep_os.family === 'suse' ? '/etc/zypp/repos.d' : '/etc/yum.repos.d' %>"
   when: node_prep_is_selinux && !k3s_skips_selinux && node_prep_selinux_repository !== ''

@@ -50,11 +50,19 @@ export const kubeadmKubeletFlags = pure(
 )
 
 /** Only what the host lacks: another package may provide it, such as curl-minimal. */
-export const kubeadmHostPackages = pure(({ facts }: { facts: HostFacts }) => {
-  // A node that another tool has made has the plugins that its pod network needs.
-  if (facts.kubeadm.foreign || facts.kubeadm.state.adopted)
-    return facts.kubeadm.missing.filter((name) => name === 'curl')
-  const cni = ['suse', 'arch'].includes(facts.os.family) ? 'cni-plugins' : 'containernetworking-plugins'
-  const packages: Readonly<Record<string, string>> = { curl: 'curl', iptables: 'iptables', cni }
-  return facts.kubeadm.missing.flatMap((name) => packages[name] ?? [])
-})
+export const kubeadmHostPackages = pure(
+  ({ facts, kubeadm_install: install }: { facts: HostFacts; kubeadm_install: string }) => {
+    // A node that another tool has made has the plugins that its pod network needs.
+    if (facts.kubeadm.foreign || facts.kubeadm.state.adopted)
+      return facts.kubeadm.missing.filter((name) => name === 'curl')
+    const cni = ['suse', 'arch'].includes(facts.os.family) ? 'cni-plugins' : 'containernetworking-plugins'
+    // The rpm of the kubelet requires kubernetes-cni, and Enterprise Linux 10 has no other.
+    const comesWithKubelet = install === 'packages' && facts.os.family === 'redhat'
+    const packages: Readonly<Record<string, string>> = {
+      curl: 'curl',
+      iptables: 'iptables',
+      ...(comesWithKubelet ? {} : { cni }),
+    }
+    return facts.kubeadm.missing.flatMap((name) => packages[name] ?? [])
+  },
+)

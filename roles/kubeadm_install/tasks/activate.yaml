@@ -12,6 +12,7 @@
         name: <%= kubeadm_activated.map(name => `${name}=${kubeadm_release.slice(1)}-*`) %>
         allow_change_held_packages: true
         allow_downgrade: true
+        lock_timeout: 600
 
     - name: Hold the packages
       dpkg_selections: { name: <%= item %>, selection: hold }

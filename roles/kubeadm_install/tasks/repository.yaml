@@ -20,7 +20,7 @@
 
 # Not after a change of the repository alone: a run may have ended between both tasks.
 - name: Update the package index
-  apt: { update_cache: true, cache_valid_time: 0 }
+  apt: { update_cache: true, cache_valid_time: 0, lock_timeout: 600 }
   when: facts.package_manager === 'apt' && facts.kubeadm.installed !== kubeadm_release
 
 - name: Add the rpm repository of Kubernetes, with its packages excluded from updates

@@ -6,4 +6,5 @@ node_prep_reboot: true
 node_prep_reboot_timeout: 600
 node_prep_boot_file: null
 node_prep_selinux_repository: null
+node_prep_selinux_key: https://rpm.rancher.io/public.key
 node_prep_packages: []

@@ -18,6 +18,7 @@ for module in $modules; do
   works "$module" || echo "missing $module"
   case $(modinfo -n "$module" 2>/dev/null) in
     /*) echo "loadable $module" ;;
+    *) works "$module" || ! grep -qs "/$module\.ko" /lib/modules/*/modules.dep || echo "elsewhere $module" ;;
   esac
 done
 # With forwarding, an interface keeps the routes of router advertisements only if accept_ra is 2, so that is set first.

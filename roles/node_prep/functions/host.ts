@@ -1,6 +1,9 @@
 import { pure } from 'tsplay'
-import { combine, versionCompare } from 'tsplay/kit'
+import { combine } from 'tsplay/kit'
 import type { Settings, SystemFacts, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { modulesPackage } from '../lib/modules-package.js'
+
+export const kubeModulesPackage = pure(modulesPackage)
 
 /** Settings of the kernel. accept_ra comes before IPv6 forwarding, which would delete the advertised routes. */
 export const kubeKernelSettings = pure(
@@ -35,25 +38,16 @@ export const kubeHostPackages = pure(
   (input: {
     node_prep_is_pi: boolean
     node_prep_os: SystemFacts['os']
-    node_prep_version: string
     node_prep_major: number
     facts: SystemFacts
     kube_host_packages: readonly string[]
     node_prep_packages: readonly string[]
   }) => {
-    const { node_prep_os: os, node_prep_version: version, node_prep_major: major } = input
+    const { node_prep_os: os, node_prep_major: major } = input
     const { apparmor } = input.facts
-    const isUbuntuPi =
-      input.node_prep_is_pi &&
-      os.id === 'ubuntu' &&
-      versionCompare(version, '20.10') >= 0 &&
-      versionCompare(version, '24') < 0
+    const modules = modulesPackage(os, input.node_prep_is_pi)
     const choices: readonly (readonly [boolean, ...string[]])[] = [
-      [isUbuntuPi, 'linux-modules-extra-raspi'],
-      [
-        os.family === 'redhat' && major === 10,
-        os.id === 'ol' ? 'kernel-uek-modules-extra' : 'kernel-modules-extra',
-      ],
+      [modules !== null, modules!],
       [apparmor && os.family === 'suse' && major < 16, 'apparmor-parser'],
       [apparmor && os.id === 'debian' && major === 11, 'apparmor'],
       [os.family === 'arch', 'iptables-nft'],

@@ -1,10 +1,19 @@
+- name: Look for a first boot that cloud-init has not finished
+  inspect: { script: 'cd /run/cloud-init 2>/dev/null && [ -e status.json ] && [ ! -e result.json ] && echo running; exit 0' }
+  when: kube_installed.role === null
+  register: node_prep_cloud_init
+
+# It may still update packages. The run goes on after the limit: cloud-init itself may have started it.
+- name: Wait for cloud-init
+  wait_for: { path: /run/cloud-init/result.json, timeout: 600 }
+  failed_when: false
+  when: node_prep_cloud_init.stdout === 'running' && !ansible_check_mode
+
 # Packages first: some contain kernel modules.
 - include_tasks: packages.yaml
   when: node_prep_all_packages.length > 0
 
-- name: Check kernel features and settings
-  inspect: { src: probe.sh, argv: "<%= [node_prep_modules.join(' '), node_prep_paths, ...node_prep_pairs] %>" }
-  register: node_prep_look
+- import_tasks: probe.yaml
 
 - include_tasks: modules.yaml
   when: node_prep_missing.length > 0

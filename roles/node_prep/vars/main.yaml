@@ -15,6 +15,9 @@ node_prep_pairs: <%= Object.entries(node_prep_wanted).map(([key, value]) => key 
 node_prep_said: <%= (vars.node_prep_look?.stdout_lines ?? []).map(line => line.split(' ')) %>
 node_prep_missing: <%= node_prep_said.filter(([key]) => key === 'missing').map(words => words[1]) %>
 node_prep_loadable: <%= node_prep_said.filter(([key]) => key === 'loadable').map(words => words[1]) %>
+node_prep_absent: <%= node_prep_missing.filter(name => !node_prep_loadable.includes(name)) %>
+node_prep_installs_modules: <%= kubeModulesPackage(node_prep_os, node_prep_is_pi) !== null %>
+node_prep_in_other_kernel: <%= node_prep_said.filter(([key]) => key === 'elsewhere').map(words => words[1]) %>
 node_prep_units: <%= node_prep_said.filter(([key]) => key === 'unit').map(words => words[1]) %>
 node_prep_stale: <%= node_prep_said.filter(([key]) => key === 'sysctl').map(words => words[1]) %>
 node_prep_before: >-
@@ -52,7 +55,7 @@ node_prep_unwanted: >-
 # Required packages that a default installation lacks: https://docs.k3s.io/installation/requirements
 node_prep_all_packages: >-
   <%= kubeHostPackages({
-    node_prep_is_pi, node_prep_os, node_prep_version, node_prep_major, facts, kube_host_packages, node_prep_packages
+    node_prep_is_pi, node_prep_os, node_prep_major, facts, kube_host_packages, node_prep_packages
   }) %>
 # Where the kernel of a Raspberry Pi gets its words from; the first that is there. On Debian 12 and later, /boot/cmdline.txt
 # only says that it has moved.

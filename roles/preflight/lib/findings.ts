@@ -6,6 +6,19 @@ export interface FindingContext {
   /** The distribution is installed: the data is its own. */
   readonly installed: boolean
   readonly disk_mb: number
+  /** node_prep installs a package with more kernel modules. */
+  readonly installsModules: boolean
+}
+
+const dockerRepository =
+  "container_runtime_repository: { name: docker, url: 'https://download.docker.com/linux/rhel/$releasever/$basearch/stable', " +
+  "key: 'https://download.docker.com/linux/rhel/gpg' }"
+
+/** The settings for the default packages that Enterprise Linux lacks. */
+const packageRemedies: Readonly<Record<string, string>> = {
+  containerd: `set containerd_packages: [containerd.io] and ${dockerRepository}`,
+  'docker.io': `set docker_packages: [docker-ce] and ${dockerRepository}`,
+  'containernetworking-plugins': 'set kubeadm_install: packages, or unpack the CNI plugins into /opt/cni/bin',
 }
 
 /** The problems in the output of `probe.sh`: a kind and its values on each line. */
@@ -20,7 +33,7 @@ function problemOf(
   kind: string,
   first: string,
   second: string,
-  { distribution, starting, installed, disk_mb }: FindingContext,
+  { distribution, starting, installed, disk_mb, installsModules }: FindingContext,
 ): string | undefined {
   switch (kind) {
     case 'port':
@@ -42,7 +55,11 @@ function problemOf(
     case 'readonly':
       return `disk: ${first} is read-only: set ${distribution}_bin_dir to a writable directory, such as /opt/bin`
     case 'missing':
-      return `kernel: the module ${first} is missing`
+      return installsModules
+        ? undefined
+        : `kernel: the module ${first} is missing: install the extra modules of the running kernel, or boot another one`
+    case 'unoffered':
+      return `runtime: no repository of this host has the package ${first}: ${packageRemedies[first] ?? 'set container_runtime_repository'}`
     case 'left':
       return installed
         ? undefined

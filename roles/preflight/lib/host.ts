@@ -1,5 +1,9 @@
+import type { SystemFacts } from 'tsplay/roles/kube_cluster/lib/types.js'
+
 /** The facts that the checks read. */
 export interface PreflightFacts {
+  readonly os: SystemFacts['os']
+  readonly cmdline: string
   readonly machine: string
   readonly arch: string
   readonly init: string
@@ -139,7 +143,7 @@ export function systemProblems(
       .filter((name) => !(name === 'memory' && facts.raspberry_pi !== null))
       .map(
         (name) =>
-          `cgroup: the kernel has no ${name} controller (cgroup v${cgroup.version}), so ${distribution} would not start: boot with cgroup_enable=${name}`,
+          `cgroup: the kernel has no ${name} controller (cgroup v${cgroup.version}), so ${distribution} would not start: ${controllerRemedy(name, facts.cmdline)}`,
       ),
     ...(routes.some((name) => name !== null)
       ? []
@@ -152,3 +156,11 @@ export function systemProblems(
 /** Without these, kubelet exits at its start. */
 const requiredControllers = (version: number | null): readonly string[] =>
   version === 2 ? ['cpu', 'cpuset', 'memory'] : ['memory']
+
+/** Kernels turn only the memory controller off by default. */
+function controllerRemedy(name: string, cmdline: string): string {
+  if (name === 'memory') return 'boot with cgroup_enable=memory'
+  return new RegExp(`cgroup_disable=(\\S*,)?${name}\\b`).test(cmdline)
+    ? `remove ${name} from cgroup_disable on the kernel command line`
+    : 'boot a kernel that has it; in a container, let the host delegate it'
+}

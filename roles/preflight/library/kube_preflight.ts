@@ -1,6 +1,7 @@
 import { defineControl, z } from 'tsplay'
 import { bool, int, text } from 'tsplay/kit'
 import { cgroupProblem } from 'tsplay/roles/kube_cluster/lib/cgroups.js'
+import { modulesPackage } from 'tsplay/roles/node_prep/lib/modules-package.js'
 import { clusterProblems, clusterWarnings } from '../lib/cluster.js'
 import { findingProblems } from '../lib/findings.js'
 import { identityProblems, type PreflightFacts, sameMachines, systemProblems } from '../lib/host.js'
@@ -116,6 +117,7 @@ export const kubePreflightModule = defineControl({
           host.installed.holds_ports || ['activating', 'reloading', 'deactivating'].includes(service ?? ''),
         installed: Boolean(role),
         disk_mb: limits.disk_mb,
+        installsModules: modulesPackage(facts.os, facts.raspberry_pi !== null) !== null,
       }),
     ]
     const warnings = [

@@ -9,3 +9,6 @@
   changed_when: false
   check_mode: false
   register: preflight_look
+
+- include_role: { name: container_runtime, tasks_from: offered }
+  when: facts.package_manager === 'dnf'

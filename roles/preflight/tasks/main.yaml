@@ -23,7 +23,7 @@
     host: <%= preflight_host %>
     limits: <%= preflight_limits %>
     cluster: <%= preflight_cluster %>
-    findings: <%= vars.preflight_look?.stdout_lines ?? [] %>
+    findings: <%= [vars.preflight_look, vars.container_runtime_offered].flatMap(result => result?.stdout_lines ?? []) %>
     problems: <%= kube_check.problems %>
     warnings: <%= kube_check.warnings %>
     skip: <%= preflight_skip %>

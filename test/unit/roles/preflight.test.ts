@@ -6,6 +6,8 @@ import { type Given, onEach } from './variables.js'
 /** What `setup` finds on a host that can be a node. */
 const facts = {
   hostname: 'h',
+  os: { family: 'debian', id: 'debian', version: '13', major: '13' },
+  cmdline: '',
   machine_id: null as string | null,
   arch: 'amd64',
   machine: 'x86_64',
@@ -128,7 +130,7 @@ it.each<[string, Host, RegExp]>([
   [
     'no controller of cpusets',
     { facts: { cgroup: { version: 2, controllers: ['cpu', 'memory'] } } },
-    /^cgroup: the kernel has no cpuset controller \(cgroup v2\).*boot with cgroup_enable=cpuset$/,
+    /^cgroup: the kernel has no cpuset controller \(cgroup v2\).*boot a kernel that has it/,
   ],
   [
     'no memory controller',
@@ -146,10 +148,30 @@ it.each<[string, Host, RegExp]>([
   [
     'a kernel without a module',
     { vars: { preflight_look: { stdout_lines: ['disk 9000 /', 'missing vxlan'] } } },
-    /^kernel: the module vxlan is missing$/,
+    /^kernel: the module vxlan is missing: install/,
+  ],
+  [
+    'a disabled controller',
+    {
+      facts: { cmdline: 'cgroup_disable=io,cpuset', cgroup: { version: 2, controllers: ['cpu', 'memory'] } },
+    },
+    /remove cpuset from cgroup_disable/,
+  ],
+  [
+    'repositories without containerd',
+    { vars: { preflight_look: { stdout_lines: ['unoffered containerd'] } } },
+    /^runtime: .* set containerd_packages: \[containerd.io\] and container_runtime_repository: \{/,
   ],
 ])('refuses a host with %s, and that host alone', (_, host, message) => {
   expect(problems({ a: host })).toEqual({ ...fine, a: [expect.stringMatching(message)] })
+})
+
+it('accepts a missing module if node_prep installs its package', () => {
+  const rocky = {
+    facts: { os: { family: 'redhat', id: 'rocky', version: '10.0', major: '10' } },
+    vars: { preflight_look: { stdout_lines: ['missing br_netfilter'] } },
+  }
+  expect(problems({ a: rocky })).toEqual(fine)
 })
 
 it('leaves alone what is as well: swap, a Raspberry Pi that is going to count memory, a node that has its name', () => {

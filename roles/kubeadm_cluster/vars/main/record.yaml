@@ -58,7 +58,7 @@ kubeadm_requested_release: <%= kubeadm_release %>
 kubeadm_release: <%= kubeadm_version?.replace(/^v?/, 'v') ?? null %>
 
 kubeadm_host_files: []
-kubeadm_host_packages: <%= kubeadmHostPackages({ facts }) %>
+kubeadm_host_packages: <%= kubeadmHostPackages({ facts, kubeadm_install }) %>
 
 kubeadm_own_labels: "<%= kube_is_server ? { 'node-role.kubernetes.io/control-plane': '' } : {} %>"
 kubeadm_own_taints: "<%= kube_is_server ? { 'node-role.kubernetes.io/control-plane:NoSchedule': !kubeadm_runs_pods } : {} %>"

@@ -1,0 +1,3 @@
+- import_tasks: reboot.yaml
+
+- import_tasks: probe.yaml

@@ -1,0 +1,76 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeEach, expect, it, vi } from 'vitest'
+import { parse, stringify } from 'yaml'
+import { k3sHosts } from '../k3s/hosts.js'
+import { openLab } from '../lab.js'
+import { ourLabDir } from '../ours.js'
+import { watchDisks } from './disks.js'
+import { failures, play, playWatched, readInventory, writeInventory } from './play.js'
+
+// A likeness is a Debian host with the os-release and some traits of another system.
+const host = 'server-1'
+const lab = () => openLab(ourLabDir())
+
+async function sh(script: string): Promise<string> {
+  const { code, text } = await k3sHosts(lab()).sh(host, `set -e\n${script}`)
+  expect(code, text).toBe(0)
+  return text.trim()
+}
+
+const install = (names: string) =>
+  `{ apt-get update -q && apt-get install -qy --no-install-recommends ${names}; } </dev/null >/dev/null`
+const release = (id: string, like: string, version: string) =>
+  `rm /etc/os-release; printf 'ID=${id}\\nID_LIKE="${like}"\\nVERSION_ID="${version}"\\n' >/etc/os-release`
+
+function inventory(vars: object = {}): string {
+  const { k3s_cluster: cluster } = readInventory(lab())
+  cluster.children.server.hosts = { [host]: cluster.children.server.hosts[host]! }
+  cluster.children.agent.hosts = {}
+  const kubeadm = { distribution: 'kubeadm', kubeadm_version: 'v1.34.3', kubeadm_pod_network: 'bridge' }
+  Object.assign(cluster.vars, { ...kubeadm, airgap_dir: null, api_endpoint: undefined, ...vars })
+  return writeInventory(lab(), 'likeness', { k3s_cluster: cluster })
+}
+
+function playbookOf(...roles: string[]): string {
+  const path = join(lab().dir, 'likeness-playbook.yaml')
+  writeFileSync(path, stringify([{ hosts: host, become: true, gather_facts: true, roles }]))
+  return path
+}
+
+vi.setConfig({ testTimeout: 400_000 })
+beforeEach(() => lab().fresh(host))
+afterAll(() => lab().fresh(host))
+
+it('Rocky: a missing default package is refused with the settings, and nothing changes', async () => {
+  await sh(`${install('dnf createrepo-c')}
+mv /usr/bin/apt-get /usr/bin/apt-get.hidden
+mkdir -p /srv/rpm /etc/yum.repos.d && createrepo_c -q /srv/rpm
+printf '[base]\\nname=base\\nbaseurl=file:///srv/rpm\\n' >/etc/yum.repos.d/base.repo
+${release('rocky', 'rhel centos fedora', '10.0')}`)
+  const touched = await watchDisks(lab(), [host])
+  const refusal = failures(await play(inventory(), 'cluster'))
+  expect(refusal).toMatch(/has the package containernetworking-plugins: set kubeadm_install: packages/)
+  // dnf updates its cache and its database.
+  expect((await touched()).filter((path) => !/ \/(var|root)\b/.test(path))).toEqual([])
+  const remedy = /set (containerd_packages: \S+) and (container_runtime_repository: \{.*?\})/.exec(refusal)!
+  const settings = { ...parse(remedy.slice(1).join('\n')), kubeadm_install: 'packages' }
+  expect(failures(await play(inventory(settings), 'preflight'))).toBe('')
+})
+
+it('Ubuntu: the run waits for cloud-init and for the lock of dpkg, and creates /etc/containerd', async () => {
+  await sh(`${release('ubuntu', 'debian', '22.04')}
+echo 'path-exclude=/etc/containerd*' >/etc/dpkg/dpkg.cfg.d/likeness
+mkdir /run/cloud-init && touch /run/cloud-init/status.json`)
+  const playbook = playbookOf('node_prep', 'container_runtime', 'cgroup_driver')
+  const firstBoot = `systemd-run --quiet perl -MFcntl -e 'open F, ">/var/lib/dpkg/lock-frontend"; $l = pack("ssx28", F_WRLCK, 0);
+    fcntl(F, F_SETLK, $l) or die; open R, ">/run/cloud-init/result.json"; sleep 15'`
+  let booted: Promise<string> | undefined
+  const played = await playWatched(inventory(), playbook, [], {
+    onEvent(event) {
+      if (event.type === 'task_started' && event.task.name === 'Wait for cloud-init') booted ??= sh(firstBoot)
+    },
+  })
+  expect([failures(played), await booted]).toEqual(['', ''])
+  expect(await sh('containerd config dump')).toContain('SystemdCgroup = true')
+})
