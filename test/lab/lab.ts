@@ -177,6 +177,8 @@ export const sshArguments = (dir: string, host: HostRecord, user?: string): stri
     'StrictHostKeyChecking=yes',
     'IdentitiesOnly=yes',
     'BatchMode=yes',
+    // The default, sntrup761, costs ten times as much processor time.
+    'KexAlgorithms=curve25519-sha256',
     'ConnectTimeout=10',
     'LogLevel=ERROR',
   ]
