@@ -5,7 +5,7 @@ import { nightlyTests } from './test/nightly.js'
 import { processTests } from './test/processes.js'
 import { LongestFirst } from './test/sequence.js'
 
-/** What tests run leaves no journal and no connection behind, and does the same wherever it runs, with or without Ansible. */
+/** Runs in tests leave no journal and no connection behind, and behave the same with or without Ansible. */
 const env = {
   TSPLAY_JOURNAL: 'none',
   TSPLAY_KEEP_CONNECTIONS: '',
@@ -13,10 +13,10 @@ const env = {
   TSPLAY_ANSIBLE_PLAYBOOK: 'none',
 }
 
-/** What `expect.poll` may wait for: its own bound of a second is too short for a busy machine. */
+/** The default timeout of `expect.poll`, one second, is too short for a busy machine. */
 const patient = { poll: { timeout: 20_000 } }
 
-/** What the code of roles imports: the `paths` of tsconfig.json. */
+/** The `paths` of tsconfig.json, which the code of roles imports. */
 const alias = {
   'tsplay/kit': resolve(import.meta.dirname, 'runner/library/kit.ts'),
   'tsplay/roles': resolve(import.meta.dirname, 'roles'),
@@ -42,6 +42,7 @@ const lab = {
   env,
   expect: patient,
   globalSetup: ['test/lab/setup.ts'],
+  isolate: false,
   // These only end hanging tests. A run of a playbook has its own limit of 280 s.
   testTimeout: 300_000,
   hookTimeout: 300_000,

@@ -31,15 +31,16 @@ interface JsonReport {
 }
 
 /** @param status vitest's exit code: a run that broke off without a failed test counts as one failure. */
-export function readResults(report: string, status: number): Results {
+export function readResults(report: string, status: number, forbidsSkips: boolean): Results {
   const broken = { name: 'vitest', message: `ended with exit code ${status}` }
   try {
     const json = JSON.parse(readFileSync(report, 'utf8')) as JsonReport
+    const skips = forbidsSkips ? json.testResults.flatMap(forbiddenSkips) : []
     const failures = json.testResults.flatMap(failuresOf)
     return {
       passed: json.numPassedTests,
-      skipped: json.numPendingTests + json.numTodoTests,
-      failures: status !== 0 && failures.length === 0 ? [broken] : failures,
+      skipped: json.numPendingTests + json.numTodoTests - skips.length,
+      failures: [...(status !== 0 && failures.length === 0 ? [broken] : failures), ...skips],
     }
   } catch {
     return { passed: 0, skipped: 0, failures: [broken] }
@@ -54,6 +55,23 @@ function failuresOf(file: JsonReport['testResults'][number]): Failure[] {
     name: `${path} > ${test.fullName}`,
     message: test.failureMessages?.join('\n') ?? '',
   }))
+}
+
+/** These skips are not for a missing tool, so no set-up can prevent them. */
+const allowedSkips = [
+  // The machine has swap of its own, or systemd.
+  'test/unit/modules/system/swap.test.ts',
+  // Some configurations need a newer OpenSSH than Debian 12 has.
+  'test/unit/transport/ssh/config/configurations.test.ts',
+]
+
+function forbiddenSkips(file: JsonReport['testResults'][number]): Failure[] {
+  const path = relative('.', file.name)
+  // After a failure, the rest of a file may be skipped.
+  if (file.status === 'failed' || allowedSkips.includes(path)) return []
+  return file.assertionResults
+    .filter((test) => test.status !== 'passed')
+    .map((test) => ({ name: `${path} > ${test.fullName}`, message: 'was skipped: is a tool missing?' }))
 }
 
 /** The name of a failed test, and the first lines of its error. */

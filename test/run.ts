@@ -7,11 +7,14 @@ import { missingRequirements } from './lab/requirements.js'
 import { describeFailure, type Results, readResults } from './results.js'
 
 /**
- * `tsx test/run.ts PROJECT…` runs projects of vitest.config.ts in turn, because a lab can stall other programs for seconds. Lab
- * projects that cannot run here are skipped with the reason. The last line is `N passed, N failed, N skipped`.
+ * `tsx test/run.ts PROJECT…` runs projects of vitest.config.ts in turn; `A+B` runs two at the same time. Run `processes` alone: a lab
+ * can stall its programs for seconds, and its swap test changes the machine. Lab projects that cannot run here are skipped with the
+ * reason. With TSPLAY_NO_SKIPS=1, a skipped test fails. The last line is `N passed, N failed, N skipped`.
  */
 
 const needsLab = (project: string): boolean => ['life', 'lab', 'nightly'].includes(project)
+
+const forbidsSkips = process.env.TSPLAY_NO_SKIPS === '1'
 
 async function runProject(project: string): Promise<Results> {
   const folder = mkdtempSync(join(tmpdir(), 'tsplay-test-'))
@@ -26,12 +29,12 @@ async function runProject(project: string): Promise<Results> {
       '--reporter=json',
       `--outputFile.json=${report}`,
     ]
-    // Reading more authorities at each start doubles what a start of Node.js costs, and no test's Node.js asks the world.
+    // Extra CA certificates double the start time of Node.js, and no test needs them.
     const { NODE_EXTRA_CA_CERTS: _, ...inherited } = process.env
     // scripts/setup.sh has built the program.
     const env = { ...inherited, TSPLAY_BUILT: '1' }
     const [status] = await once(spawn('npx', args, { stdio: ['ignore', 'inherit', 'inherit'], env }), 'exit')
-    return readResults(report, status ?? 1)
+    return readResults(report, status ?? 1, forbidsSkips)
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }
@@ -39,15 +42,18 @@ async function runProject(project: string): Promise<Results> {
 
 async function main(): Promise<void> {
   const missing = missingRequirements()
-  // The first lab of a machine waits for downloads: they go on beside the unit tests. Where they fail, the lab says so.
+  // Builds the lab's images while other tests run. If that fails, the lab reports it.
   if (missing.length === 0) spawn('npx', ['tsx', 'test/lab/prepare.ts'], { stdio: 'ignore' }).unref()
   const results: Results[] = []
-  for (const project of process.argv.slice(2))
-    if (missing.length === 0 || !needsLab(project)) results.push(await runProject(project))
+  for (const stage of process.argv.slice(2)) {
+    const projects = stage.split('+').filter((project) => missing.length === 0 || !needsLab(project))
+    results.push(...(await Promise.all(projects.map(runProject))))
+  }
   if (missing.length > 0) {
     console.log('\nskipped: the lab tests, which run on real hosts. Missing here:')
     for (const line of missing) console.log(`  - ${line}`)
-    results.push({ passed: 0, skipped: 1, failures: [] })
+    const failures = forbidsSkips ? [{ name: 'the lab', message: missing.join('\n') }] : []
+    results.push({ passed: 0, skipped: 1 - failures.length, failures })
   }
   const sum = (key: 'passed' | 'skipped'): number => results.reduce((total, each) => total + each[key], 0)
   const failures = results.flatMap((each) => each.failures)

@@ -1,34 +1,34 @@
-import { basename } from 'node:path'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
-/** The files that take minutes, the longest first; a clean clone knows no durations, and sizes do not tell. */
-const long = [
-  ...['operations.test.ts', 'cases.test.ts', 'life.test.ts', 'faults.test.ts', 'standin.test.ts'],
-  ...['recovery.test.ts', 'earlier-playbooks.test.ts'],
-  ...[
-    'upgrade.test.ts',
-    'ownership.test.ts',
-    'adoption.test.ts',
-    'ansible.test.ts',
-    'hostile.test.ts',
-    'cluster.test.ts',
-    'remove.test.ts',
-  ],
-  ...['runtimes.test.ts', 'packages.test.ts', 'git-install.test.ts', 'tutorial.test.ts'],
-  ...['firewalld.test.ts', 'claim.test.ts', 'firewall.test.ts', 'shipped.test.ts', 'databases.test.ts'],
-  ...['k8s.test.ts', 'cli.test.ts', 'scale.test.ts', 'joining.test.ts', 'database.test.ts'],
-  ...['addons.test.ts', 'lab.test.ts', 'cluster-kinds.test.ts', 'preflight.test.ts'],
-  // Of the tests that start processes.
-  ...['reset.test.ts', 'pip.test.ts', 'process.test.ts', 'get-url.test.ts'],
-  ...['planted-mistakes.test.ts', 'every-byte.test.ts', 'library.test.ts', 'limits.test.ts'],
+const inFolder = (folder: string, names: string): string[] =>
+  names.split(' ').map((name) => `/test/${folder}/${name}.test.ts`)
+
+/** The slow files, roughly the longest first. A clean clone has no recorded durations. */
+const slow = [
+  ...inFolder('lab/life', 'faults'),
+  ...inFolder('lab/k3s', 'standin'),
+  ...inFolder('lab/roles', 'recovery operations remove runtimes cluster'),
+  ...inFolder('lab/modules', 'cases'),
+  ...inFolder('lab/roles', 'ownership upgrade adoption'),
+  ...inFolder('e2e', 'tutorial'),
+  ...inFolder('lab/roles', 'scale plan earlier-playbooks addons'),
+  ...inFolder('lab/modules', 'faults ansible databases packages firewalld hostile'),
+  ...inFolder('lab/engine', 'claim faults shortcuts'),
+  ...inFolder('lab/transport', 'round-trips'),
+  ...inFolder('lab/roles', 'preflight host-layouts rootless node-prep'),
+  ...inFolder(
+    'unit',
+    'roles/kubernetes/api-server roles/kubernetes/same plan/planted-mistakes modules/cases',
+  ),
+  ...inFolder('unit', 'modules/packages/pip secrets/every-byte cli/process roles/reset roles/deferred'),
 ]
 
-/** Begins with what takes longest, so that no worker is left alone with it at the end. */
+/** Starts the slow files first, so that all workers end at about the same time. */
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ moduleId }: TestSpecification): number => {
-      const place = long.indexOf(basename(moduleId))
-      return place < 0 ? long.length : place
+      const place = slow.findIndex((path) => moduleId.endsWith(path))
+      return place < 0 ? slow.length : place
     }
     return (await super.sort(files)).sort((a, b) => rank(a) - rank(b))
   }

@@ -16,7 +16,7 @@ jobs:
   test:
     name: Checks, tests and the lab
     runs-on: ubuntu-24.04
-    timeout-minutes: 75
+    timeout-minutes: 50
     steps:
       - uses: actions/checkout@v4
         with:

@@ -12,7 +12,7 @@ jobs:
   all:
     name: All tests, with published releases of k3s
     runs-on: ubuntu-24.04
-    timeout-minutes: 300
+    timeout-minutes: 360
     steps:
       - uses: actions/checkout@v4
         with:

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { isNightly } from '../../nightly.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { sleep } from '../run.js'
@@ -12,14 +13,17 @@ import { randomFrom } from './faults/random.js'
 import { type Running, start } from './faults/runs.js'
 
 /**
- * One run each with a fault at a random moment. `npm run test:faults` does 200; without TSPLAY_FAULTS each kind has its turn
- * once. A seed always gives the same fault at the same share of a run: TSPLAY_FAULT_SEED repeats some of them (`17,21-60`).
+ * One run each with a fault at a random moment. `npm run test:faults` does 200; the nightly run has each kind once, and CI has
+ * Ctrl-C, a cut connection and SIGKILL. A seed always gives the same fault at the same share of a run: TSPLAY_FAULT_SEED repeats some
+ * of them (`17,21-60`).
  */
-const count = Number(process.env.TSPLAY_FAULTS) || Object.keys(faults).length
-const seeds = (process.env.TSPLAY_FAULT_SEED ?? `1-${count}`).split(',').flatMap((range) => {
-  const [from = 1, to = from] = range.split('-').map(Number)
-  return Array.from({ length: to - from + 1 }, (_, index) => from + index)
-})
+const count = Number(process.env.TSPLAY_FAULTS) || (isNightly ? Object.keys(faults).length : 0)
+const seeds = (process.env.TSPLAY_FAULT_SEED ?? (count ? `1-${count}` : '1,5,14'))
+  .split(',')
+  .flatMap((range) => {
+    const [from = 1, to = from] = range.split('-').map(Number)
+    return Array.from({ length: to - from + 1 }, (_, index) => from + index)
+  })
 const hosts = ['server-1', 'agent-1'] as const
 const hit = hosts[0]
 

@@ -27,6 +27,9 @@ const says = {
   >,
 }
 
+/** Servers without power. Each run would wait 20 s for them. */
+const dead = new Set<string>()
+
 /** The inventory, with the agents in a pool that is called workers. */
 const inventory = (): string => {
   const data = readInventory(lab)
@@ -38,6 +41,7 @@ const inventory = (): string => {
     server: { hosts: some(server, says.servers) },
     agent: { children: { workers } },
   })
+  for (const name of dead) server.hosts[name]!.ansible_timeout = 1
   Object.assign(data.k3s_cluster.vars, says.vars, {
     airgap_dir: join(lab.dir, 'k3s', String(says.vars.k3s_version)),
   })
@@ -103,11 +107,16 @@ const quicken = (name: string, faults = {}): void =>
 /** A host as it comes from the shop, but with clocks that suit a test. */
 const fresh = async (name: string): Promise<void> => {
   await lab.fresh(name)
+  dead.delete(name)
   quicken(name)
+}
+const powerOff = (name: string): Promise<void> => {
+  dead.add(name)
+  return lab.cut(name)
 }
 /** Cuts the power of a server, and waits until the others know. */
 const cut = async (name: string): Promise<void> => {
-  await lab.cut(name)
+  await powerOff(name)
   await expect
     .poll(() => k3s.kubectl('server-1', `get node ${name} --no-headers`), { timeout: 60_000, interval: 1000 })
     .toContain('NotReady')
@@ -207,7 +216,7 @@ describe.sequential('the life of a cluster', () => {
     const [taken = ''] = readdirSync(join(folder, 'tsplay-lab'))
     const backup = join(folder, 'tsplay-lab', taken)
     await make('after-backup')
-    await Promise.all(['server-2', 'server-3'].map((name) => lab.cut(name)))
+    await Promise.all(['server-2', 'server-3'].map(powerOff))
     await well('restore', '-e', `backup=${backup}`, '-e', 'lost=server-2,server-3', '-e', 'delete_stale=true')
     expect(await namespaces()).toEqual(['before-backup'])
     await Promise.all(['server-2', 'server-3'].map(fresh))

@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, test } from 'vitest'
+import { isNightly } from '../../nightly.js'
 import { type Case, readCases } from '../../support/cases.js'
 import { playCase } from '../../support/play-case.js'
 import type { Debian } from '../image.js'
@@ -23,16 +24,11 @@ interface Kind {
   readonly without?: readonly string[]
 }
 
-const all = process.env.TSPLAY_LAB_HOSTS === 'all'
+/** test/unit/modules/cases.test.ts also runs the cases that need no root, under the shell of busybox. */
+const usual: Kind = { title: 'Debian 12', shell: 'dash', name: 'server-1', systemd: true }
 
-/** test/unit/modules/cases.test.ts also runs the cases that need no systemd under dash, bash and busybox. */
-const usual: readonly Kind[] = [
-  { title: 'Debian 12', shell: 'dash', name: 'server-1', systemd: true },
+const nightly: readonly Kind[] = [
   { title: 'busybox alone', shell: 'busybox', name: 'box-1', systemd: false },
-]
-
-/** With TSPLAY_LAB_HOSTS=all the cases run on these, too. */
-const others: readonly Kind[] = [
   { title: 'Debian 12 with bash as sh', shell: 'bash', name: 'server-2', systemd: true },
   { title: 'systemd with the shell of busybox', shell: 'busybox', name: 'server-3', systemd: true },
   {
@@ -83,7 +79,7 @@ const runsOn = ({ shells, needs }: Case, { shell, systemd }: Kind) => {
   return (shells?.includes(shell) ?? true) && (needs !== 'systemd' || systemd)
 }
 
-for (const kind of all ? [...usual, ...others] : usual)
+for (const kind of isNightly ? [usual, ...nightly] : [usual])
   describe(`on ${kind.title}`, () => {
     let on: LabBenchHost
     beforeAll(async () => {

@@ -3,7 +3,7 @@ import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { convergesOn, runOn } from './converge.js'
 import { connectLabHost, type LabModuleHost } from './hosts.js'
-import { connectWithShell, shellNames } from './shells.js'
+import { connectWithShell, slowTestShells } from './shells.js'
 
 const name = 'agent-1'
 /** All that means something to a shell, to SQL, or to an option file. */
@@ -38,7 +38,7 @@ afterAll(async () => {
   await host?.close()
 })
 
-describe.each(shellNames)('under %s', (shell) => {
+describe.each(slowTestShells)('under %s', (shell) => {
   const db = `shop ${shell}`
   beforeAll(async () => {
     await host.close()
@@ -89,7 +89,7 @@ describe.each(shellNames)('under %s', (shell) => {
     await converges('mysql_user', { name: 'shop', tls_requires: { SSL: null } })
     await converges('mysql_user', { name: 'shop', host_all: true, state: 'absent' })
     await converges('mysql_db', { name: [db, `${db} 2`, 'x`y'], state: 'absent' })
-    const value = shellNames.indexOf(shell) + 200
+    const value = slowTestShells.indexOf(shell) + 200
     await converges('mysql_variables', { variable: 'max_connections', value })
     expect((await play('mysql_variables', { variable: 'max_connections' })).fields.msg).toBe(`${value}`)
   })

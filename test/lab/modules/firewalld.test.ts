@@ -3,7 +3,7 @@ import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { convergesOn, runOn } from './converge.js'
 import { connectLabHost, type LabModuleHost } from './hosts.js'
-import { connectWithShell, shellNames } from './shells.js'
+import { connectWithShell, slowTestShells } from './shells.js'
 
 let lab: Lab
 let host: LabModuleHost
@@ -36,23 +36,28 @@ test('firewalld is needed', async () => {
   await play({ name: 'firewalld', state: 'started' }, true, 'systemd')
 })
 
-test.each(shellNames)('ports, sources, rules and zones, runtime and permanent, under %s', async (shell) => {
-  await host.close()
-  host = await connectWithShell(lab, 'agent-1', shell)
-  await sh('rm -f /etc/firewalld/zones/*; firewall-cmd --reload')
-  await converges({ ...port, permanent: true, immediate: true })
-  expect(
-    await sh('firewall-cmd --zone=public --list-ports; firewall-cmd --permanent --zone=public --list-ports'),
-  ).toBe('6443/tcp\n6443/tcp')
-  await converges({ ...port, state: 'disabled' })
-  expect((await play({ ...port, permanent: true }, true)).change).toBeUndefined()
-  const source = { zone: 'trusted', source: '10.42.0.0/16', permanent: true, immediate: true }
-  await converges({ ...source, state: 'enabled' })
-  await converges({ rich_rule: 'rule family="ipv4" source address="10.9.9.9" reject', state: 'enabled' })
-  await converges({ service: 'https', state: 'enabled', permanent: true })
-  await converges({ masquerade: true, state: 'enabled' })
-  await converges({ zone: 'lab', state: 'present', permanent: true, target: 'DROP' })
-  await converges({ zone: 'lab', state: 'absent', permanent: true })
-  const error = await play({ zone: 'no-such-zone', port: '1/tcp', state: 'enabled' }, true).catch((e) => e)
-  expect(error.message).toContain('INVALID_ZONE')
-})
+test.each(slowTestShells)(
+  'ports, sources, rules and zones, runtime and permanent, under %s',
+  async (shell) => {
+    await host.close()
+    host = await connectWithShell(lab, 'agent-1', shell)
+    await sh('rm -f /etc/firewalld/zones/*; firewall-cmd --reload')
+    await converges({ ...port, permanent: true, immediate: true })
+    expect(
+      await sh(
+        'firewall-cmd --zone=public --list-ports; firewall-cmd --permanent --zone=public --list-ports',
+      ),
+    ).toBe('6443/tcp\n6443/tcp')
+    await converges({ ...port, state: 'disabled' })
+    expect((await play({ ...port, permanent: true }, true)).change).toBeUndefined()
+    const source = { zone: 'trusted', source: '10.42.0.0/16', permanent: true, immediate: true }
+    await converges({ ...source, state: 'enabled' })
+    await converges({ rich_rule: 'rule family="ipv4" source address="10.9.9.9" reject', state: 'enabled' })
+    await converges({ service: 'https', state: 'enabled', permanent: true })
+    await converges({ masquerade: true, state: 'enabled' })
+    await converges({ zone: 'lab', state: 'present', permanent: true, target: 'DROP' })
+    await converges({ zone: 'lab', state: 'absent', permanent: true })
+    const error = await play({ zone: 'no-such-zone', port: '1/tcp', state: 'enabled' }, true).catch((e) => e)
+    expect(error.message).toContain('INVALID_ZONE')
+  },
+)

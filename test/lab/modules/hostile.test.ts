@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { isNightly } from '../../nightly.js'
 import { type Bench, runModule, withPlaces } from '../../support/cases.js'
 import { type HostileArguments, hostileArguments, hostileValues } from '../../support/hostile.js'
 import { modules } from '../../support/library.js'
@@ -42,7 +43,10 @@ const canaries = `ls -A / /root . .. | grep -c '^pwned' || :
 cat keep/a 'keep/*'; stat -c '%n %a %U %s' keep keep/a 'keep/*'; ls -A keep`
 const setup = `mkdir keep d; printf a >keep/a; printf star >'keep/*'; printf 'a=1\\nb\\n' >f; tar -cf x.tar keep`
 
-describe.each(['server-1', 'box-1'])('on %s', (name) => {
+// The first value has both kinds of quote and of command substitution.
+const values = isNightly ? hostileValues : hostileValues.slice(0, 1)
+
+describe.each(isNightly ? ['server-1', 'box-1'] : ['server-1'])('on %s', (name) => {
   let host: LabModuleHost
   let root: string
   beforeAll(async () => {
@@ -57,7 +61,7 @@ describe.each(['server-1', 'box-1'])('on %s', (name) => {
     const files = { one: 'x', 'run.sh': '#!/bin/sh\n' }
     const on = await labBench({ name: '', args: {}, expect: {}, files, setup }, { host, root })
     try {
-      for (const value of hostileValues) {
+      for (const value of values) {
         await on.sh(`rm -rf ./* ./.[!.]*; ${setup}`)
         const before = await on.sh(canaries)
         for (const hostile of hostileArguments(module, value)) await suffer(hostile, on)

@@ -6,7 +6,7 @@ import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { changeOn, convergesOn, runOn } from './converge.js'
 import { connectLabHost, type LabModuleHost } from './hosts.js'
-import { connectWithShell, shellNames } from './shells.js'
+import { connectWithShell, slowTestShells } from './shells.js'
 
 const version = 'v1.33.10+k3s1'
 let lab: Lab
@@ -40,7 +40,7 @@ afterAll(async () => {
   await host.close()
 })
 
-describe.each(shellNames)('under %s', (shell) => {
+describe.each(slowTestShells)('under %s', (shell) => {
   beforeAll(async () => {
     await host.close()
     host = await connectWithShell(lab, 'server-1', shell)

@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { isNightly } from '../../nightly.js'
 import { leftovers } from '../../real/leftovers.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
@@ -9,64 +10,69 @@ import { changes, failures, play, readInventory, root, writeInventory } from './
 
 const hosts = ['server-1', 'agent-1', 'agent-2']
 
-describe.each(['68c8ba1', '21e45395'])('copies of the playbooks of %s', (commit) => {
-  const lab = openLab(ourLabDir())
-  const sh = async (host: string, script: string) => (await k3sHosts(lab).sh(host, script)).text.trim()
-  const nodes = () => sh('server-1', "k3s kubectl get nodes --no-headers | awk '{ print $1, $2 }' | xargs")
-  const freshHosts = () => Promise.all(hosts.map((host) => lab.fresh(host)))
-  const backups = join(lab.dir, `backups-${commit}`)
-  let inventory: string
+describe.each(isNightly ? ['68c8ba1', '21e45395'] : ['21e45395'])(
+  'copies of the playbooks of %s',
+  (commit) => {
+    const lab = openLab(ourLabDir())
+    const sh = async (host: string, script: string) => (await k3sHosts(lab).sh(host, script)).text.trim()
+    const nodes = () => sh('server-1', "k3s kubectl get nodes --no-headers | awk '{ print $1, $2 }' | xargs")
+    const freshHosts = () => Promise.all(hosts.map((host) => lab.fresh(host)))
+    const backups = join(lab.dir, `backups-${commit}`)
+    let inventory: string
 
-  async function run(playbook: string, ...variables: string[]) {
-    const path = join(root, `test/recorded/playbooks/${commit}/${playbook}.yaml`)
-    const played = await play(inventory, path, ...variables.flatMap((variable) => ['-e', variable]))
-    expect(failures(played)).toBe('')
-    return played
-  }
+    async function run(playbook: string, ...variables: string[]) {
+      const path = join(root, `test/recorded/playbooks/${commit}/${playbook}.yaml`)
+      const played = await play(inventory, path, ...variables.flatMap((variable) => ['-e', variable]))
+      expect(failures(played)).toBe('')
+      return played
+    }
 
-  beforeAll(async () => {
-    await freshHosts()
-    const data = readInventory(lab)
-    const { server } = data.k3s_cluster.children
-    server.hosts = { 'server-1': server.hosts['server-1']! }
-    inventory = writeInventory(lab, `earlier-${commit}`, data)
-  })
-  afterAll(freshHosts)
+    beforeAll(async () => {
+      await freshHosts()
+      const data = readInventory(lab)
+      const { server } = data.k3s_cluster.children
+      server.hosts = { 'server-1': server.hosts['server-1']! }
+      inventory = writeInventory(lab, `earlier-${commit}`, data)
+    })
+    afterAll(freshHosts)
 
-  it('create a cluster that the shipped playbook does not change', async () => {
-    await run('cluster')
-    expect(Object.values(changes(await play(inventory, 'cluster')))).toEqual([0, 0, 0])
-  })
+    it('create a cluster that the shipped playbook does not change', async () => {
+      await run('cluster')
+      expect(Object.values(changes(await play(inventory, 'cluster')))).toEqual([0, 0, 0])
+    })
 
-  it('remove a node, and scale up and down', async () => {
-    await run('remove-node', 'node=agent-1')
-    expect([await nodes(), await sh('agent-1', leftovers)]).toEqual(['agent-2 Ready server-1 Ready', ''])
-    await run('scale')
-    expect(await nodes()).toBe('agent-1 Ready agent-2 Ready server-1 Ready')
-    await run('scale', 'pool=agent', 'replicas=1')
-    expect([await nodes(), await sh('agent-2', leftovers)]).toEqual(['agent-1 Ready server-1 Ready', ''])
-    await run('scale')
-  })
+    it('back up and restore', async () => {
+      await run('backup', 'sqlite=stop', `backup_dir=${backups}`)
+      await sh('server-1', 'k3s kubectl create namespace later')
+      const folder = join(backups, readdirSync(backups)[0]!)
+      await run('restore', `backup=${join(folder, readdirSync(folder).sort().at(-1)!)}`, 'confirm=tsplay-lab')
+      expect(await sh('server-1', 'k3s kubectl get namespaces')).toMatch(/^(?!.*later).*default/s)
+    })
 
-  it('rotate the certificates', async () => {
-    const sum = () => sh('server-1', 'sha256sum /var/lib/rancher/k3s/server/tls/client-admin.crt')
-    const before = await sum()
-    await run('certificates', 'rotate=true')
-    expect(await sum()).not.toBe(before)
-  })
+    if (!isNightly) return
 
-  it('back up and restore', async () => {
-    await run('backup', 'sqlite=stop', `backup_dir=${backups}`)
-    await sh('server-1', 'k3s kubectl create namespace later')
-    const folder = join(backups, readdirSync(backups)[0]!)
-    await run('restore', `backup=${join(folder, readdirSync(folder).sort().at(-1)!)}`, 'confirm=tsplay-lab')
-    expect(await sh('server-1', 'k3s kubectl get namespaces')).toMatch(/^(?!.*later).*default/s)
-  })
+    it('remove a node, and scale up and down', async () => {
+      await run('remove-node', 'node=agent-1')
+      expect([await nodes(), await sh('agent-1', leftovers)]).toEqual(['agent-2 Ready server-1 Ready', ''])
+      await run('scale')
+      expect(await nodes()).toBe('agent-1 Ready agent-2 Ready server-1 Ready')
+      await run('scale', 'pool=agent', 'replicas=1')
+      expect([await nodes(), await sh('agent-2', leftovers)]).toEqual(['agent-1 Ready server-1 Ready', ''])
+      await run('scale')
+    })
 
-  it('upgrade and reset', async () => {
-    await run('upgrade', 'k3s_version=v1.34.2+k3s1')
-    expect(await sh('agent-2', 'k3s --version')).toContain('v1.34.2')
-    await run('reset', 'confirm=yes')
-    for (const host of hosts) expect(await sh(host, leftovers)).toBe('')
-  })
-})
+    it('rotate the certificates', async () => {
+      const sum = () => sh('server-1', 'sha256sum /var/lib/rancher/k3s/server/tls/client-admin.crt')
+      const before = await sum()
+      await run('certificates', 'rotate=true')
+      expect(await sum()).not.toBe(before)
+    })
+
+    it('upgrade and reset', async () => {
+      await run('upgrade', 'k3s_version=v1.34.2+k3s1')
+      expect(await sh('agent-2', 'k3s --version')).toContain('v1.34.2')
+      await run('reset', 'confirm=yes')
+      for (const host of hosts) expect(await sh(host, leftovers)).toBe('')
+    })
+  },
+)

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, vi } from 'vitest'
+import { isNightly } from '../../nightly.js'
 import { describeCertificates } from './operations/certificates.js'
 import { describeCheck } from './operations/check.js'
 import { hosts, operatedCluster } from './operations/cluster.js'
@@ -31,10 +32,16 @@ afterAll(async () => {
 describeStatus(cluster)
 describeKubeconfig(cluster)
 describeCheck(cluster)
-describeSecrets(cluster)
-describeCertificates(cluster)
+// CI rotates the token, the key and the certificates in life/life.test.ts.
+if (isNightly) {
+  describeSecrets(cluster)
+  describeCertificates(cluster)
+}
 describePower(cluster)
 describeRestore(cluster)
-describeReset(cluster)
-describeSingle(cluster)
-describeElsewhere(cluster)
+// CI resets in cluster.test.ts, and restores a single server in earlier-playbooks.test.ts.
+if (isNightly) {
+  describeReset(cluster)
+  describeSingle(cluster)
+  describeElsewhere(cluster)
+}

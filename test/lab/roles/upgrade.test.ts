@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process'
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { isNightly } from '../../nightly.js'
 import { type K3sHosts, k3sHosts } from '../k3s/hosts.js'
 import { type Lab, openLab } from '../lab.js'
 import { type EtcdWatch, watchEtcd } from '../life/etcd.js'
@@ -281,49 +282,50 @@ describe('an upgrade that meets an obstacle', () => {
   })
 })
 
-describe('an upgrade that is interrupted', () => {
-  /** Sends a signal once the run has come to a task; resolves with its exit code. */
-  const interrupted = (
-    inventory: string,
-    task: string | RegExp,
-    signal: NodeJS.Signals,
-  ): Promise<number | null> =>
-    new Promise((resolve) => {
-      const words = [program, '-i', inventory, 'playbooks/upgrade.yaml']
-      const child = spawn(process.execPath, [...words, '--output', 'jsonl'], { cwd: root })
-      let said = ''
-      child.stdout.on('data', (chunk: Buffer) => {
-        said += chunk
-        // Once: a second Ctrl-C would kill what runs.
-        if (said.search(task) >= 0 && !child.killed) child.kill(signal)
+if (isNightly)
+  describe('an upgrade that is interrupted', () => {
+    /** Sends a signal once the run has come to a task; resolves with its exit code. */
+    const interrupted = (
+      inventory: string,
+      task: string | RegExp,
+      signal: NodeJS.Signals,
+    ): Promise<number | null> =>
+      new Promise((resolve) => {
+        const words = [program, '-i', inventory, 'playbooks/upgrade.yaml']
+        const child = spawn(process.execPath, [...words, '--output', 'jsonl'], { cwd: root })
+        let said = ''
+        child.stdout.on('data', (chunk: Buffer) => {
+          said += chunk
+          // Once: a second Ctrl-C would kill what runs.
+          if (said.search(task) >= 0 && !child.killed) child.kill(signal)
+        })
+        child.on('close', (code) => resolve(code))
       })
-      child.on('close', (code) => resolve(code))
+
+    it('by Ctrl-C gives the node back that it has emptied', async () => {
+      const code = await interrupted(wanting(beyond), 'Drain the node', 'SIGINT')
+      expect(code).toBe(130)
+      await etcd.holds('interrupted')
+      expect(await kubectl('get nodes')).not.toContain('SchedulingDisabled')
     })
 
-  it('by Ctrl-C gives the node back that it has emptied', async () => {
-    const code = await interrupted(wanting(beyond), 'Drain the node', 'SIGINT')
-    expect(code).toBe(130)
-    await etcd.holds('interrupted')
-    expect(await kubectl('get nodes')).not.toContain('SchedulingDisabled')
+    it('by a cut in the middle of a restart is taken up by the next run', async () => {
+      await interrupted(wanting(beyond), '"Start k3s"', 'SIGKILL')
+      // The next one is cut, too, when all agents are being restarted.
+      const hasty = wanting(beyond, { k3s_agents_at_once: '100%', k3s_upgrade_drain: 'never' })
+      await interrupted(hasty, /"Start k3s".*"hosts":\["agent-/, 'SIGKILL')
+      await etcd.holds('cut')
+      const left = await versions()
+      // The first is given back when all have had their turn.
+      for (const name of ['server-1', 'server-2', 'server-3'])
+        expect(left[name]).toMatch(new RegExp(`${beyond.replace(/[.+]/g, '\\$&')}$`))
+      const done = await play(hasty, 'upgrade')
+      expect(failures(done)).toBe('')
+      expect(await versions()).toEqual(all(beyond))
+      const releases = (name: string) => lab.exec(name, 'ls /usr/local/bin')
+      for (const name of ['server-1', 'agent-1'])
+        expect((await releases(name)).stdout.match(/k3s-v.*/g)).toEqual([`k3s-${to}`, `k3s-${beyond}`])
+      expect(await kubectl('get nodes --show-labels')).not.toMatch(/SchedulingDisabled|tsplay.dev\/cordoned/)
+      expect(changes(await play(wanting(beyond), 'cluster'))).toEqual(none)
+    })
   })
-
-  it('by a cut in the middle of a restart is taken up by the next run', async () => {
-    await interrupted(wanting(beyond), '"Start k3s"', 'SIGKILL')
-    // The next one is cut, too, when all agents are being restarted.
-    const hasty = wanting(beyond, { k3s_agents_at_once: '100%', k3s_upgrade_drain: 'never' })
-    await interrupted(hasty, /"Start k3s".*"hosts":\["agent-/, 'SIGKILL')
-    await etcd.holds('cut')
-    const left = await versions()
-    // The first is given back when all have had their turn.
-    for (const name of ['server-1', 'server-2', 'server-3'])
-      expect(left[name]).toMatch(new RegExp(`${beyond.replace(/[.+]/g, '\\$&')}$`))
-    const done = await play(hasty, 'upgrade')
-    expect(failures(done)).toBe('')
-    expect(await versions()).toEqual(all(beyond))
-    const releases = (name: string) => lab.exec(name, 'ls /usr/local/bin')
-    for (const name of ['server-1', 'agent-1'])
-      expect((await releases(name)).stdout.match(/k3s-v.*/g)).toEqual([`k3s-${to}`, `k3s-${beyond}`])
-    expect(await kubectl('get nodes --show-labels')).not.toMatch(/SchedulingDisabled|tsplay.dev\/cordoned/)
-    expect(changes(await play(wanting(beyond), 'cluster'))).toEqual(none)
-  })
-})
