@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { program } from '../program.js'
@@ -15,18 +15,17 @@ const lab = openLab(ourLabDir())
 const name = firstOf(lab, 'agent')
 const { address } = lab.hosts.find((host) => host.name === name)!
 const folder = configFolder(lab)
-const runtime = process.env.XDG_RUNTIME_DIR
 const sockets = join(folder.home, 'tsplay')
 const privateKey = readFileSync(`${lab.dir}/id_ed25519`, 'utf8')
 const keyFile = folder.write('key', privateKey)
 let sshd: OwnSshd
 
 beforeAll(async () => {
-  process.env.XDG_RUNTIME_DIR = folder.home
+  vi.stubEnv('XDG_RUNTIME_DIR', folder.home)
   sshd = await ownSshd(lab, name, ['RekeyLimit 1M'])
 })
 afterAll(async () => {
-  process.env.XDG_RUNTIME_DIR = runtime
+  vi.unstubAllEnvs()
   await sshd.stop()
   // What keeps the connections ends when they are gone.
   expect(await waitFor(async () => readdirSync(sockets).length === 0, 20_000, 100)).toBe(true)
