@@ -11,6 +11,8 @@ const make = (name, className, ...children) => {
 const [HOST, TASK, STATUS, START, TIME, DETAIL] = [0, 1, 2, 3, 4, 5]
 const bad = new Set(['failed', 'unreachable', 'locked'].map((name) => data.statuses.indexOf(name)))
 const isFailure = (row) => bad.has(row[STATUS])
+const quiet = new Set(['ok', 'skipped'].map((name) => data.statuses.indexOf(name)))
+const isNotable = (row) => !quiet.has(row[STATUS])
 const time = (ms) => (ms >= 60000 ? Math.floor(ms / 60000) + ' min ' + Math.round((ms % 60000) / 1000) + ' s' : (ms / 1000).toFixed(ms < 100 ? 2 : 1) + ' s')
 const plural = (count, word) => count + ' ' + word + (count === 1 ? '' : 's')
 const mark = (status) => {
@@ -75,9 +77,23 @@ function taskView(index, rows) {
   const longest = rows.reduce((most, row) => Math.max(most, row[TIME]), 0)
   const view = make('details', '', make('summary', '', make('b', '', task.title + ' ', make('span', 'soft', task.module)), make('span', 'counts', ...counts), make('span', 'time', time(longest))))
   view.addEventListener('toggle', () => {
-    if (view.open && view.children.length === 1) view.append(make('p', 'entry soft', task.play + ' · ' + task.at), ...entries(rows))
+    if (view.open && view.children.length === 1) view.append(make('p', 'entry soft', task.at), ...entries(rows))
   })
   return view
+}
+
+/** Lists the tasks under their plays. A search shows every match, also in tasks that changed nothing. */
+function listTasks() {
+  $('notable').disabled = state.search !== ''
+  const showsAll = $('notable').disabled || !$('notable').checked
+  const plays = grouped(byTask(state.rows), ([index]) => data.tasks[index].play).flatMap((tasks) => {
+    const shown = tasks.filter(([, rows]) => showsAll || rows.some(isNotable))
+    if (shown.length === 0) return []
+    const size = (shown.length < tasks.length ? shown.length + ' of ' : '') + plural(tasks.length, 'task')
+    const heading = make('h3', '', data.plays[data.tasks[tasks[0][0]].play] + ' ', make('small', '', size))
+    return [make('section', '', heading, ...shown.map(([index, rows]) => taskView(index, rows)))]
+  })
+  $('tasks').replaceChildren(...plays)
 }
 
 const state = { search: '', hidden: new Set(), rows: data.rows, hosts: [] }
@@ -97,7 +113,7 @@ function apply() {
   state.hosts = data.hosts.map((_, index) => index).filter((index) => state.byHost.has(index))
   const tasks = byTask(state.rows)
   state.columns = new Map(tasks.map(([task], column) => [task, column]))
-  $('tasks').replaceChildren(...tasks.map(([index, rows]) => taskView(index, rows)))
+  listTasks()
   $('shown').textContent = state.hosts.length + ' of ' + data.hosts.length + ', ' + plural(tasks.length, 'task')
   $('height').style.height = state.hosts.length * rowHeight + axis + 'px'
   draw()
@@ -145,7 +161,7 @@ function draw() {
   pen.fillRect(0, 0, width, axis)
   pen.fillStyle = colour('soft')
   if ($('scale').value === 'time') for (let part = 0; part < 6; part++) pen.fillText(time((total * part) / 6), labels + (room * part) / 6, axis / 2)
-  else pen.fillText('tasks in the order of the list below', labels, axis / 2)
+  else pen.fillText('tasks in the order of the run', labels, axis / 2)
 }
 const shorten = (name) => (name.length > 34 ? name.slice(0, 33) + '…' : name)
 
@@ -173,6 +189,8 @@ $('timeline').addEventListener('scroll', draw)
 window.addEventListener('resize', draw)
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', draw)
 $('scale').addEventListener('change', draw)
+$('notable').checked = data.rows.some(isNotable)
+$('notable').addEventListener('change', listTasks)
 $('filter').addEventListener('submit', (event) => event.preventDefault())
 let soon
 $('search').addEventListener('input', () => {

@@ -8,7 +8,8 @@ export const pageStyle = `
   --add: #6fd58a; --remove: #ff8f88; } }
 * { box-sizing: border-box }
 body { margin: 0 auto; max-width: 1500px; padding: 16px 24px 48px; font: 14px/1.45 system-ui, sans-serif; color: var(--text); background: var(--back) }
-h1 { font-size: 20px; margin: 0 } h2 { font-size: 15px; margin: 24px 0 8px } small, .soft { color: var(--soft); font-weight: normal; font-size: 12px }
+h1 { font-size: 20px; margin: 0 } h2 { font-size: 15px; margin: 24px 0 8px } h3 { font-size: 14px; margin: 16px 0 2px }
+small, .soft { color: var(--soft); font-weight: normal; font-size: 12px }
 header p { margin: 4px 0 0; color: var(--soft) }
 pre { margin: 4px 0 8px; padding: 8px 10px; background: var(--panel); border-radius: 4px; overflow: auto; max-height: 420px; font: 12px/1.45 ui-monospace, monospace; white-space: pre-wrap; overflow-wrap: anywhere }
 .add { color: var(--add) } .remove { color: var(--remove) } .place { color: var(--soft) }
@@ -19,7 +20,7 @@ pre { margin: 4px 0 8px; padding: 8px 10px; background: var(--panel); border-rad
 #timeline { position: relative; max-height: 60vh; overflow-y: auto; border: 1px solid var(--line); border-radius: 4px }
 #height { position: absolute; width: 1px; top: 0 } #canvas { position: sticky; top: 0; display: block; cursor: pointer }
 #detail { margin-top: 8px; padding: 8px 12px; border: 1px solid var(--line); border-radius: 4px }
-details { border-bottom: 1px solid var(--line) }
+details { margin-left: 12px; border-bottom: 1px solid var(--line) }
 summary { display: flex; gap: 12px; padding: 5px 4px; cursor: pointer } summary:hover { background: var(--panel) }
 summary b { font-weight: 500; flex: 1; overflow-wrap: anywhere } summary .counts { display: flex; gap: 10px; flex-wrap: wrap; justify-content: flex-end }
 .time { min-width: 64px; text-align: right; color: var(--soft); font-variant-numeric: tabular-nums }

@@ -28,22 +28,25 @@ interface PageTask {
   readonly title: string
   readonly module: string
   readonly at: string
-  readonly play: string
+  /** An index into the list of plays, whose names may repeat. */
+  readonly play: number
 }
 
 /** A self-contained HTML page with a timeline of hosts and tasks, and all changes, failures and differences. */
 export const createHtmlReport: CreateReport = (now) => {
   const hosts = indexed<string>()
   const details = indexed<string>()
+  const plays: string[] = []
   const tasks: PageTask[] = []
   const taskIds = new Map<string, number>()
   const rows: Row[] = []
   const messages: string[] = []
-  let [title, play, begun, kept] = ['', '', now(), 0]
+  let [title, begun, kept] = ['', now(), 0]
   let ended: Extract<RunEvent, { type: 'run_finished' }> | undefined
   let isCheck = false
 
   const taskIndex = (task: TaskInfo): number => {
+    const play = plays.length - 1
     const key = `${task.id} ${play} ${task.at}`
     const known = taskIds.get(key)
     if (known !== undefined) return known
@@ -70,7 +73,7 @@ export const createHtmlReport: CreateReport = (now) => {
         isCheck = event.check
         title = event.playbooks.join(' ')
       } else if (event.type === 'play_started') {
-        play = sanitize(event.play)
+        plays.push(sanitize(event.play))
         for (const host of event.hosts) hosts.of(host)
       } else if (event.type === 'host_finished') {
         const { result, task } = event
@@ -100,6 +103,7 @@ export const createHtmlReport: CreateReport = (now) => {
         })),
         statuses,
         hosts: hosts.all,
+        plays,
         tasks,
         rows,
         details: details.all,
@@ -153,7 +157,7 @@ function pageOf(title: string, data: object): string {
 <section><h2>Hosts <small id="shown"></small></h2>
 <div id="timeline" tabindex="0" role="img" aria-label="Tasks of each host in time; the list of tasks below has the same"><div id="height"></div><canvas id="canvas"></canvas></div>
 <div id="detail" hidden></div></section>
-<section><h2>Tasks</h2><div id="tasks"></div></section>
+<section><h2>Tasks <label class="soft"><input id="notable" type="checkbox"> only those that changed or failed</label></h2><div id="tasks"></div></section>
 <section id="messages" hidden><h2>Messages</h2><pre></pre></section>
 </main>
 <script type="application/json" id="data">${json}</script>

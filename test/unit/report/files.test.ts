@@ -136,6 +136,36 @@ describe.runIf(chromium)('--report html in a browser', () => {
     )
   })
 
+  it('groups tasks by play, and opens with those that changed or failed', async () => {
+    const [start, begin, one, ...rest] = eventsOf([])
+    const { task } = one as Extract<RunEvent, { type: 'task_started' }>
+    const playOf = (name: string, ...statuses: HostTaskResult['status'][]): RunEvent[] => [
+      { ...begin, play: name } as RunEvent,
+      ...statuses.map((status, id): RunEvent => {
+        const info = { ...task, id, name: status, role: undefined }
+        return { type: 'host_finished', task: info, result: result('a', { status }) }
+      }),
+    ]
+    const listed = `[...document.querySelectorAll('#tasks h3, #tasks summary b')].map((each) => each.innerText).join('; ')`
+    const check = playOf('Check', 'ok')
+    const page = await open([
+      start!,
+      ...check,
+      ...playOf('Join', 'skipped', 'changed'),
+      ...playOf('Join', 'failed'),
+      ...rest,
+    ])
+    expect(await page.evaluate(listed)).toBe('Join 1 of 2 tasks; changed copy; Join 1 task; failed copy')
+    await page.evaluate('document.getElementById("notable").click()')
+    expect(await page.evaluate(listed)).toBe(
+      'Check 1 task; ok copy; Join 2 tasks; skipped copy; changed copy; Join 1 task; failed copy',
+    )
+    await page.evaluate(`document.getElementById("notable").click(); ${search('skipped')}`)
+    await expect.poll(() => page.evaluate(listed)).toBe('Join 1 task; skipped copy')
+    const unchanged = await open([start!, ...check, ...rest])
+    expect(await unchanged.evaluate(listed)).toBe('Check 1 task; ok copy')
+  })
+
   it('shows 1,000 hosts with 50 tasks', async () => {
     const hosts = Array.from({ length: 1000 }, (_, at) => `web-${at}`)
     const [start, begin, one, ...rest] = eventsOf(hosts.map((host) => result(host)))
