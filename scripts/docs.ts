@@ -3,7 +3,7 @@ import { errorsPage } from './docs/errors.js'
 import { exitCodesPage } from './docs/exit-codes.js'
 import { expressionsPage } from './docs/expressions.js'
 import { keywordsPage } from './docs/keywords.js'
-import { modulesPage } from './docs/modules.js'
+import { modulePages } from './docs/modules.js'
 import { rolePages } from './docs/roles.js'
 import { variablesPage } from './docs/variables.js'
 
@@ -13,8 +13,8 @@ export const pages: Readonly<Record<string, () => string>> = {
   'docs/exit-codes.md': exitCodesPage,
   'docs/expressions.md': expressionsPage,
   'docs/keywords.md': keywordsPage,
-  'docs/modules.md': modulesPage,
   'docs/variables.md': variablesPage,
+  ...modulePages(),
   ...rolePages(),
 }
 

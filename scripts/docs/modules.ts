@@ -1,21 +1,67 @@
+import { readdirSync } from 'node:fs'
 import { loadLibrary } from '../../runner/library/load.js'
+import { controlModules } from '../../runner/modules/control/index.js'
 import { docMarkdown } from '../../runner/modules/kit/doc.js'
 import type { AnyModule } from '../../runner/modules/kit/module.js'
 import { allModules } from '../../runner/modules/library.js'
-import { moduleAliases } from '../../runner/modules/registry.js'
+import { moduleAliases, modules } from '../../runner/modules/registry.js'
 import { directiveDocs } from '../../runner/plan/read/directives.js'
 import { diskFiles } from '../../runner/syntax/files.js'
 
-/** Renders docs/modules.md from the schemas of all modules. */
-export function modulesPage(): string {
+/** The title of each page in docs/modules/. All but the last two are folders of runner/modules/. */
+const titles = {
+  commands: 'Commands',
+  files: 'Files',
+  packages: 'Packages',
+  services: 'Services',
+  system: 'Users and system settings',
+  disks: 'Disks',
+  network: 'Network',
+  firewall: 'Firewalls',
+  databases: 'Databases',
+  facts: 'Facts',
+  control: 'Control of a run',
+  kubernetes: 'Kubernetes and Helm',
+  roles: 'Modules of the cluster roles',
+} as const
+type Subject = keyof typeof titles
+const subjects = Object.keys(titles) as Subject[]
+
+const rolesNote =
+  'The playbooks and roles of tsplay use these modules. Their arguments may change in any release.\n\n'
+
+const hasSource = (folder: string, name: string): boolean =>
+  readdirSync(new URL(`../../${folder}`, import.meta.url), { recursive: true, encoding: 'utf8' }).some(
+    (file) => `/${file.replaceAll('-', '_')}`.endsWith(`/${name}.ts`),
+  )
+
+function subjectOf(name: string): Subject {
+  if (name in controlModules || directiveDocs.some((each) => each.name === name)) return 'control'
+  if (!(name in modules)) return hasSource('roles/kube_modules/library', name) ? 'kubernetes' : 'roles'
+  const folder = subjects.slice(0, -2).find((subject) => hasSource(`runner/modules/${subject}`, name))
+  if (!folder) throw new Error(`the module ${name} has no file of its name in a folder of runner/modules`)
+  return folder
+}
+
+/** Renders docs/modules.md, which is the index, and a page for each subject, from the schemas of all modules. */
+export function modulePages(): Record<string, () => string> {
   const library = loadLibrary({ cwd: import.meta.dirname, files: diskFiles() })
-  const all = [...allModules(library), ...directiveDocs] as unknown[] as AnyModule[]
-  const sorted = all
+  const all = ([...allModules(library), ...directiveDocs] as unknown[] as AnyModule[])
     .filter(({ doc }) => !doc.summary.startsWith('Former name of '))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
-  const aliases = (name: string) =>
-    Object.keys(moduleAliases).filter((alias) => moduleAliases[alias] === name)
-  return `# Modules
+    .map((module) => ({ module, subject: subjectOf(module.name) }))
+  const about = (subject: Subject) =>
+    all.filter((each) => each.subject === subject).map(({ module }) => module)
+  return Object.fromEntries([
+    [
+      'docs/modules.md',
+      () => [introduction, ...subjects.map((each) => indexOf(each, about(each)))].join('\n'),
+    ],
+    ...subjects.map((each) => [`docs/modules/${each}.md`, () => subjectPage(each, about(each))]),
+  ])
+}
+
+const introduction = `# Modules
 
 Modules have the names and arguments of their Ansible counterparts. Unknown and unsupported arguments are reported before any
 task runs. \`tsplay doc MODULE\` prints the same reference in the terminal.
@@ -26,19 +72,17 @@ All file paths are on the host unless stated otherwise. Text in files is UTF-8; 
 Modules are tested over SSH on hosts whose \`/bin/sh\` is dash, bash and busybox. Package managers and OpenRC are the real programs:
 apt, dnf, zypper, pacman, rpm and OpenRC from the packages of Debian, and apk 3.0 if \`TSPLAY_LAB_APK=1\` is set. For apk 2.14, only the parsing
 of its output and database is tested. SELinux contexts are tested with \`matchpathcon\` and \`chcon\`, but not on a kernel that enforces SELinux.
+`
 
-## Modules
-${indexOf(sorted.filter(({ name }) => !ofRoles(name)))}
-
-### Modules of the cluster roles
-The playbooks and roles of tsplay use these modules. Their arguments may change in any release.
-
-${indexOf(sorted.filter(({ name }) => ofRoles(name)))}
-
-${sorted.map((module) => docMarkdown(module, aliases(module.name))).join('\n')}`
+function indexOf(subject: Subject, listed: readonly AnyModule[]): string {
+  const lines = listed.map(({ name, doc }) => `- [${name}](modules/${subject}.md#${name}): ${doc.summary}`)
+  return `## ${titles[subject]}\n${subject === 'roles' ? rolesNote : ''}${lines.join('\n')}\n`
 }
 
-const ofRoles = (name: string): boolean => /^(k3s|kube)_/.test(name)
-
-const indexOf = (modules: readonly AnyModule[]): string =>
-  modules.map(({ name, doc }) => `- [${name}](#${name}): ${doc.summary}`).join('\n')
+function subjectPage(subject: Subject, listed: readonly AnyModule[]): string {
+  const aliases = (name: string) =>
+    Object.keys(moduleAliases).filter((alias) => moduleAliases[alias] === name)
+  const sections = listed.map((module) => docMarkdown(module, aliases(module.name)))
+  const note = subject === 'roles' ? rolesNote : ''
+  return `# ${titles[subject]}\n\n${note}[All modules](../modules.md)\n\n${sections.join('\n')}`
+}

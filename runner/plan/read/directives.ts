@@ -30,7 +30,7 @@ const later =
 const now =
   'Imported before the run, so the name must be fixed. `when` and `tags` apply to each imported task.'
 
-/** The documentation of a directive, for `tsplay doc` and docs/modules.md. The planner handles directives itself. */
+/** The documentation of a directive, for `tsplay doc` and the manual. The planner handles directives itself. */
 export interface Directive {
   readonly name: string
   readonly doc: {
@@ -55,7 +55,7 @@ const metaDocs: Readonly<Record<(typeof metaActions)[number], string>> = {
   reset_connection: 'close the connection; the next task opens a new one',
 }
 
-/** All directives, in the order of docs/modules.md. */
+/** All directives. */
 export const directiveDocs: readonly Directive[] = [
   {
     name: 'import_playbook',
