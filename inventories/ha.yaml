@@ -18,8 +18,8 @@ k3s_cluster:
             "192.0.2.[31:32]":
           vars:
             # A node registers with these, and a later run brings changes through the API.
-            k3s_node_labels: { pool: gpu }
-            k3s_node_taints: ["gpu=true:NoSchedule"]
+            cluster_node_labels: { pool: gpu }
+            cluster_node_taints: ["gpu=true:NoSchedule"]
 
   vars:
     ansible_user: debian
@@ -34,7 +34,7 @@ k3s_cluster:
     # api_port: 6443
 
     # Where the nodes reach each other, if not at the address that you log in to. A host variable:
-    # k3s_node_ip: 10.0.0.11
+    # cluster_node_ip: 10.0.0.11
 
     # Anything that k3s knows, as in its own config.yaml. It wins over what tsplay would write.
     server_config_yaml: |
@@ -67,8 +67,8 @@ k3s_cluster:
 
     # An upgrade: whether pods leave a node (auto: when the minor changes), how many agents at once, and whether a node
     # that does not come up gets its old release back.
-    # k3s_upgrade_drain: auto
-    # k3s_agents_at_once: 25%
+    # cluster_upgrade_drain: auto
+    # cluster_agents_at_once: 25%
     # k3s_upgrade_rollback: false
 
     # extra_server_args: --kube-apiserver-arg audit-log-maxage=30

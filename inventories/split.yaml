@@ -21,9 +21,9 @@ k3s_cluster:
 
     agent:
       children:
-        zone_a: { hosts: { "192.0.2.[21:25]": }, vars: { k3s_node_labels: { topology.kubernetes.io/zone: a } } }
-        zone_b: { hosts: { "192.0.2.[31:35]": }, vars: { k3s_node_labels: { topology.kubernetes.io/zone: b } } }
-        zone_c: { hosts: { "192.0.2.[41:45]": }, vars: { k3s_node_labels: { topology.kubernetes.io/zone: c } } }
+        zone_a: { hosts: { "192.0.2.[21:25]": }, vars: { cluster_node_labels: { topology.kubernetes.io/zone: a } } }
+        zone_b: { hosts: { "192.0.2.[31:35]": }, vars: { cluster_node_labels: { topology.kubernetes.io/zone: b } } }
+        zone_c: { hosts: { "192.0.2.[41:45]": }, vars: { cluster_node_labels: { topology.kubernetes.io/zone: c } } }
 
   vars:
     ansible_user: debian
@@ -35,4 +35,4 @@ k3s_cluster:
     api_endpoint: 192.0.2.10
 
     # No two zones are worked on at once, and no more than this many agents.
-    k3s_agents_at_once: 5
+    cluster_agents_at_once: 5

@@ -7,16 +7,12 @@
     keep: number of backups of this cluster to keep (7); 0 keeps all
     with_tls: 'false: omit the CAs and certificates'
     sqlite: 'stop: allow a single server without etcd to stop for a short time'
+  possible_values:
+    kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- import_playbook: kubeadm/kubespray.yaml
+- import_playbook: parts/shared/kubespray.yaml
 
-- import_playbook: parts/ownership.yaml
+- import_playbook: parts/shared/ownership.yaml
   vars: { kube_configures: false, kube_reads: servers }
 
-- name: Back up the cluster
-  hosts: <%= k3s_server_hosts %>
-  become: true
-  gather_facts: true
-  roles: [k3s_backup]
-
-- import_playbook: kubeadm/backup.yaml
+- import_playbook: parts/<%= kube_distribution %>/backup.yaml

@@ -12,8 +12,10 @@
     user_groups: groups in the certificate, such as dev,oncall
     lifetime: lifetime of the certificate, such as 8h or 90d (30d)
     revoke: 'true: delete the bindings of the person'
+  possible_values:
+    kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- import_playbook: kubeadm/kubespray.yaml
+- import_playbook: parts/shared/kubespray.yaml
 
 - name: Check the options
   hosts: <%= kube_servers %>
@@ -23,27 +25,9 @@
   vars: { user: null, user_groups: null, lifetime: null, role: null, namespace: null, all_namespaces: null, revoke: null, kubeconfig: null }
   roles: [kube_distribution]
   tasks:
-    - include_role: { name: k3s_person, tasks_from: options }
+    - include_role: { name: kube_user_access, tasks_from: options }
 
-- import_playbook: parts/ownership.yaml
+- import_playbook: parts/shared/ownership.yaml
   vars: { kube_configures: false, kube_reads: servers }
 
-- name: Add the cluster to the kubeconfig
-  hosts: <%= k3s_server_hosts %>
-  become: true
-  gather_facts: true
-  roles: [k3s_health]
-  tasks:
-    - name: Check that a server answers
-      assert:
-        that: k3s_answering.length > 0
-        fail_msg: "no server answers, so the kubeconfig would not work: run status.yaml"
-      run_once: true
-
-    - include_role: { name: k3s_kubeconfig }
-      when: inventory_hostname === k3s_answering[0] && vars.k3s_person === undefined
-
-    - include_role: { name: k3s_person }
-      when: inventory_hostname === k3s_answering[0] && vars.k3s_person !== undefined
-
-- import_playbook: kubeadm/kubeconfig.yaml
+- import_playbook: parts/<%= kube_distribution %>/kubeconfig.yaml

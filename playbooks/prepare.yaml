@@ -2,6 +2,8 @@
 - description: |
     Installs packages, kernel settings, the container runtime, binaries and images.
     It can run in shards. It starts no node, and a host that is a node only gets the binaries and images.
+  possible_values:
+    kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
 - name: Prepare the hosts
   hosts: <%= kube_hosts %>

@@ -6,49 +6,14 @@
     drain: 'true: drain each node first'
     batch: number or percentage of agents to reboot at the same time (25%)
     min_uptime: skip hosts that have been up for fewer seconds
+  possible_values:
+    kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- import_playbook: kubeadm/kubespray.yaml
+- import_playbook: parts/shared/kubespray.yaml
 
-- import_playbook: pools.yaml
+- import_playbook: parts/shared/pools.yaml
 
-- import_playbook: parts/ownership.yaml
+- import_playbook: parts/shared/ownership.yaml
   vars: { kube_configures: false }
 
-- name: Check the inventory
-  hosts: <%= k3s_hosts %>
-  gather_facts: false
-  any_errors_fatal: true
-  tasks:
-    - import_role: { name: kube_node, tasks_from: check }
-
-- name: Check that the cluster works
-  hosts: <%= k3s_server_hosts %>
-  become: true
-  gather_facts: true
-  roles: [k3s_health]
-
-- name: Reboot the servers, one at a time
-  hosts: <%= k3s_server_hosts %>
-  become: true
-  serial: 1
-  any_errors_fatal: true
-  roles: [{ role: k3s_power, power: rebooted }]
-
-- name: Reboot the agents
-  hosts: <%= k3s_agents %>
-  become: true
-  gather_facts: true
-  serial: <%= vars.batch ?? '25%' %>
-  any_errors_fatal: true
-  roles: [{ role: k3s_power, power: rebooted }]
-
-- name: Finish
-  hosts: <%= k3s_hosts %>
-  become: true
-  any_errors_fatal: true
-  roles: [k3s_health]
-  tasks:
-    - name: Remove the records of this run
-      include_role: { name: k3s_power, tasks_from: rebooted-all.yaml }
-
-- import_playbook: kubeadm/reboot.yaml
+- import_playbook: parts/<%= kube_distribution %>/reboot.yaml

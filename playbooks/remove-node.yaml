@@ -5,10 +5,12 @@
   options:
     node: the name of the node or of its host
     force: 'true: continue if draining takes too long, if another failure would stop etcd, or if the host of a working node is unreachable'
+  possible_values:
+    kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- import_playbook: kubeadm/kubespray.yaml
+- import_playbook: parts/shared/kubespray.yaml
 
-- import_playbook: parts/ownership.yaml
+- import_playbook: parts/shared/ownership.yaml
   vars: { kube_configures: false, kube_refuses: servers }
 
 - name: Plan the removal
@@ -24,13 +26,13 @@
   tasks:
     - name: Set what to remove
       set_fact:
-        k3s_remove_names: <%= [String(vars.node)] %>
-        k3s_remove_force: <%= toBool(vars.force ?? false) %>
+        cluster_remove_names: <%= [String(vars.node)] %>
+        cluster_remove_force: <%= toBool(vars.force ?? false) %>
 
     - import_role: { name: kube_remove, tasks_from: query-nodes }
     - import_role: { name: kube_remove, tasks_from: plan }
 
-    - name: Check that k3s can be stopped on the host
+    - name: Check that the limit includes the leaving host
       fail: { msg: "--limit excludes <%= kube_removal.leave[0].host %>, so it would join again: add it to the limit. Nothing was changed" }
       run_once: true
       when: kube_removal.leave.some(node => node.ready && node.host !== null && !ansible_play_hosts_all.includes(node.host))
@@ -74,7 +76,7 @@
   tasks:
     - import_role: { name: kube_remove, tasks_from: update-firewall }
 
-- name: Uninstall k3s from the host
+- name: Uninstall Kubernetes from the host
   hosts: <%= kube_leaving %>
   become: true
   gather_facts: false
@@ -82,7 +84,7 @@
     - import_role: { name: kube_distribution, tasks_from: wipe }
       when: kube_leaving_facts.unreachable !== true
 
-- import_playbook: kubeadm/routes.yaml
+- import_playbook: parts/<%= kube_distribution %>/routes.yaml
 
 - name: Show the result
   hosts: <%= kube_hosts %>
@@ -91,4 +93,4 @@
   tasks:
     - import_role: { name: kube_remove, tasks_from: report }
 
-- import_playbook: parts/plan.yaml
+- import_playbook: parts/shared/plan.yaml

@@ -5,24 +5,26 @@
   options:
     pool: the group of agents
     old: the hosts or groups to replace, separated by commas
-    replicas: the size of a pool that has none in k3s_pool_sizes
+    replicas: the size of a pool that has none in cluster_pool_sizes
     force: 'true: continue if draining takes too long'
+  possible_values:
+    kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- import_playbook: kubeadm/kubespray.yaml
+- import_playbook: parts/shared/kubespray.yaml
 
 - name: Check the options
   hosts: <%= kube_hosts %>
   gather_facts: false
   any_errors_fatal: true
   vars: &request
-    k3s_scale_pool: <%= vars.pool ?? null %>
-    k3s_scale_replicas: <%= vars.replicas ?? null %>
-    k3s_scale_old: <%= String(vars.old ?? '').split(/[\s,]+/).filter(name => name !== '') %>
-    k3s_remove_force: <%= toBool(vars.force ?? false) %>
+    cluster_scale_pool: <%= vars.pool ?? null %>
+    cluster_scale_replicas: <%= vars.replicas ?? null %>
+    cluster_scale_old: <%= String(vars.old ?? '').split(/[\s,]+/).filter(name => name !== '') %>
+    cluster_remove_force: <%= toBool(vars.force ?? false) %>
   tasks:
     - import_role: { name: kube_scale, tasks_from: check-replacement }
 
-- import_playbook: parts/ownership.yaml
+- import_playbook: parts/shared/ownership.yaml
   vars: { kube_configures: false, kube_refuses: servers }
 
 - name: Plan the replacement
@@ -73,7 +75,7 @@
   tasks:
     - import_role: { name: kube_scale, tasks_from: uninstall }
 
-- import_playbook: kubeadm/routes.yaml
+- import_playbook: parts/<%= kube_distribution %>/routes.yaml
 
 - name: Show the result of the replacement
   hosts: <%= kube_hosts %>
@@ -83,4 +85,4 @@
     - import_role: { name: kube_remove, tasks_from: report }
     - import_role: { name: kube_remove, tasks_from: check-removed }
 
-- import_playbook: parts/plan.yaml
+- import_playbook: parts/shared/plan.yaml

@@ -5,8 +5,10 @@
   options:
     confirm: 'yes, or the name of the cluster: do not ask'
     force: 'true: with --limit, also reset hosts that are still nodes'
+  possible_values:
+    kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- import_playbook: kubeadm/kubespray.yaml
+- import_playbook: parts/shared/kubespray.yaml
 
 - name: Name the hosts and their clusters
   hosts: <%= kube_hosts %>
@@ -42,16 +44,7 @@
       run_once: true
       when: vars.confirm !== undefined || !ansible_check_mode
 
-    - import_role: { name: k3s_reset, tasks_from: guard }
-      vars: { k3s_reset_force: "<%= vars.force ?? false %>" }
-      run_once: true
-
-- name: Remove k3s
-  hosts: <%= k3s_hosts %>
-  become: true
-  roles: [k3s_reset]
-
-- import_playbook: kubeadm/reset.yaml
+- import_playbook: parts/<%= kube_distribution %>/reset.yaml
 
 - name: Name the data that remains
   hosts: <%= kube_hosts %>
@@ -59,4 +52,4 @@
   tasks:
     - import_role: { name: kube_ownership, tasks_from: remaining-data }
 
-- import_playbook: parts/plan.yaml
+- import_playbook: parts/shared/plan.yaml

@@ -4,8 +4,11 @@
     Experimental, as in k3s. It needs cgroup v2, and supports one host.
   options:
     k3s_rootless_user: the user who runs k3s (the user who logs in)
+  possible_values:
+    kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- import_playbook: kubeadm/unsupported.yaml
+- import_playbook: parts/kubeadm/unsupported.yaml
+  when: kube_distribution === 'kubeadm'
 
 - name: Run k3s without root
   hosts: <%= server_group %>

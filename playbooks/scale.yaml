@@ -1,29 +1,31 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
     Adds and removes nodes to match the inventory, or resizes one pool of agents.
-    Existing nodes are not restarted. Without options, it adds new hosts and applies k3s_pool_sizes.
+    Existing nodes are not restarted. Without options, it adds new hosts and applies cluster_pool_sizes.
   options:
     pool: the group of agents to resize
     replicas: the number of nodes of the pool; the last hosts leave first
     prune: 'true: also remove nodes that are not in the inventory'
     force: 'true: continue if draining takes too long'
     discard_settings: 'true: accept that settings of a node that tsplay did not configure are lost'
+  possible_values:
+    kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- import_playbook: kubeadm/kubespray.yaml
+- import_playbook: parts/shared/kubespray.yaml
 
 - name: Check the options
   hosts: <%= kube_hosts %>
   gather_facts: false
   any_errors_fatal: true
   vars: &request
-    k3s_scale_pool: <%= vars.pool ?? null %>
-    k3s_scale_replicas: <%= vars.replicas ?? null %>
-    k3s_scale_prune: <%= vars.prune ?? false %>
-    k3s_remove_force: <%= toBool(vars.force ?? false) %>
+    cluster_scale_pool: <%= vars.pool ?? null %>
+    cluster_scale_replicas: <%= vars.replicas ?? null %>
+    cluster_scale_prune: <%= vars.prune ?? false %>
+    cluster_remove_force: <%= toBool(vars.force ?? false) %>
   tasks:
     - import_role: { name: kube_scale, tasks_from: check-pool }
 
-- import_playbook: parts/ownership.yaml
+- import_playbook: parts/shared/ownership.yaml
   vars: { kube_configures: false, kube_refuses: servers }
 
 - name: Plan the change
@@ -40,7 +42,7 @@
       when: "['join', 'stay', 'leave'].includes(kube_scale.action[inventory_hostname])"
 
     - import_role: { name: kube_remove, tasks_from: plan }
-      vars: { k3s_remove_names: <%= kube_scale_removals %> }
+      vars: { cluster_remove_names: <%= kube_scale_removals %> }
 
 # From here on, a play is for the hosts of some groups: kube_join, kube_leave, kube_stay or kube_idle.
 - name: Gather facts of the joining hosts and of the nodes beside them
@@ -63,16 +65,10 @@
       vars:
         k3s_nodes: <%= kube_future_nodes %>
         preflight_new_cluster: false
-        preflight_count: <%= k3s_nodes.length + kube_scale.unlisted.length %>
+        preflight_count: <%= kube_future_nodes.length + kube_scale.unlisted.length %>
         preflight_taken: <%= kube_removal.nodes.filter(node => !ansible_play_hosts.includes(node.host)).map(node => node.name) %>
-    - role: k3s_upgrade
-      when: kube_distribution === 'k3s'
-      vars:
-        k3s_first_server: <%= kube_scale.api_host %>
-        k3s_api_host: <%= kube_scale.api_host %>
-        k3s_upgrade_hosts: <%= kube_joining.filter(host => ansible_play_hosts.includes(host)) %>
 
-- import_playbook: kubeadm/scale-plan.yaml
+- import_playbook: parts/<%= kube_distribution %>/scale-plan.yaml
 
 - name: Prepare the joining hosts
   hosts: <%= kube_joining %>
@@ -80,7 +76,7 @@
   gather_facts: false
   roles: [node_prep, container_runtime, cgroup_driver]
 
-- name: Check the hosts that leave, and look for k3s on hosts that are not nodes
+- name: Check the leaving hosts, and find leftovers on former nodes
   hosts: <%= kube_former_nodes %>
   become: true
   gather_facts: false
@@ -116,35 +112,14 @@
   tasks:
     - import_role: { name: kube_scale, tasks_from: update-firewall }
 
-- name: Uninstall k3s from hosts that are not nodes any more
+- name: Uninstall Kubernetes from former nodes
   hosts: <%= kube_former_nodes %>
   become: true
   gather_facts: false
   tasks:
     - import_role: { name: kube_scale, tasks_from: uninstall }
 
-- name: Join servers, one at a time
-  hosts: <%= kube_joining_servers.filter(host => k3s_nodes.includes(host)) %>
-  become: true
-  gather_facts: false
-  serial: 1
-  any_errors_fatal: true
-  roles:
-    - role: k3s_server
-      vars: &join
-        k3s_first_server: <%= kube_scale.api_host %>
-        k3s_join_address: <%= kube_scale.join_address %>
-
-- name: Join agents
-  hosts: <%= kube_joining_agents.filter(host => k3s_nodes.includes(host)) %>
-  become: true
-  gather_facts: false
-  serial: 50
-  roles:
-    - role: k3s_agent
-      vars: *join
-
-- import_playbook: kubeadm/scale-join.yaml
+- import_playbook: parts/<%= kube_distribution %>/scale-join.yaml
 
 # Also for nodes that stay: an interrupted run may have joined them.
 - name: Set the labels that need the API
@@ -164,4 +139,4 @@
     - import_role: { name: kube_scale, tasks_from: report }
     - import_role: { name: kube_remove, tasks_from: check-removed }
 
-- import_playbook: parts/plan.yaml
+- import_playbook: parts/shared/plan.yaml

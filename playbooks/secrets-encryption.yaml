@@ -5,13 +5,16 @@
   options:
     enable: 'true: enable encryption'
     rotate: 'true: create a new key'
+  possible_values:
+    kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- import_playbook: kubeadm/unsupported.yaml
+- import_playbook: parts/kubeadm/unsupported.yaml
+  when: kube_distribution === 'kubeadm'
 
-- import_playbook: all-servers.yaml
+- import_playbook: parts/k3s/all-servers.yaml
   vars: { k3s_needs_all_servers: "<%= toBool(vars.enable ?? false) || toBool(vars.rotate ?? false) %>" }
 
-- import_playbook: parts/ownership.yaml
+- import_playbook: parts/shared/ownership.yaml
   vars: { kube_configures: false, kube_reads: servers }
 
 - name: Plan the steps
@@ -22,13 +25,13 @@
   roles: [k3s_secrets_encryption]
 
 # One to three steps. After each of them, every server loads its result.
-- import_playbook: secrets-encryption-step.yaml
+- import_playbook: parts/k3s/secrets-encryption-step.yaml
   vars: { k3s_encryption_pass: 1 }
 
-- import_playbook: secrets-encryption-step.yaml
+- import_playbook: parts/k3s/secrets-encryption-step.yaml
   vars: { k3s_encryption_pass: 2 }
 
-- import_playbook: secrets-encryption-step.yaml
+- import_playbook: parts/k3s/secrets-encryption-step.yaml
   vars: { k3s_encryption_pass: 3 }
 
 - name: Show the result

@@ -2,10 +2,13 @@
 - description: |
     Lists the etcd snapshots of k3s on the servers and in S3.
     restore.yaml -e snapshot=NAME restores one.
+  possible_values:
+    kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- import_playbook: kubeadm/unsupported.yaml
+- import_playbook: parts/kubeadm/unsupported.yaml
+  when: kube_distribution === 'kubeadm'
 
-- import_playbook: parts/ownership.yaml
+- import_playbook: parts/shared/ownership.yaml
   vars: { kube_configures: false, kube_reads: servers }
 
 - name: Snapshots

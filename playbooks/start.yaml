@@ -1,11 +1,14 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: Starts k3s on all servers at the same time, then on agents.
+  possible_values:
+    kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- import_playbook: kubeadm/unsupported.yaml
+- import_playbook: parts/kubeadm/unsupported.yaml
+  when: kube_distribution === 'kubeadm'
 
-- import_playbook: pools.yaml
+- import_playbook: parts/shared/pools.yaml
 
-- import_playbook: parts/ownership.yaml
+- import_playbook: parts/shared/ownership.yaml
   vars: { kube_configures: false }
 
 - name: Start the servers

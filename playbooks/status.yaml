@@ -4,12 +4,14 @@
     status_file: also write the status to this file, as JSON
     strict: 'true: fail if there is a problem'
     min_days: report certificates that expire within this number of days (30)
+  possible_values:
+    kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- import_playbook: kubeadm/kubespray.yaml
+- import_playbook: parts/shared/kubespray.yaml
 
-- import_playbook: pools.yaml
+- import_playbook: parts/shared/pools.yaml
 
-- import_playbook: parts/ownership.yaml
+- import_playbook: parts/shared/ownership.yaml
   vars: { kube_configures: false, kube_refuses: none }
 
 - name: Show the status

@@ -4,12 +4,15 @@
     start.yaml starts it again.
   options:
     kill: 'true: also stop the pods'
+  possible_values:
+    kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- import_playbook: kubeadm/unsupported.yaml
+- import_playbook: parts/kubeadm/unsupported.yaml
+  when: kube_distribution === 'kubeadm'
 
-- import_playbook: pools.yaml
+- import_playbook: parts/shared/pools.yaml
 
-- import_playbook: parts/ownership.yaml
+- import_playbook: parts/shared/ownership.yaml
   vars: { kube_configures: false }
 
 - name: Stop the agents

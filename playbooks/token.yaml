@@ -6,14 +6,17 @@
     new_token_file: a file with the new token (k3s generates one)
     save_token: a file to save the new token in
     batch: number or percentage of agents to restart at the same time (25%)
+  possible_values:
+    kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- import_playbook: kubeadm/unsupported.yaml
+- import_playbook: parts/kubeadm/unsupported.yaml
+  when: kube_distribution === 'kubeadm'
 
-- import_playbook: all-servers.yaml
+- import_playbook: parts/k3s/all-servers.yaml
 
-- import_playbook: pools.yaml
+- import_playbook: parts/shared/pools.yaml
 
-- import_playbook: parts/ownership.yaml
+- import_playbook: parts/shared/ownership.yaml
   vars: { kube_configures: false }
 
 - name: Change the token

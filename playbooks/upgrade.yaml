@@ -1,78 +1,24 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
     Upgrades every node to another release, and changes nothing else.
-    Servers come first, one at a time, then agents in batches (k3s_agents_at_once). Before the first change, everything is checked, and
+    Servers come first, one at a time, then agents in batches (cluster_agents_at_once). Before the first change, everything is checked, and
     a snapshot is saved. After a failure or an interruption, the same command continues.
   options:
     k3s_version: the release of k3s, such as v1.34.8+k3s1
     kubeadm_version: the release of Kubernetes with kubeadm, such as v1.34.3
     discard_settings: 'true: accept that settings of a node that tsplay did not configure are lost'
+  possible_values:
+    kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- import_playbook: kubeadm/kubespray.yaml
+- import_playbook: parts/shared/kubespray.yaml
 
-- import_playbook: kubeadm/check.yaml
+- import_playbook: parts/<%= kube_distribution %>/check.yaml
 
-- name: Check the inventory
-  hosts: <%= k3s_hosts %>
-  gather_facts: false
-  any_errors_fatal: true
-  tasks:
-    - import_role: { name: k3s_cluster, tasks_from: check-inventory }
+- import_playbook: parts/shared/pools.yaml
 
-    - import_role: { name: k3s_binary, tasks_from: offered }
-      vars: { k3s_release_asked: <%= k3s_version %> }
-      when: airgap_dir !== null && k3s_version !== null
-
-- import_playbook: pools.yaml
-
-- import_playbook: parts/ownership.yaml
+- import_playbook: parts/shared/ownership.yaml
   vars: { kube_configures: false }
 
-- name: Find the hosts that have k3s
-  hosts: <%= k3s_hosts %>
-  become: true
-  gather_facts: true
-  any_errors_fatal: true
-  roles: [k3s_cluster]
-  tasks:
-    - include_role: { name: k3s_upgrade, tasks_from: not-installed }
-      when: facts.k3s.role === null
+- import_playbook: parts/<%= kube_distribution %>/upgrade.yaml
 
-- name: Check the upgrade and bring the release to every node
-  hosts: <%= k3s_hosts %>
-  become: true
-  any_errors_fatal: true
-  pre_tasks:
-    - name: Check that a release is given
-      assert:
-        that: (vars.k3s_version ?? vars.k3s_channel ?? null) !== null
-        fail_msg: "k3s_version is not set: add -e k3s_version=v1.34.8+k3s1, or set k3s_channel in the inventory"
-  roles: [k3s_upgrade, k3s_binary]
-
-- name: Upgrade the servers, one at a time
-  hosts: <%= k3s_servers %>
-  become: true
-  serial: 1
-  any_errors_fatal: true
-  tasks:
-    - import_role: { name: k3s_server, tasks_from: upgrade }
-
-- name: Upgrade the agents in batches
-  hosts: <%= k3s_agents_by_zone %>
-  become: true
-  serial: <%= k3s_agent_batches %>
-  any_errors_fatal: true
-  tasks:
-    - import_role: { name: k3s_agent, tasks_from: upgrade }
-
-- name: Uncordon the nodes of an interrupted upgrade
-  hosts: <%= k3s_hosts %>
-  become: true
-  roles: [k3s_cluster]
-  tasks:
-    - include_role: { name: kube_node }
-      vars: { kube_wanted_labels: {}, k3s_node_taints: null }
-
-- import_playbook: kubeadm/upgrade.yaml
-
-- import_playbook: parts/plan.yaml
+- import_playbook: parts/shared/plan.yaml

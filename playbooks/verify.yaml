@@ -4,11 +4,13 @@
     On each node, it also tests logs, exec, volumes, memory limits and the cgroup drivers. It names the nodes with a problem, and
     always deletes its pods.
   options:
-    k3s_verify_checks: a list of the checks to run (all)
+    cluster_verify_checks: a list of the checks to run (all)
+  possible_values:
+    kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- import_playbook: kubeadm/kubespray.yaml
+- import_playbook: parts/shared/kubespray.yaml
 
-- import_playbook: parts/ownership.yaml
+- import_playbook: parts/shared/ownership.yaml
   vars: { kube_configures: false, kube_refuses: servers }
 
 - name: Read the container runtimes
@@ -20,23 +22,6 @@
   roles: [kube_distribution]
   tasks:
     - include_role: { name: kube_verify, tasks_from: runtime }
-      when: vars.k3s_verify_checks?.includes('cgroups') ?? true
+      when: vars.cluster_verify_checks?.includes('cgroups') ?? true
 
-- name: Test the cluster
-  hosts: <%= k3s_server_hosts %>
-  become: true
-  gather_facts: true
-  gather_subset: [min]
-  roles: [k3s_health]
-  tasks:
-    - name: Check that a server answers
-      assert:
-        that: k3s_answering.length > 0
-        fail_msg: "no server answers, so the network cannot be tested: run status.yaml"
-      run_once: true
-
-    - name: Test the nodes and the network
-      include_role: { name: kube_verify }
-      when: inventory_hostname === k3s_answering[0]
-
-- import_playbook: kubeadm/verify.yaml
+- import_playbook: parts/<%= kube_distribution %>/verify.yaml

@@ -15,7 +15,7 @@ import { splitPattern } from '../inventory/pattern.js'
 import { shippedFolder } from '../library/shipped-folder.js'
 import { hasOptionalGroups } from '../plan/check/hosts.js'
 import { loadPlan, type PlanOptions } from '../plan/load.js'
-import type { Plan, Play } from '../plan/plays.js'
+import type { Plan, Play, Task } from '../plan/plays.js'
 import { listPlan } from '../plan/select/list.js'
 import { startAt } from '../plan/select/start-at.js'
 import { selectTags } from '../plan/select/tags.js'
@@ -135,7 +135,7 @@ async function planAndRun(options: AppOptions, sources: Sources, context: Proces
     return exitCodes.ok
   }
   if (options.listHosts || options.listTasks || options.listTags) {
-    context.stdout.write(listing(plan, options, context))
+    context.stdout.write(listing(plan, options, context, files))
     return exitCodes.ok
   }
   return execute(plan, sources, options, context)
@@ -272,8 +272,11 @@ function idleRun(plan: Plan, options: AppOptions, context: ProcessContext): Run 
   })
 }
 
-function listing(plan: Plan, options: AppOptions, context: ProcessContext): string {
+function listing(plan: Plan, options: AppOptions, context: ProcessContext, files: Files): string {
   const run = idleRun(plan, options, context)
   const hosts = options.listHosts ? (play: Play) => hostsIn(options.shard, playHosts(run, play)) : undefined
-  return listPlan(plan, { hosts, tasks: options.listTasks, tags: options.listTags })
+  const shipped = [shippedFolder('roles', files), shippedFolder('playbooks', files)]
+  const isBrief = ({ span }: Task): boolean =>
+    options.verbosity === 0 && shipped.some((folder) => span.file.path.startsWith(`${folder}/`))
+  return listPlan(plan, { hosts, tasks: options.listTasks, tags: options.listTags, isBrief })
 }

@@ -8,23 +8,34 @@ export interface PlaybookHeader {
   readonly description: string
   /** The descriptions of the variables that users can set with `-e`, by name. */
   readonly options: ReadonlyMap<string, string>
+  /** Whether the playbook can only be imported. */
+  readonly isPart?: boolean
+  /** For each variable, an expression for the list of values that it can have in the run. */
+  readonly possibleValues?: ReadonlyMap<string, Node>
 }
 
-const fields = ['description', 'options']
+const fields = ['description', 'part', 'options', 'possible_values']
 
 /** Parses a playbook header. Returns undefined if the entry is a play or an import. */
 export function readHeader(mapping: MappingNode, report: Report): PlaybookHeader | undefined {
-  const description = entryOf(mapping, 'description')?.value
+  const part = entryOf(mapping, 'part')
+  const description = (part ?? entryOf(mapping, 'description'))?.value
   if (!description || !mapping.entries.every(({ key }) => fields.includes(key))) return undefined
   const textOf = (node: Node, what: string): string => {
     if (node.kind === 'scalar' && typeof node.value === 'string') return node.value.trim()
     report({ code: 'structure', message: `${what} must be text`, span: node.span })
     return ''
   }
-  const listed = entryOf(mapping, 'options')?.value
-  const entries = (listed && asMapping(listed, "'options'", report)?.entries) ?? []
+  const entriesOf = (key: string) => {
+    const listed = entryOf(mapping, key)?.value
+    return (listed && asMapping(listed, `'${key}'`, report)?.entries) ?? []
+  }
   return {
-    description: textOf(description, "'description'"),
-    options: new Map(entries.map(({ key, value }) => [key, textOf(value, `the description of '${key}'`)])),
+    description: textOf(description, part ? "'part'" : "'description'"),
+    options: new Map(
+      entriesOf('options').map(({ key, value }) => [key, textOf(value, `the description of '${key}'`)]),
+    ),
+    isPart: part !== undefined,
+    possibleValues: new Map(entriesOf('possible_values').map(({ key, value }) => [key, value])),
   }
 }

@@ -12,6 +12,7 @@ import type { SourceFile } from '../source.js'
 import type { Files } from '../syntax/files.js'
 import { extraLayer } from '../vars/extra.js'
 import type { Layer } from '../vars/layers.js'
+import { checkAliases } from './check/aliases.js'
 import { checkPlan } from './check/index.js'
 import { inventoryLayers } from './check/inventory.js'
 import type { Plan, PlayDefaults } from './plays.js'
@@ -19,7 +20,7 @@ import type { Deferral, Reader } from './read/context.js'
 import { summarized } from './read/deferred/shipped-includes.js'
 import { readDirective } from './read/include/include.js'
 import { checkVariableTags } from './read/language.js'
-import { readPlaybook } from './read/playbook.js'
+import { readEntryPoint } from './read/playbook.js'
 import { playbookFiles } from './read/role/find.js'
 
 export interface PlanOptions {
@@ -161,6 +162,7 @@ function loadWhole(options: PlanOptions & { python: Python }, library: Library, 
     python: options.python,
     roles: new Map(),
     playbookOptions: new Set(),
+    formerNames: new Map(),
     playDefaults: options.playDefaults,
     readDirective,
     nextId: () => ++id,
@@ -191,14 +193,18 @@ function loadWhole(options: PlanOptions & { python: Python }, library: Library, 
   })
   const isNeeded = neededBy(() => [extraVars, ...inventoryLayers(inventory)])
   const deferral: Deferral | undefined = root === undefined ? undefined : { root, isNeeded }
-  const plays = playbooks.flatMap(({ name, path }) =>
-    readPlaybook(path, { ...reader, deferral }).map((play) => ({ ...play, playbook: name })),
+  const plays = playbooks.flatMap(({ name, path }, index) =>
+    readEntryPoint(path, { ...reader, deferral }, index === 0 ? inventory : undefined).map((play) => ({
+      ...play,
+      playbook: name,
+    })),
   )
   const plan: Plan = { plays, inventory, playbooks: options.playbooks, library }
   options.onRead?.(plan)
   const hasInventory = options.inventories.length > 0
   // Stop here: an unreadable file may define variables, and the resulting follow-up errors would hide the real cause.
   if (found.some(isUnreadable)) throw new InputError(found)
+  checkAliases(reader.formerNames, inventory, extraVars, report)
   checkPlan(plan, { ...options, playbookOptions: reader.playbookOptions, files, hasInventory, report })
   const sources = playbooks.flatMap(({ path }) => files.read(path) ?? [])
   const layers = [...inventoryLayers(inventory), ...plays.flatMap((play) => play.layers)]

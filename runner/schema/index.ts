@@ -83,12 +83,14 @@ const playbookHeader = (): Schema => ({
   type: 'object',
   properties: {
     description: keyword('string', 'The purpose of the playbook. Its first line is the summary.'),
+    part: keyword('string', 'Instead of description: the purpose of a playbook that can only be imported.'),
+    possible_values: keyword('object', 'For each variable, the list of values that it can have in this run.'),
     options: {
       ...keyword('object', 'The variables for -e, each with its description.'),
       additionalProperties: { type: 'string' },
     },
   },
-  required: ['description'],
+  anyOf: [{ required: ['description'] }, { required: ['part'] }],
   additionalProperties: false,
 })
 

@@ -10,7 +10,7 @@ import type { RoleFunctions } from '../expression/functions.js'
 import { hostVarsName, ownFactsName } from '../expression/javascript/names.js'
 import { isMapping } from '../expression/jinja/values/values.js'
 import { type Cache, looked, markVolatile, remembered } from '../expression/variable-cache.js'
-import { type Layer, rankOf, type Variable } from './layers.js'
+import { type Layer, type Names, rankOf, type Variable } from './layers.js'
 import { factsName } from './magic.js'
 import { type Definition, newStack, type Stack, stackOf } from './stack.js'
 import { typedValue, type ValueType } from './typed.js'
@@ -111,7 +111,7 @@ class VariableScope implements HostScope {
   lookup(name: string): Known | undefined {
     const { onVariable } = this.source
     try {
-      onVariable?.(name)
+      if (onVariable) for (const each of this.namesOf(name) ?? [name]) onVariable(each)
       const known = this.find(name)
       if (name !== hostVarsName) looked(this, name, known)
       return known
@@ -135,7 +135,10 @@ class VariableScope implements HostScope {
   explain(name: string): Explanation | undefined {
     const winner = this.source.magic.has(name) ? undefined : this.definitionOf(name)?.variable
     if (!winner) return undefined
-    const all = () => this.definitionsOf(name)
+    const all = () =>
+      (this.namesOf(name) ?? [name])
+        .flatMap((each) => this.definitionsOf(each))
+        .sort((a, b) => b.rank - a.rank)
     return {
       winner,
       get hidden() {
@@ -182,7 +185,7 @@ class VariableScope implements HostScope {
     const own = constant ?? this.guarded(name, variable)
     const known = this.source.mergesMappings ? this.merged(name, own) : own
     if (!constant) this.source.onComputed?.(name, known.value)
-    const type = typeof known.value === 'string' ? this.typeOf(name) : undefined
+    const type = typeof known.value === 'string' ? this.typeOf(this.namesOf(name)?.[0] ?? name) : undefined
     return type ? { value: typedValue(known.value, type) } : known
   }
 
@@ -217,9 +220,23 @@ class VariableScope implements HostScope {
     }
   }
 
+  private namesOf(name: string): Names | undefined {
+    return this.parent
+      ? (this.added!.namesOf(name) ?? this.parent.namesOf(name))
+      : this.source.stack.namesOf(name)
+  }
+
+  /** A renamed variable has the strongest definition of either name. */
   private definitionOf(name: string): Definition | undefined {
+    const names = this.namesOf(name)
+    if (!names) return this.winnerOf(name)
+    const [current, former] = [this.winnerOf(names[0]), this.winnerOf(names[1])]
+    return former && (!current || former.rank > current.rank) ? former : current
+  }
+
+  private winnerOf(name: string): Definition | undefined {
     if (this.parent) {
-      const above = this.parent.definitionOf(name)
+      const above = this.parent.winnerOf(name)
       const mine = this.added!.winnerOf(name)
       return mine && (!above || mine.rank >= above.rank) ? mine : above
     }

@@ -1,4 +1,4 @@
-import { type Layer, rankOf, type Variable } from './layers.js'
+import { type Layer, type Names, rankOf, type Variable } from './layers.js'
 import type { ValueType } from './typed.js'
 
 /** A definition of a variable, with its precedence. */
@@ -14,6 +14,8 @@ export interface Stack {
   /** Returns the definition with the highest precedence. */
   winnerOf(name: string): Definition | undefined
   typeIn(name: string): ValueType | undefined
+  /** Returns both names of a renamed variable. */
+  namesOf(name: string): Names | undefined
 }
 
 const stacks = new WeakMap<readonly Layer[], Stack>()
@@ -33,11 +35,18 @@ export function newStack(layers: readonly Layer[]): Stack {
 class SortedStack implements Stack {
   readonly layers: readonly Layer[]
   private readonly typing: readonly Layer[]
+  private readonly aliases: Layer['aliases']
   private readonly winners = new Map<string, Definition | undefined>()
 
   constructor(layers: readonly Layer[]) {
     this.layers = layers.length < 2 ? layers : [...layers].sort((a, b) => rankOf(a.name) - rankOf(b.name))
     this.typing = this.layers.filter((layer) => layer.types)
+    const aliases = [...new Set(layers.flatMap((layer) => layer.aliases ?? []))]
+    this.aliases = aliases.length > 1 ? new Map(aliases.flatMap((each) => [...each])) : aliases[0]
+  }
+
+  namesOf(name: string): Names | undefined {
+    return this.aliases?.get(name)
   }
 
   winnerOf(name: string): Definition | undefined {
@@ -85,5 +94,9 @@ export class JoinedStack implements Stack {
 
   typeIn(name: string): ValueType | undefined {
     return this.first.typeIn(name) ?? this.second.typeIn(name)
+  }
+
+  namesOf(name: string): Names | undefined {
+    return this.first.namesOf(name) ?? this.second.namesOf(name)
   }
 }

@@ -18,7 +18,8 @@ function readPlans(root: string): Plan[] {
   return playbooks.map(
     (playbook) =>
       loadPlan({
-        inventories: [join(root, 'inventories/ha.yaml')],
+        // Without an inventory, the plays of both distributions are loaded.
+        inventories: [],
         playbooks: [join(root, 'playbooks', playbook)],
         extraVars: new Map(),
         files: diskFiles(),

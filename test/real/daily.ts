@@ -10,7 +10,7 @@ export async function pools(cluster: Cluster): Promise<void> {
   const { pool, agent, spare } = cluster.topology
   cluster.place({ [pool]: [spare, agent] })
   assert.match(await cluster.play('upgrade'), /so this host is skipped/)
-  cluster.set({ k3s_pool_sizes: { [pool]: 1 } })
+  cluster.set({ cluster_pool_sizes: { [pool]: 1 } })
   await cluster.lab.cut(spare)
   assert.match(await cluster.play('cluster'), /^no changes on /m)
   assert.doesNotMatch(await cluster.play('status'), new RegExp(`${spare}: `))
@@ -20,8 +20,8 @@ export async function pools(cluster: Cluster): Promise<void> {
   assert.equal(await cluster.sh(spare, leftovers), '')
   await cluster.refuses(/contradicts the inventory/, 'scale', `pool=${pool}`, 'replicas=2')
   cluster.set({
-    k3s_pool_sizes: { [pool]: 2 },
-    k3s_node_labels: { 'node-role.kubernetes.io/worker': 'true' },
+    cluster_pool_sizes: { [pool]: 2 },
+    cluster_node_labels: { 'node-role.kubernetes.io/worker': 'true' },
   })
   await cluster.play('scale')
   assert.match(await cluster.kubectl(`get node ${spare}`), / Ready +worker /)
@@ -31,7 +31,7 @@ export async function pools(cluster: Cluster): Promise<void> {
 /** Writes hooks that log their calls to /var/tmp/hooks, and returns the variables that enable them. */
 function hooks(cluster: Cluster): string[] {
   return ['before', 'after'].map((time) => {
-    const task = `- shell: test <%= vars.hook_passes ?? 1 %> = 1 && echo ${time} <%= k3s_node_action %> >>/var/tmp/hooks\n`
+    const task = `- shell: test <%= vars.hook_passes ?? 1 %> = 1 && echo ${time} <%= cluster_node_action %> >>/var/tmp/hooks\n`
     writeFileSync(join(cluster.dir, `${time}.yaml`), task)
     return `k3s_${time}_node=${time}.yaml`
   })
@@ -52,17 +52,21 @@ metadata: { name: keep-storage }
 spec: { minAvailable: 1, selector: { matchLabels: { app: storage } } }
 END`)
   await eventually(async () => assert.match(await cluster.kubectl('get pod storage'), /Running/))
-  cluster.set({ k3s_pool_sizes: { [pool]: 1 } })
-  await cluster.refuses(/more nodes than k3s_pool_sizes/, 'status', 'strict=true')
-  await cluster.refuses(/pod_selecter/, 'upgrade', '{"k3s_drain":{"pod_selecter":"a"}}')
-  await cluster.refuses(/Budget keep-storage of pod default\/storage/, 'scale', '{"k3s_drain":{"timeout":3}}')
-  const selector = '{"k3s_drain":{"pod_selector":"app!=storage"}}'
+  cluster.set({ cluster_pool_sizes: { [pool]: 1 } })
+  await cluster.refuses(/more nodes than cluster_pool_sizes/, 'status', 'strict=true')
+  await cluster.refuses(/pod_selecter/, 'upgrade', '{"cluster_drain":{"pod_selecter":"a"}}')
+  await cluster.refuses(
+    /Budget keep-storage of pod default\/storage/,
+    'scale',
+    '{"cluster_drain":{"timeout":3}}',
+  )
+  const selector = '{"cluster_drain":{"pod_selector":"app!=storage"}}'
   await cluster.refuses(/before\.yaml/, 'scale', selector, ...hooks(cluster), 'hook_passes=0')
   assert.match(await cluster.kubectl(`get node ${spare}`), / Ready /)
   await cluster.play('scale', selector, ...hooks(cluster))
   assert.equal(await cluster.sh(spare, `cat /var/tmp/hooks; ${leftovers}`), 'before remove\nafter remove')
   await cluster.kubectl('delete pod storage --force --ignore-not-found')
-  cluster.set({ k3s_pool_sizes: {} })
+  cluster.set({ cluster_pool_sizes: {} })
   cluster.place({})
 }
 
@@ -103,7 +107,7 @@ spec:
           command: [sh, -c, 'echo "$CONFIG" >/cni/10-lab.conflist; sleep 86399']
 `
 
-/** Creates a cluster without flannel, and checks that a network plugin in `k3s_manifests` makes it Ready. Run after `reset`. */
+/** Creates a cluster without flannel, and checks that a network plugin in `cluster_manifests` makes it Ready. Run after `reset`. */
 export async function plugin(cluster: Cluster): Promise<void> {
   const faults = '/etc/tsplay-lab/k3s-faults.json'
   if (!isReal(cluster))
@@ -113,7 +117,7 @@ export async function plugin(cluster: Cluster): Promise<void> {
   cluster.set({ server_config_yaml: { 'flannel-backend': 'none' }, k3s_network_policy: false })
   assert.match(await cluster.play('cluster'), /until you install a network/)
   const file = join(cluster.dir, 'plugin.yaml')
-  cluster.set({ k3s_manifests: [file] })
+  cluster.set({ cluster_manifests: [file] })
   writeFileSync(file, 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: no-plugin }\n')
   await cluster.refuses(/network not ready/, 'cluster', 'k3s_ready_timeout=1')
   if (!isReal(cluster)) return

@@ -5,13 +5,13 @@ import type { TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 export const kubePauseImage = pure(
   (input: {
     cgroup_containerd_file?: TaskResult
-    k3s_pause_image?: Text
+    cluster_pause_image?: Text
     kube_runtime: { pause_image: string }
   }): string => {
     const configured = /^\s*sandbox(?:_image)?\s*=\s*["']([^"']+)/m.exec(
       input.cgroup_containerd_file?.text ?? '',
     )?.[1]
     const isDefault = configured === undefined || /^(registry\.k8s\.io|k8s\.gcr\.io)\//.test(configured)
-    return input.k3s_pause_image ?? (isDefault ? input.kube_runtime.pause_image : '')
+    return input.cluster_pause_image ?? (isDefault ? input.kube_runtime.pause_image : '')
   },
 )

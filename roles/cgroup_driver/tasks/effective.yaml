@@ -2,7 +2,7 @@
 # The defaults of cgroup_kubelet_retries and cgroup_asked_host are for a service that has just started.
 - import_tasks: ask.yaml
 
-- name: Read the cgroup driver of kubelet
+- name: Wait until the kubelet reports its cgroup driver
   command:
     argv: "<%= [...kube_kubectl_argv, 'get', '--raw', `/api/v1/nodes/${kube_node_name}/proxy/configz`, '--request-timeout=10s'] %>"
   timeout: 30

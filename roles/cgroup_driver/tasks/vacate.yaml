@@ -4,8 +4,8 @@
   when: kube_installed.service === 'active' && vars.kube_drained_before !== true
   block:
     - include_role: { name: kube_node, tasks_from: before }
-      vars: { k3s_node_action: restart }
-      when: k3s_before_node !== null
+      vars: { cluster_node_action: restart }
+      when: cluster_before_node !== null
 
     - include_role: { name: kube_node, tasks_from: drain }
       when: kube_is_node && kube_members.length > 1

@@ -1,5 +1,5 @@
 # Some services, such as those of OpenRC, count as started before the runtime answers.
-- name: Read the cgroup driver of the restarted runtime
+- name: Wait until the runtime reports its cgroup driver
   command: { argv: <%= cgroup_ask %> }
   timeout: 30
   changed_when: false

@@ -1,7 +1,7 @@
 cgroup_runtime_name: "<%= kube_own_runtime ? 'the containerd of ' + kube_distribution : container_runtime %>"
 cgroup_pause_image: >-
   <%= kubePauseImage({
-    cgroup_containerd_file: vars.cgroup_containerd_file, k3s_pause_image: vars.k3s_pause_image, kube_runtime
+    cgroup_containerd_file: vars.cgroup_containerd_file, cluster_pause_image: vars.cluster_pause_image, kube_runtime
   }) %>
 
 # How a runtime is asked for the driver in force, and what it said; nothing where it does not answer. Of containerd's runtimes, runc's

@@ -1,7 +1,7 @@
 containerd_config_template: null
 containerd_config_extra: null
 k3s_snapshotter: null
-k3s_pause_image: null
+cluster_pause_image: null
 k3s_default_runtime: null
 registry_files: []
 nvidia_runtime: false

@@ -72,13 +72,13 @@ export const kubeLoadBalancers = pure(
     firewall_gone: readonly string[]
     groups: Readonly<Record<string, Hosts>>
     server_group: string
-    hostvars: HostVars<{ k3s_node_ip: Text; ansible_host?: string }>
+    hostvars: HostVars<{ cluster_node_ip: Text; ansible_host?: string }>
     firewall_resolved?: TaskResult
   }) => {
     const resolved = (input.firewall_resolved?.stdout_lines ?? []).map((line) => line.split(' ')[0]!)
     const found = input.firewall_balancer_name === '' ? [input.firewall_balancer] : resolved
     const servers = (input.groups[input.server_group] ?? []).flatMap((host) => {
-      const { k3s_node_ip: nodeIp, ansible_host: address } = input.hostvars[host]!
+      const { cluster_node_ip: nodeIp, ansible_host: address } = input.hostvars[host]!
       return [...(nodeIp ?? '').split(','), address ?? host]
     })
     const known = ['', ...input.firewall_gone, ...servers]

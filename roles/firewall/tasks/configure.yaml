@@ -1,7 +1,7 @@
 - name: Check that every node has an address
   assert:
     that: firewall_unknown.length === 0
-    fail_msg: "the address of <%= firewall_unknown.join(', ') %> is unknown: set k3s_node_ip for each of these hosts"
+    fail_msg: "the address of <%= firewall_unknown.join(', ') %> is unknown: set cluster_node_ip for each of these hosts"
   vars:
     firewall_unknown: <%= firewall_unknown_peers.filter(host => host !== inventory_hostname) %>
 

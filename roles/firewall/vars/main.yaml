@@ -15,7 +15,7 @@ firewall_starts: >-
 firewall_kinds: "<%= firewall_starts === null ? firewall_active : [firewall_starts] %>"
 
 # The addresses of this host that the inventory and the configuration of the kubelet name.
-firewall_node_ips: <%= [k3s_node_ip ?? kube_kubelet.node_ip ?? []].flat().flatMap(each => each.split(',')) %>
+firewall_node_ips: <%= [cluster_node_ip ?? kube_kubelet.node_ip ?? []].flat().flatMap(each => each.split(',')) %>
 firewall_external_ips: <%= [kube_kubelet.external_ip ?? []].flat().flatMap(each => each.split(',')) %>
 
 # Playbooks that change the cluster set these: its nodes, those whose facts this run has, and the addresses of nodes that have left.

@@ -48,7 +48,7 @@ function ownVariables(given: Settings): { variables: Settings; settings: Setting
     ...(address ? ['node-ip'] : []),
   ]
   return {
-    variables: { ...(role && { k3s_server_role: role }), ...(address && { k3s_node_ip: address }) },
+    variables: { ...(role && { k3s_server_role: role }), ...(address && { cluster_node_ip: address }) },
     settings: Object.fromEntries(Object.entries(given).filter(([name]) => !taken.includes(name))),
   }
 }

@@ -8,10 +8,10 @@ k3s_config: >-
   <%= combine({ 'token': k3s_agent_token, 'server': k3s_join_url }, k3s_node_config) %>
 
 # Batches of a rolling change, in the order of k3s_agents_by_zone.
-k3s_agent_zone: <%= kube_wanted_labels[k3s_zone_label] ?? '' %>
+k3s_agent_zone: <%= kube_wanted_labels[cluster_zone_label] ?? '' %>
 k3s_agent_runs: <%= facts.k3s.service === 'active' %>
 k3s_agent_zones: <%= unique(k3s_agents.map(host => hostvars[host].k3s_agent_zone)).toSorted() %>
 k3s_agents_by_zone: <%= k3s_agent_zones.flatMap(zone => k3s_agents.filter(host => hostvars[host].k3s_agent_zone === zone)) %>
 k3s_agent_places: >-
   <%= ansible_play_hosts.map(host => ({ zone: hostvars[host].k3s_agent_zone, runs: hostvars[host].k3s_agent_runs })) %>
-k3s_agent_batches: <%= k3sBatches(k3s_agent_places, k3s_agents_at_once, k3s_agents.length) %>
+k3s_agent_batches: <%= k3sBatches(k3s_agent_places, cluster_agents_at_once, k3s_agents.length) %>

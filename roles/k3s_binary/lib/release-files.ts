@@ -71,7 +71,7 @@ function imagesOf(files: readonly string[], arch: string): string[] {
   const found = named('.tar.zst') ?? named('.tar.gz') ?? named('.tar')
   const others = files.filter((file) => {
     const name = nameOf(file)
-    // The role k3s_addons takes the release of etcd from the same directory.
+    // The role kube_addons takes the release of etcd from the same directory.
     if (!imageArchive.test(name) || /^(\.|etcd-v.*-linux-)/.test(name)) return false
     const [, stem, built = arch] = /^(.*)[-_.](amd64|arm64|arm|s390x)\.t/.exec(name) ?? []
     return built === arch && stem !== 'k3s-airgap-images'

@@ -11,7 +11,7 @@ k3s_release_asked: <%= k3s_release %>
 k3s_images: <%= vars.k3s_files_of_release?.images ?? [] %>
 # The arguments of copies.sh.
 k3s_copies_words: >-
-  <%= [k3s_data_dir + '/agent/.tsplay-copies', k3s_files_of_release.stamp, ...k3s_release_copies.map(file => file.dest)] %>
+  <%= [k3s_data_dir + '/agent/.tsplay-copies', vars.k3s_files_of_release.stamp, ...k3s_release_copies.map(file => file.dest)] %>
 
 # The file must run on the host and print the wanted release before it gets its final name. k3s prints the name of its
 # own file first (`.tsplay.12ab version v1.34.2+k3s1 (…)`), so only the words after it count.
@@ -21,6 +21,6 @@ k3s_is_release: >-
   { echo "not k3s <%= k3s_release ?? '' %>: its --version prints: $name $word $version" >&2; exit 1; }; }'
 # The files of the release, and their places on the host.
 k3s_release_copies: >-
-  <%= k3sReleaseCopies({ k3s_files_of_release, k3s_release_path, k3s_is_release, k3s_images, k3s_data_dir, k3s_bin_dir }) %>
+  <%= k3sReleaseCopies({ k3s_files_of_release: vars.k3s_files_of_release, k3s_release_path, k3s_is_release, k3s_images, k3s_data_dir, k3s_bin_dir }) %>
 
 k3s_unpack_arguments: [--quiet, --collect, '--setenv=K3S_DATA_DIR=<%= k3s_data_dir %>', <%= k3s_binary_path %>, kubectl, version, --client]

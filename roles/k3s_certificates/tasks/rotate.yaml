@@ -6,8 +6,8 @@
   when: k3s_rotation_stat.stat?.exists !== true
   block:
     - include_role: { name: kube_node, tasks_from: before }
-      vars: { k3s_node_action: restart }
-      when: k3s_before_node !== null
+      vars: { cluster_node_action: restart }
+      when: cluster_before_node !== null
 
     - include_role: { name: k3s_power, tasks_from: spare.yaml }
 
@@ -27,8 +27,8 @@
     - include_role: { name: k3s_power, tasks_from: ready.yaml }
 
     - include_role: { name: kube_node, tasks_from: after }
-      vars: { k3s_node_action: restart }
-      when: k3s_after_node !== null
+      vars: { cluster_node_action: restart }
+      when: cluster_after_node !== null
 
     - name: Record that this host is finished
       copy: { content: '', dest: <%= k3s_rotation_file %>, mode: '0600' }

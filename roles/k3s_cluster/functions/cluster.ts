@@ -66,14 +66,14 @@ export const k3sStartsEarly = pure(
 /** The address of this host that decides the family of k3s's default networks. */
 export const k3sDefaultAddress = pure(
   (input: {
-    k3s_node_ip: Text
+    cluster_node_ip: Text
     k3s_settings: Settings
     kube_own_facts: HostFacts | null
     ansible_host?: string
   }) => {
     const network = input.kube_own_facts?.network
     const address =
-      input.k3s_node_ip ??
+      input.cluster_node_ip ??
       input.k3s_settings['node-ip'] ??
       network?.default_ipv4?.address ??
       network?.default_ipv6?.address ??
@@ -92,7 +92,7 @@ export const k3sNetworkNodes = pure(
     k3s_nodes: Hosts
     hostvars: HostVars<{
       ansible_host?: string
-      k3s_node_ip: Text
+      cluster_node_ip: Text
       k3s_settings: Settings
       kube_own_facts: HostFacts | null
     }>
@@ -103,7 +103,7 @@ export const k3sNetworkNodes = pure(
         return {
           host,
           address: node.ansible_host ?? host,
-          node_ip: node.k3s_node_ip ?? node.k3s_settings['node-ip'] ?? null,
+          node_ip: node.cluster_node_ip ?? node.k3s_settings['node-ip'] ?? null,
           flannel_iface: node.k3s_settings['flannel-iface'] ?? null,
           facts: node.kube_own_facts,
         } as GivenNode

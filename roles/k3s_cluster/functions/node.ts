@@ -32,12 +32,12 @@ export const k3sKubeletArgs = pure(
 /** The settings from k3s_node_network, except those that the user has set. */
 export const k3sNetworkConfig = pure(
   (input: {
-    k3s_node_ip: Text
+    cluster_node_ip: Text
     k3s_settings: Settings
     k3s_node_network?: { node_ip: Text; flannel_iface: Text }
   }) => {
     const { k3s_settings: settings, k3s_node_network: chosen } = input
-    const nodeIp = input.k3s_node_ip ?? (settings['node-ip'] === undefined ? chosen?.node_ip : null)
+    const nodeIp = input.cluster_node_ip ?? (settings['node-ip'] === undefined ? chosen?.node_ip : null)
     const flannelIface = settings['flannel-iface'] === undefined ? chosen?.flannel_iface : null
     return {
       ...((nodeIp ?? null) === null ? {} : { 'node-ip': nodeIp }),
@@ -66,14 +66,16 @@ export const k3sMayInstallNetwork = pure(
   (input: {
     k3s_servers: Hosts
     hostvars: HostVars<{
-      k3s_charts: readonly Chart[] | null
-      k3s_manifests: readonly (string | AddonObject | ManifestSource)[] | null
+      cluster_charts: readonly Chart[] | null
+      cluster_manifests: readonly (string | AddonObject | ManifestSource)[] | null
       extra_manifests?: readonly string[]
     }>
   }) =>
     input.k3s_servers.some((host) => {
       const server = input.hostvars[host]!
-      return [server.k3s_charts, server.k3s_manifests, server.extra_manifests].some((list) => list?.length)
+      return [server.cluster_charts, server.cluster_manifests, server.extra_manifests].some(
+        (list) => list?.length,
+      )
     }),
 )
 

@@ -138,6 +138,6 @@ function describeTwin(network: HostNetwork, own: string, twin: NetworkNode, clus
   const usable = network.interfaces.filter(isFree).flatMap((each) => settingsFor(each, '', cluster) ?? [])
   const shared = `this host and ${twin.host} have the same address on the default route, ${own}, so nodes could not reach each other: `
   if (usable.length === 0)
-    return `${shared}give this host a second network, and set k3s_node_ip to its address there`
-  return `${shared}set ${usable.map(({ nodeIp }) => `k3s_node_ip: ${nodeIp}`).join(' or ')} for this host`
+    return `${shared}give this host a second network, and set cluster_node_ip to its address there`
+  return `${shared}set ${usable.map(({ nodeIp }) => `cluster_node_ip: ${nodeIp}`).join(' or ')} for this host`
 }

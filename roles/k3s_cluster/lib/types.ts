@@ -23,7 +23,7 @@ export interface AddonObject {
   readonly items?: readonly AddonObject[]
 }
 
-/** An item of `k3s_manifests`. */
+/** An item of `cluster_manifests`. */
 export interface ManifestSource {
   readonly file?: string
   readonly url?: string

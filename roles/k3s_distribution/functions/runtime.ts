@@ -30,14 +30,14 @@ export const k3sRuntimeSettings = pure(
     container_runtime: string
     k3s_snapshotter: Text
     k3s_default_runtime: Text
-    k3s_pause_image: Text
+    cluster_pause_image: Text
     k3s_user_config: Settings
   }) => {
     const isOwn = input.container_runtime === 'k3s'
     const all = {
       snapshotter: isOwn ? input.k3s_snapshotter : null,
       'default-runtime': isOwn ? input.k3s_default_runtime : null,
-      'pause-image': input.k3s_pause_image,
+      'pause-image': input.cluster_pause_image,
     }
     const used = Object.entries(all).filter(
       ([key, value]) => value !== null && input.k3s_user_config[key] === undefined,

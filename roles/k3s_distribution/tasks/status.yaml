@@ -6,8 +6,8 @@
   register: kube_status_probe
 
 - name: Compare the files with what the running k3s has read
-  include_role: { name: k3s_service, tasks_from: loaded.yaml }
+  include_role: { name: k3s_service, tasks_from: state }
   vars: { k3s_config: {}, k3s_release_path: <%= k3s_binary_path %> }
 
 - name: Keep the digests of the files
-  set_fact: { kube_digests: "<%= (k3s_loaded.stdout_lines ?? []).slice(0, 2) %>" }
+  set_fact: { kube_digests: "<%= k3s_state.digest ? [k3s_state.digest, k3s_state.loaded_digest ?? 'nothing'] : [] %>" }

@@ -3,7 +3,7 @@
 - name: Gather the facts of k3s
   setup: {}
 
-- include_role: { name: k3s_service, tasks_from: loaded }
+- include_role: { name: k3s_service, tasks_from: state }
   vars: { k3s_config: {} }
 
 - name: Replace the server that leaves
@@ -23,17 +23,17 @@
 - name: Remember what k3s had loaded
   set_fact:
     k3s_loaded_before: >-
-      <%= k3s_server_url.changed && k3s_loaded.stdout_lines[0] === k3s_loaded.stdout_lines[1] ? k3s_loaded.stdout_lines[0] : '' %>
+      <%= k3s_server_url.changed && !k3s_state.outdated ? k3s_state.digest : '' %>
 
 - name: Count the new configuration as loaded
   when: k3s_loaded_before !== '' && !ansible_check_mode
   block:
-    - include_role: { name: k3s_service, tasks_from: loaded }
+    - include_role: { name: k3s_service, tasks_from: state }
       vars: { k3s_config: {} }
 
     - name: Record the new configuration as loaded
       replace:
         path: <%= k3s_config_dir %>/.tsplay-loaded
         regexp: ^<%= k3s_loaded_before %>$
-        replace: <%= k3s_loaded.stdout_lines[0] %>
+        replace: <%= k3s_state.digest %>
       diff: false

@@ -11,7 +11,7 @@ container_runtime_template: <%= k3sContainerdTemplate({ containerd_config_templa
 
 # Runtime settings for a drop-in file of k3s. Settings of the user take precedence.
 container_runtime_settings: >-
-  <%= k3sRuntimeSettings({ container_runtime, k3s_snapshotter, k3s_default_runtime, k3s_pause_image, k3s_user_config }) %>
+  <%= k3sRuntimeSettings({ container_runtime, k3s_snapshotter, k3s_default_runtime, cluster_pause_image, k3s_user_config }) %>
 container_runtime_drop_in: <%= k3s_config_dir %>/config.yaml.d/05-tsplay-runtime.yaml
 
 container_runtime_templates: >-

@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import type { Kubeconfig, NamedEntry } from 'tsplay/roles/k3s_kubeconfig/lib/kubeconfig.js'
+import type { Kubeconfig, NamedEntry } from 'tsplay/roles/kube_kubeconfig/lib/kubeconfig.js'
 
 /** A kubeconfig without the cluster, user and context of that name; null if it has none of them. */
 export const k3sDockerOtherContexts = pure(

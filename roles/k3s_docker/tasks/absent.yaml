@@ -1,8 +1,8 @@
 - name: Remove the containers and their network
   k3s_docker_remove: { name: <%= k3s_docker_name %> }
 
-- import_role: { name: k3s_kubeconfig, tasks_from: read }
+- import_role: { name: kube_kubeconfig, tasks_from: read }
 
-- import_role: { name: k3s_kubeconfig, tasks_from: write }
+- import_role: { name: kube_kubeconfig, tasks_from: write }
   vars: { k3s_kubeconfig_new: { kubeconfig: <%= k3s_docker_other_contexts %> } }
   when: k3s_docker_other_contexts !== null

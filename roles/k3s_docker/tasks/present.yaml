@@ -3,7 +3,7 @@
   debug: { msg: "kubectl --kubeconfig <%= kubeconfig %> --context <%= k3s_docker_context %>" }
 
 # Early, so that a damaged file stops the run before a change.
-- import_role: { name: k3s_kubeconfig, tasks_from: read }
+- import_role: { name: kube_kubeconfig, tasks_from: read }
 
 - name: Check the kubeconfig of the controller
   assert:
@@ -39,7 +39,7 @@
       register: k3s_docker_admin
 
     # Again: minutes may have passed.
-    - import_role: { name: k3s_kubeconfig, tasks_from: read }
+    - import_role: { name: kube_kubeconfig, tasks_from: read }
 
     - name: Add the cluster to the kubeconfig
       k3s_kubeconfig:
@@ -51,7 +51,7 @@
       no_log: true
       register: k3s_kubeconfig_new
 
-    - import_role: { name: k3s_kubeconfig, tasks_from: write }
+    - import_role: { name: kube_kubeconfig, tasks_from: write }
 
     - name: Show the cluster
       debug: { msg: "the cluster at <%= k3s_docker.url %> has the nodes <%= k3s_docker.nodes.map(node => node.name).join(', ') %>" }

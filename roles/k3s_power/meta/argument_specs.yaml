@@ -9,6 +9,6 @@ argument_specs:
       k3s_stop_timeout: { type: int, default: 90, description: 'Time limit for stopping the service, in seconds.' }
       k3s_start_timeout: { type: int, default: 300, description: 'Time limit for starting the service, in seconds.' }
       k3s_ready_timeout: { type: int, default: 300, description: 'Time limit until the node is Ready, in seconds.' }
-      k3s_drain_timeout: { type: int, description: 'Time limit for draining a node, in seconds. Default: the timeout of k3s_drain, or 300.' }
-      k3s_reboot_timeout: { type: int, default: 600, description: 'Time limit until the host is available again, in seconds.' }
+      cluster_drain_timeout: { type: int, description: 'Time limit for draining a node, in seconds. Default: the timeout of cluster_drain, or 300.' }
+      cluster_reboot_timeout: { type: int, default: 600, description: 'Time limit until the host is available again, in seconds.' }
       k3s_spare_timeout: { type: int, default: 180, description: Seconds to wait until all other members of etcd work. }

@@ -20,8 +20,8 @@
   register: k3s_rebooted_before
 
 - include_role: { name: kube_node, tasks_from: before }
-  vars: { k3s_node_action: reboot }
-  when: k3s_before_node !== null && k3s_reboots
+  vars: { cluster_node_action: reboot }
+  when: cluster_before_node !== null && k3s_reboots
 
 - import_tasks: spare.yaml
   when: k3s_reboots
@@ -40,14 +40,15 @@
     - name: Drain the node
       k8s_node:
         name: <%= k3s_node_name %>
-        drain: <%= kubeDrainOptions({ k3s_drain, k3s_drain_timeout }) %>
+        drain: >-
+          <%= kubeDrainOptions({ cluster_drain: cluster_drain, cluster_drain_timeout: cluster_drain_timeout }) %>
         kubectl: <%= k3s_kubectl %>
       delegate_to: <%= k3s_api_host %>
       when: k3s_is_node && k3s_reboots && drain
 
     - name: Reboot the host
       reboot:
-        reboot_timeout: <%= k3s_reboot_timeout %>
+        reboot_timeout: <%= cluster_reboot_timeout %>
         test_command: "<%= facts.init === 'openrc' ? 'rc-service ' + k3s_unit + ' status' : 'systemctl is-active --quiet ' + k3s_unit %>"
       when: k3s_reboots
 
@@ -80,5 +81,5 @@
       when: k3s_is_node && !k3s_cordoned_by_others
 
 - include_role: { name: kube_node, tasks_from: after }
-  vars: { k3s_node_action: reboot }
-  when: k3s_after_node !== null && (k3s_reboots || k3s_rebooted_before.stdout !== '')
+  vars: { cluster_node_action: reboot }
+  when: cluster_after_node !== null && (k3s_reboots || k3s_rebooted_before.stdout !== '')

@@ -1,6 +1,6 @@
 - include_role: { name: kube_node, tasks_from: before }
-  vars: { k3s_node_action: restart }
-  when: k3s_before_node !== null
+  vars: { cluster_node_action: restart }
+  when: cluster_before_node !== null
 
 - import_tasks: spare.yaml
 
@@ -13,5 +13,5 @@
 - import_tasks: remember.yaml
 
 - include_role: { name: kube_node, tasks_from: after }
-  vars: { k3s_node_action: restart }
-  when: k3s_after_node !== null
+  vars: { cluster_node_action: restart }
+  when: cluster_after_node !== null

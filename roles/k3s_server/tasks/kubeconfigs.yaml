@@ -2,5 +2,5 @@
 - include_tasks: user.yaml
   when: user_kubectl && vars.ansible_user !== 'root' && k3s_api_servers.includes(inventory_hostname)
 
-- include_role: { name: k3s_kubeconfig }
+- include_role: { name: kube_kubeconfig }
   when: k3s_is_first_server && kubeconfig !== null

@@ -13,14 +13,14 @@ import type {
 export const k3sUnproxied = pure(
   (input: {
     k3s_nodes: Hosts
-    hostvars: HostVars<{ k3s_node_ip: Text; ansible_host?: string }>
+    hostvars: HostVars<{ cluster_node_ip: Text; ansible_host?: string }>
     api_endpoint: string
     k3s_cluster_cidrs: readonly string[]
     k3s_service_cidrs: readonly string[]
     k3s_server_settings: Settings
   }) => {
     const nodes = input.k3s_nodes.flatMap((host) => {
-      const { k3s_node_ip: nodeIp, ansible_host: address } = input.hostvars[host]!
+      const { cluster_node_ip: nodeIp, ansible_host: address } = input.hostvars[host]!
       return [...(nodeIp ?? '').split(','), address ?? host]
     })
     const domain = input.k3s_server_settings['cluster-domain'] ?? 'cluster.local'
@@ -39,7 +39,7 @@ export const k3sUnproxied = pure(
 /** Whether k3s must restart: something that it reads at its start has changed since, or in this run. */
 export const k3sRestart = pure(
   (input: {
-    k3s_loaded?: TaskResult
+    k3s_state: { outdated: boolean }
     k3s_started_early?: boolean
     node_prep_written?: LoopResult<{ path: string }>
     node_prep_gone?: LoopResult<string>
@@ -52,14 +52,14 @@ export const k3sRestart = pure(
     k3s_secret_files?: TaskResult
     k3s_nvidia?: TaskResult
   }) => {
-    const [wanted, loaded] = input.k3s_loaded!.stdout_lines!
-    if (input.k3s_started_early) return wanted !== loaded
+    const { outdated } = input.k3s_state
+    if (input.k3s_started_early) return outdated
     const hostFiles = [
       ...(input.node_prep_written?.results ?? []).map(({ changed, item }) => ({ changed, path: item.path })),
       ...(input.node_prep_gone?.results ?? []).map(({ changed, item }) => ({ changed, path: item })),
     ]
     return (
-      wanted !== loaded ||
+      outdated ||
       [
         input.k3s_config_file,
         input.k3s_secret_files,
@@ -108,7 +108,7 @@ export const k3sDrains = pure(
     kube_members: Hosts
     k3s_changes_release: boolean
     facts: HostFacts
-    k3s_upgrade_drain: string
+    cluster_upgrade_drain: string
     k3s_from_release: Text
     k3s_release: Text
     kube_drained_before?: boolean
@@ -117,7 +117,7 @@ export const k3sDrains = pure(
     // An interrupted upgrade had drained it.
     if (input.kube_drained_before === true) return true
     if (!input.k3s_changes_release || input.facts.k3s.service !== 'active') return false
-    const { k3s_upgrade_drain: drain } = input
+    const { cluster_upgrade_drain: drain } = input
     return (
       drain === 'always' ||
       (drain === 'auto' && minorOf(input.k3s_from_release) !== minorOf(input.k3s_release))

@@ -1,4 +1,8 @@
-- import_tasks: explain.yaml
+# Errors from before this run are not the cause.
+- name: Find out why k3s fails
+  k3s_log: { unit: <%= k3s_unit %>, since: <%= facts.time.epoch %> }
+  failed_when: false
+  register: k3s_said
 
 - include_role: { name: k3s_upgrade, tasks_from: rollback }
   when: k3s_upgrade_rollback && k3s_changes_release && (vars.k3s_forgotten !== undefined || !k3s_starts)

@@ -53,13 +53,20 @@
   no_log: true
   register: k3s_secret_files
 
-- name: Delete files that k3s_files no longer has
-  include_tasks: files.yaml
+- name: Clean up the directory of k3s_files
   when: Object.keys(k3s_files).length > 0
+  block:
+    - name: Find files of k3s_files
+      find: { paths: <%= k3s_files_dir %>, hidden: true }
+      register: k3s_user_files
+
+    - name: Delete files that k3s_files no longer has
+      file: { path: <%= item %>, state: absent }
+      loop: <%= k3s_user_files.files.map(file => file.path).filter(path => !Object.keys(k3s_files).includes(basename(path))) %>
 
 - import_role: { name: k3s_scripts }
 
-- import_tasks: loaded.yaml
+- import_tasks: state.yaml
 
 - include_tasks: start-early.yaml
   when: vars.k3s_start_only === true

@@ -1,11 +1,4 @@
-# A server that is down and one that restarts are two: with three servers, that is one too many.
-- name: Wait until the other members of etcd work
-  k3s_cluster_info: { without: <%= k3s_node_name %>, kubectl: <%= k3s_kubectl %>, port: <%= k3s_listen_port %>, agentless: <%= k3s_has_agentless_members %> }
-  delegate_to: <%= k3s_kubectl_host %>
-  register: k3s_spare_server
-  until: "!k3s_spare_server.failed"
-  retries: 180
-  delay: 1
+- include_role: { name: k3s_cluster, tasks_from: quorum }
   when: "!ansible_check_mode && k3s_is_voter && facts.k3s.service === 'active'"
 
 - name: Restart the node
@@ -13,8 +6,28 @@
     - include_role: { name: kube_node, tasks_from: drain }
       when: k3s_drains
 
-    - include_tasks: switch.yaml
+    - name: Change the binary
       when: k3s_release_path !== k3s_binary_path && (facts.k3s.installed !== k3s_release || k3s_folder_given)
+      block:
+        - name: Keep the previous release
+          file: { path: '<%= k3s_binary_path %>-<%= facts.k3s.installed %>', src: <%= k3s_binary_path %>, state: hard, force: true }
+          when: facts.k3s.installed !== null && facts.k3s.installed !== k3s_release
+
+        - include_role: { name: k3s_upgrade, tasks_from: database }
+          when:
+            - k3s_upgrade_snapshot && facts.k3s.role === 'server' && !k3s_has_etcd && !k3s_external_database
+            - k3s_from_release === facts.k3s.installed && ![null, k3s_release].includes(k3s_from_release)
+
+        # A later run needs it for a rollback, if this one ends before the node is Ready.
+        - name: Record the previous release
+          copy: { content: "<%= facts.k3s.installed + '\\n' %>", dest: <%= k3s_left_file %>, mode: '0600' }
+          diff: false
+          when: k3s_changes_release && k3s_left_release === null
+          register: k3s_left
+
+        - name: Switch to the new release
+          file: { path: <%= k3s_binary_path %>, src: <%= k3s_release_path %>, state: hard, force: true }
+          register: k3s_switched
 
     - import_tasks: start.yaml
 
@@ -23,8 +36,17 @@
 
     - import_tasks: ready.yaml
 
-    - include_tasks: prune.yaml
+    - name: Delete releases older than the previous one
       when: k3s_changes_release && !ansible_check_mode
+      block:
+        - name: Find older releases
+          find: { paths: <%= k3s_bin_dir %>, patterns: ['k3s-v*'] }
+          register: k3s_old_releases
+
+        - name: Delete older releases
+          file: { path: <%= item %>, state: absent }
+          loop: >-
+            <%= k3s_old_releases.files.map(file => file.path).filter(path => ![k3s_release_path, k3s_binary_path + '-' + k3s_from_release].includes(path)) %>
 
   rescue:
     - import_tasks: failed.yaml

@@ -8,11 +8,11 @@
       nothing answers at <%= k3s_joined_at.join(':') %>, where <%= inventory_hostname %> joins the cluster, so its k3s was not started.
       If this is api_endpoint (<%= api_endpoint %>), start the load balancer or the virtual address first, or remove api_endpoint:
       nodes then join through the first server. If this is a server, check that k3s runs there and that no firewall blocks the port
-  when: k3s_joined_at !== null && k3s_loaded.stdout_lines[1] === 'nothing' && !ansible_check_mode
+  when: k3s_joined_at !== null && k3s_state.loaded_digest === null && !ansible_check_mode
 
 - include_role: { name: kube_node, tasks_from: before }
-  vars: { k3s_node_action: "<%= k3s_changes_release ? 'upgrade' : 'restart' %>" }
-  when: k3s_before_node !== null && k3s_starts && facts.k3s.service === 'active' && !vars.kube_drained_before
+  vars: { cluster_node_action: "<%= k3s_changes_release ? 'upgrade' : 'restart' %>" }
+  when: cluster_before_node !== null && k3s_starts && facts.k3s.service === 'active' && !vars.kube_drained_before
 
 - include_tasks: restart.yaml
   when: k3s_starts
@@ -28,12 +28,12 @@
 
 # Cut, or given up, before it was Ready.
 - name: Finish an interrupted start
-  when: "!k3s_starts && k3s_loaded.stdout_lines[2] !== 'ready'"
+  when: "!k3s_starts && !k3s_state.ready"
   block:
     - import_tasks: ready.yaml
   rescue:
     - import_tasks: failed.yaml
 
 - include_role: { name: kube_node, tasks_from: after }
-  vars: { k3s_node_action: "<%= k3s_changes_release ? 'upgrade' : 'restart' %>" }
-  when: k3s_after_node !== null && facts.k3s.role !== null && (k3s_starts || k3s_loaded.stdout_lines[2] !== 'ready')
+  vars: { cluster_node_action: "<%= k3s_changes_release ? 'upgrade' : 'restart' %>" }
+  when: cluster_after_node !== null && facts.k3s.role !== null && (k3s_starts || !k3s_state.ready)

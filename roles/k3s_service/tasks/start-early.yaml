@@ -5,7 +5,7 @@
     - import_tasks: start.yaml
 
     # k3s reports its start before the kubelet reads its arguments. Servers that join with a wrong one take the majority from etcd.
-    - import_tasks: wait.yaml
+    - import_tasks: ready.yaml
   rescue:
     - import_tasks: failed.yaml
 
@@ -19,12 +19,13 @@
 - name: Start without waiting
   when: k3s_joined_at === null || k3s_early_endpoint.msg !== 'no answer'
   block:
-    - name: Begin to start k3s
+    - name: Start k3s in the background
       command: { argv: [systemctl, enable, --now, --no-block, <%= k3s_unit %>] }
       when: "!k3s_is_first_server"
 
-    - name: Record what k3s reads
-      copy: { content: "<%= k3s_loaded.stdout_lines[0] + '\\nstarted\\n' %>", dest: <%= k3s_loaded_file %>, mode: '0600' }
+    - name: Record the loaded files
+      copy: { content: "<%= k3s_state.digest + '\\nstarted\\n' %>", dest: <%= k3s_loaded_file %>, mode: '0600' }
+      changed_when: false
       diff: false
 
     - name: Remember that k3s has the files of this run

@@ -1,16 +1,27 @@
-# A run that is cut between here and the note below starts it again.
-- name: Forget what the previous process had read
+# If the run is interrupted before the new record, the next one starts k3s again.
+- name: Delete the record of the loaded files
   file: { path: <%= k3s_loaded_file %>, state: absent }
-  when: k3s_restart && k3s_loaded.stdout_lines[1] !== 'nothing'
+  when: k3s_restart && k3s_state.loaded_digest !== null
+  changed_when: false
   register: k3s_forgotten
 
-- include_tasks: replace-service.yaml
+# Other installers have other names, such as k3s-node. The node keeps its name, its password and its pods.
+- name: Replace the service of another installer
   when: facts.k3s.unit !== null && facts.k3s.unit !== k3s_unit
+  block:
+    - name: Stop the former service
+      service: { name: <%= facts.k3s.unit %>, state: stopped, enabled: false }
+
+    - name: Delete the former service
+      file: { path: <%= item %>, state: absent }
+      loop: >-
+        <%= k3s_openrc ? ['/etc/init.d/' + facts.k3s.unit] : ['', '.env', '.d'].map(suffix => `${systemd_dir}/${facts.k3s.unit}.service${suffix}`) %>
 
 - name: Start k3s
   k3s_start: { unit: <%= k3s_unit %>, restart: <%= k3s_restart %>, timeout: <%= k3s_start_timeout %> }
   register: k3s_started
 
-- name: Record what k3s has read
-  copy: { content: "<%= k3s_loaded.stdout_lines[0] + '\\nstarted\\n' %>", dest: <%= k3s_loaded_file %>, mode: '0600' }
+- name: Record the loaded files
+  copy: { content: "<%= k3s_state.digest + '\\nstarted\\n' %>", dest: <%= k3s_loaded_file %>, mode: '0600' }
   diff: false
+  changed_when: false

@@ -1,5 +1,5 @@
 # Switches to the release of the run, and writes no configuration.
-- import_tasks: loaded.yaml
+- import_tasks: state.yaml
 
 # A node of another installer has no record of its loaded files. That alone is no reason to restart it.
 - import_tasks: run.yaml

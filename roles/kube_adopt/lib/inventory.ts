@@ -4,7 +4,7 @@ import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Description, NodeDescription } from './description.js'
 
 /** These stay with their host, also in a group of one: a host that is added later must not inherit them. */
-const ofHost = /^(k3s_node_ip|kubeadm_hostname|kubeadm_advertise_address|extra_(server|agent)_args)$/
+const ofHost = /^(cluster_node_ip|kubeadm_hostname|kubeadm_advertise_address|extra_(server|agent)_args)$/
 
 const shared = ([first, ...others]: readonly NodeDescription[]): Settings =>
   Object.fromEntries(

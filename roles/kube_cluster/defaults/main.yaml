@@ -9,16 +9,16 @@ container_runtime: <%= vars[kube_distribution + '_runtime_default'] %>
 cgroup_driver: auto
 cluster_ca_dir: null
 
-k3s_node_ip: null
-k3s_node_labels: {}
-k3s_node_taints: null
-k3s_zone_label: topology.kubernetes.io/zone
-k3s_zone: null
-k3s_region: null
-k3s_pool_sizes: {}
+cluster_node_ip: null
+cluster_node_labels: {}
+cluster_node_taints: null
+cluster_zone_label: topology.kubernetes.io/zone
+cluster_node_zone: null
+cluster_node_region: null
+cluster_pool_sizes: {}
 
-k3s_agents_at_once: 25%
-k3s_upgrade_drain: auto
-k3s_drain: {}
-k3s_before_node: null
-k3s_after_node: null
+cluster_agents_at_once: 25%
+cluster_upgrade_drain: auto
+cluster_drain: {}
+cluster_before_node: null
+cluster_after_node: null

@@ -2,20 +2,24 @@ import { pure } from 'tsplay'
 import { combine } from 'tsplay/kit'
 import type { Hosts, HostVars, NodeObject, Taint, Text } from '../lib/types.js'
 
-/** All labels of a node; `null` removes one. `k3s_node_labels` wins over the variables for single labels. */
+// The key cluster_node_taints keeps its former name, because copies of earlier roles call these functions.
+
+/** All labels of a node; `null` removes one. `cluster_node_labels` wins over the variables for single labels. */
 export const kubeWantedLabels = pure(
   (input: {
-    k3s_zone: Text
-    k3s_zone_label: string
-    k3s_region: Text
+    cluster_node_zone: Text
+    cluster_zone_label: string
+    cluster_node_region: Text
     kube_own_labels: Readonly<Record<string, string | null>>
-    k3s_node_labels: Readonly<Record<string, unknown>>
+    cluster_node_labels: Readonly<Record<string, unknown>>
   }) =>
     combine(
-      input.k3s_zone === null ? {} : { [input.k3s_zone_label]: input.k3s_zone },
-      input.k3s_region === null ? {} : { 'topology.kubernetes.io/region': input.k3s_region },
+      input.cluster_node_zone === null ? {} : { [input.cluster_zone_label]: input.cluster_node_zone },
+      input.cluster_node_region === null
+        ? {}
+        : { 'topology.kubernetes.io/region': input.cluster_node_region },
       input.kube_own_labels,
-      input.k3s_node_labels,
+      input.cluster_node_labels,
     ),
 )
 
@@ -23,12 +27,12 @@ export const kubeWantedLabels = pure(
 export const kubeZones = pure(
   (
     hosts: Hosts,
-    hostvars: HostVars<{ k3s_zone?: Text; k3s_node_labels?: Readonly<Record<string, unknown>> }>,
+    hostvars: HostVars<{ cluster_node_zone?: Text; cluster_node_labels?: Readonly<Record<string, unknown>> }>,
     label: string,
   ) =>
     Object.fromEntries(
       hosts.map((host) => {
-        const { k3s_zone: own = null, k3s_node_labels: labels = {} } = hostvars[host]!
+        const { cluster_node_zone: own = null, cluster_node_labels: labels = {} } = hostvars[host]!
         const zone = Object.hasOwn(labels, label) ? labels[label] : own
         return [host, zone === null ? null : String(zone)]
       }),
@@ -66,12 +70,12 @@ const asText = ({ key, value, effect }: Taint): string => `${key}${value ? `=${v
 /** All taints of a node, with those of its distribution; null if they are not managed. */
 export const kubeWantedTaints = pure(
   (input: {
-    k3s_node_taints: readonly string[] | null
+    cluster_node_taints: readonly string[] | null
     kube_own_taints: Readonly<Record<string, boolean>>
     kube_listed_nodes?: readonly Pick<NodeObject, 'metadata' | 'spec'>[]
     kube_node_name?: string
   }) => {
-    const { k3s_node_taints: listed, kube_own_taints: own } = input
+    const { cluster_node_taints: listed, kube_own_taints: own } = input
     if (Object.keys(own).length === 0) return listed
     const node = input.kube_listed_nodes?.find(({ metadata }) => metadata.name === input.kube_node_name)
     const present = (node?.spec?.taints ?? []).filter((taint) => !isCondition(taint)).map(asText)
@@ -86,7 +90,7 @@ export const kubeNodeChanges = pure(
     kube_listed_nodes: readonly Pick<NodeObject, 'metadata' | 'spec'>[]
     kube_node_name: string
     kube_wanted_labels: Readonly<Record<string, unknown>>
-    k3s_node_taints: readonly string[] | null
+    cluster_node_taints: readonly string[] | null
   }) => {
     const node = input.kube_listed_nodes.find(({ metadata }) => metadata.name === input.kube_node_name)
     if (node === undefined) return { labels: {}, schedulable: false, differs: false }
@@ -97,7 +101,7 @@ export const kubeNodeChanges = pure(
       .filter(([key, value]) => (labels[key] ?? null) !== value)
     if (schedulable) changed.push([cordonedBy, null])
     const taints = (node.spec?.taints ?? []).filter((taint) => !isCondition(taint)).map(asText)
-    const wanted = input.k3s_node_taints ?? taints
+    const wanted = input.cluster_node_taints ?? taints
     return {
       labels: Object.fromEntries(changed),
       schedulable,

@@ -1,17 +1,17 @@
 import { pure } from 'tsplay'
 import type { Hosts, HostVars } from '../lib/types.js'
 
-/** The declared sizes. `k3s_pool_sizes` may be set for the cluster, or in the pools themselves. */
+/** The declared sizes. `cluster_pool_sizes` may be set for the cluster, or in the pools themselves. */
 export const kubePoolSizes = pure(
   (input: {
     groups: Readonly<Record<string, Hosts>>
-    hostvars: HostVars<{ k3s_pool_sizes?: Readonly<Record<string, unknown>> | null }>
+    hostvars: HostVars<{ cluster_pool_sizes?: Readonly<Record<string, unknown>> | null }>
     server_group: string
     agent_group: string
   }) => {
     const declared = [input.server_group, input.agent_group]
       .flatMap((group) => input.groups[group] ?? [])
-      .flatMap((host) => Object.entries(input.hostvars[host]!.k3s_pool_sizes ?? {}))
+      .flatMap((host) => Object.entries(input.hostvars[host]!.cluster_pool_sizes ?? {}))
     return [...new Map(declared.map(([pool, size]) => [`${pool}=${size}`, { pool, size }])).values()]
   },
 )

@@ -27,7 +27,7 @@ export const groupsArgument = z.record(z.string(), z.array(text)).describe('The 
 export const sizesArgument = z
   .array(z.strictObject({ pool: name, size: int }).transform(({ pool, size }) => [pool, size] as const))
   .default([])
-  .describe('The entries of `k3s_pool_sizes`.')
+  .describe('The entries of `cluster_pool_sizes`.')
 
 export const errorsArgument = z
   .record(z.string(), text)

@@ -12,15 +12,15 @@ argument_specs:
       cluster_ca_dir: { type: path, description: 'Directory on the controller with your own CAs for a new cluster. Relative paths start in the directory of the inventory.' }
       container_runtime: { type: str, choices: [k3s, docker, containerd, crio], description: 'The container runtime. Default is the containerd of k3s, or docker if the configuration of k3s has `docker`; containerd with kubeadm.' }
       cgroup_driver: { type: str, default: auto, choices: [auto, systemd, cgroupfs], description: 'The cgroup driver of kubelet and container runtime. auto: the one in kubelet-arg, else systemd on hosts with systemd.' }
-      k3s_node_ip: { type: str, description: 'The address of this node for the other nodes. Default: ansible_host, if it is an address of the host; otherwise the address of the default route.' }
-      k3s_node_labels: { type: dict, default: {}, description: 'Labels of the node; null removes one. Other labels stay.' }
-      k3s_node_taints: { type: list, elements: str, description: 'All taints of the node, such as key=value:NoSchedule. Without it, taints are not managed.' }
-      k3s_zone_label: { type: str, default: topology.kubernetes.io/zone, description: 'The label with the zone of a node. Nodes of two zones are never restarted at once.' }
-      k3s_zone: { type: str, description: 'For a host: its zone, the value of k3s_zone_label.' }
-      k3s_region: { type: str, description: 'For a host: its region, the value of the label topology.kubernetes.io/region.' }
-      k3s_pool_sizes: { type: dict, default: {}, description: 'The number of nodes for groups of agents, by group. The other hosts of such a group are spare, and no playbook joins them.' }
-      k3s_agents_at_once: { type: raw, default: 25%, description: 'Maximum number of running agents to restart at the same time: a number or a percentage.' }
-      k3s_upgrade_drain: { type: str, default: auto, choices: [auto, always, never], description: 'Whether a node is drained before it is upgraded. auto: when the minor version changes.' }
-      k3s_drain: { type: dict, default: {}, description: 'Options of every drain: timeout (300 s), pod_selector, force, grace_period, disable_eviction and others of the module k8s_node.' }
-      k3s_before_node: { type: path, description: 'Task file to run on a node before it is restarted, upgraded, rebooted or removed. Relative paths start in the directory of the inventory.' }
-      k3s_after_node: { type: path, description: 'Task file to run on a node once it is Ready again, or has left the cluster.' }
+      cluster_node_ip: { type: str, description: 'The address of this node for the other nodes. Default: ansible_host, if it is an address of the host; otherwise the address of the default route.' }
+      cluster_node_labels: { type: dict, default: {}, description: 'Labels of the node; null removes one. Other labels stay.' }
+      cluster_node_taints: { type: list, elements: str, description: 'All taints of the node, such as key=value:NoSchedule. Without it, taints are not managed.' }
+      cluster_zone_label: { type: str, default: topology.kubernetes.io/zone, description: 'The label with the zone of a node. Nodes of two zones are never restarted at once.' }
+      cluster_node_zone: { type: str, description: 'For a host: its zone, the value of cluster_zone_label.' }
+      cluster_node_region: { type: str, description: 'For a host: its region, the value of the label topology.kubernetes.io/region.' }
+      cluster_pool_sizes: { type: dict, default: {}, description: 'The number of nodes for groups of agents, by group. The other hosts of such a group are spare, and no playbook joins them.' }
+      cluster_agents_at_once: { type: raw, default: 25%, description: 'Maximum number of running agents to restart at the same time: a number or a percentage.' }
+      cluster_upgrade_drain: { type: str, default: auto, choices: [auto, always, never], description: 'Whether a node is drained before it is upgraded. auto: when the minor version changes.' }
+      cluster_drain: { type: dict, default: {}, description: 'Options of every drain: timeout (300 s), pod_selector, force, grace_period, disable_eviction and others of the module k8s_node.' }
+      cluster_before_node: { type: path, description: 'Task file to run on a node before it is restarted, upgraded, rebooted or removed. Relative paths start in the directory of the inventory.' }
+      cluster_after_node: { type: path, description: 'Task file to run on a node once it is Ready again, or has left the cluster.' }

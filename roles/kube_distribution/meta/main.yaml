@@ -1,4 +1,6 @@
 # The role with the record of each distribution.
 dependencies:
-  - k3s_cluster
-  - kubeadm_cluster
+  - kube_cluster
+  - tsplay_aliases
+  - { role: k3s_cluster, when: kube_distribution === 'k3s' }
+  - { role: kubeadm_cluster, when: kube_distribution === 'kubeadm' }

@@ -88,7 +88,7 @@ function stepFailure(args: NodeArgs, step: NodeStep | undefined, output: Complet
   const held = step?.drains ? heldPods(stderr, pods, budgets) : []
   if (held.length === 0) return new ModuleFailure(`${doing}: ${said}`, { rc: code, stderr })
   const advice =
-    'Add replicas on other nodes so that the budget allows an eviction, or change the options of the drain (k3s_drain in the k3s playbooks): ' +
+    'Add replicas on other nodes so that the budget allows an eviction, or change the options of the drain (cluster_drain in the k3s playbooks): ' +
     'a longer timeout, a pod_selector without these pods, or disable_eviction to ignore budgets.'
   const message = `${doing} within ${args.drain?.timeout} s:\n${heldText(held)}\n${advice}\nkubectl printed: ${said}`
   return new ModuleFailure(message, { rc: code, stderr, held })

@@ -2,22 +2,24 @@ import { pure } from 'tsplay'
 import { kubeControllerPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
 import type { HostVars, Removal, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
+// The keys cluster_drain and cluster_drain_timeout keep their former names, because copies of earlier roles call these functions.
+
 const withTimeout = (options: object, timeout: number | string | null): object =>
   timeout === null ? options : { ...options, timeout: Number(timeout) }
 
 /** The argument `drain` of k8s_node for this host. */
 export const kubeDrainOptions = pure(
-  (input: { k3s_drain: object; k3s_drain_timeout: number | string | null }) =>
-    withTimeout(input.k3s_drain, input.k3s_drain_timeout),
+  (input: { cluster_drain: object; cluster_drain_timeout: number | string | null }) =>
+    withTimeout(input.cluster_drain, input.cluster_drain_timeout),
 )
 
 /** The leaving nodes to drain, each with the options of its host. Nothing can stop the pods of a node that is down. */
 export const kubeRemovalDrains = pure(
   (input: {
     kube_removal: Removal
-    hostvars: HostVars<{ kube_leaving_down?: { seen?: string }; k3s_drain: object }>
-    k3s_drain: object
-    k3s_drain_timeout: number | string | null
+    hostvars: HostVars<{ kube_leaving_down?: { seen?: string }; cluster_drain: object }>
+    cluster_drain: object
+    cluster_drain_timeout: number | string | null
   }) =>
     input.kube_removal.leave.flatMap(({ name, host, ready, cordoned, version }) => {
       const own = host === null ? undefined : input.hostvars[host]!
@@ -25,8 +27,8 @@ export const kubeRemovalDrains = pure(
       // A server without an agent has no version, and no pods.
       if (isDown || version === null) return []
       const drain = withTimeout(
-        { force: true, ...(own?.k3s_drain ?? input.k3s_drain) },
-        input.k3s_drain_timeout,
+        { force: true, ...(own?.cluster_drain ?? input.cluster_drain) },
+        input.cluster_drain_timeout,
       )
       return [{ name, host, cordoned, drain }]
     }),
@@ -34,9 +36,9 @@ export const kubeRemovalDrains = pure(
 
 /** The absolute paths of the user's task files, by variable. */
 export const kubeHooks = pure(
-  (input: { k3s_before_node: Text; k3s_after_node: Text; inventory_dir?: Text }) =>
+  (input: { cluster_before_node: Text; cluster_after_node: Text; inventory_dir?: Text }) =>
     Object.fromEntries(
-      (['k3s_before_node', 'k3s_after_node'] as const).flatMap((name) => {
+      (['cluster_before_node', 'cluster_after_node'] as const).flatMap((name) => {
         const file = input[name]
         return file === null ? [] : [[name, kubeControllerPath(file, input.inventory_dir ?? '.')]]
       }),

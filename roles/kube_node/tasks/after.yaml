@@ -1,2 +1,2 @@
-- name: Run the tasks of k3s_after_node
-  include_tasks: <%= kube_hooks.k3s_after_node %>
+- name: Run the tasks of cluster_after_node
+  include_tasks: <%= kube_hooks.cluster_after_node %>

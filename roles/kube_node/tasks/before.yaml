@@ -1,2 +1,2 @@
-- name: Run the tasks of k3s_before_node
-  include_tasks: <%= kube_hooks.k3s_before_node %>
+- name: Run the tasks of cluster_before_node
+  include_tasks: <%= kube_hooks.cluster_before_node %>

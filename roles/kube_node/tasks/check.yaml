@@ -1,3 +1,3 @@
 - name: Check the drain options and the hooks
-  kube_drain_check: { k3s_drain: <%= k3s_drain %>, hooks: <%= kube_hooks %> }
-  when: Object.keys(k3s_drain).length + Object.keys(kube_hooks).length > 0
+  kube_drain_check: { k3s_drain: <%= cluster_drain %>, hooks: <%= kube_hooks %> }
+  when: Object.keys(cluster_drain).length + Object.keys(kube_hooks).length > 0

@@ -14,17 +14,17 @@
   when: ansible_check_mode && kube_node_before.node !== null
 
 - name: Drain the node
-  k8s_node: { name: <%= kube_node_name %>, kubectl: <%= kube_kubectl %>, drain: <%= k3s_drain %> }
+  k8s_node: { name: <%= kube_node_name %>, kubectl: <%= kube_kubectl %>, drain: <%= cluster_drain %> }
   delegate_to: <%= kube_other_api_host %>
   when: kube_node_before.node !== null
   # Nothing would start these pods on another node. Here they keep running while the service restarts, and so do the others then.
   failed_when: >-
-    kube_node_drained.failed && (k3s_upgrade_drain === 'always' || !/declare no controller/.test(kube_node_drained.stderr ?? ''))
+    kube_node_drained.failed && (cluster_upgrade_drain === 'always' || !/declare no controller/.test(kube_node_drained.stderr ?? ''))
   register: kube_node_drained
 
 - name: Show why the pods stay
   debug:
     msg: >-
       <%= kube_node_name %> was not drained: <%= /declare no controller[^:]*: *([^\n]*)/.exec(kube_node_drained.stderr)?.[1].replace(/\]?, continuing.*/, '') %>
-      would be deleted for good. Its pods keep running while <%= kube_distribution %> is upgraded. With k3s_drain: { force: true }, nodes are drained anyway
+      would be deleted for good. Its pods keep running while <%= kube_distribution %> is upgraded. With cluster_drain: { force: true }, nodes are drained anyway
   when: "!ansible_check_mode && /declare no controller/.test(kube_node_drained.stderr ?? '')"

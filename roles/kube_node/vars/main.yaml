@@ -8,4 +8,4 @@ kube_returns: >-
   <%= kube_node_was !== null && (!kube_node_was.unschedulable || kube_node_was.labels['tsplay.dev/cordoned'] === 'upgrade') %>
 
 kube_hooks: >-
-  <%= kubeHooks({ k3s_before_node, k3s_after_node, inventory_dir: vars.inventory_dir }) %>
+  <%= kubeHooks({ cluster_before_node, cluster_after_node, inventory_dir: vars.inventory_dir }) %>

@@ -1,8 +1,8 @@
-k3s_remove_names: []
-k3s_remove_force: false
-k3s_drain_timeout: null
-k3s_member_timeout: 120
-k3s_successor_timeout: 300
+cluster_remove_names: []
+cluster_remove_force: false
+cluster_drain_timeout: null
+cluster_member_timeout: 120
+cluster_successor_timeout: 300
 
 # Set during a run.
 kube_removal: { api_host: null, leave: [], nodes: [], answering: [], stop_first: true }

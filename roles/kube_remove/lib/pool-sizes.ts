@@ -1,6 +1,6 @@
 import { type PoolRequest, poolsOf } from './pool.js'
 
-/** `k3s_pool_sizes`, as pairs of a group and its number of nodes. */
+/** `cluster_pool_sizes`, as pairs of a group and its number of nodes. */
 export type PoolSizes = readonly (readonly [string, number])[]
 
 type Groups = PoolRequest['groups']
@@ -16,14 +16,14 @@ export function sizesProblem(
   for (const [at, [name, size]] of sizes.entries()) {
     const count = groups[name]?.length
     if (count === undefined || (count > 0 && !pools.includes(name)))
-      return `k3s_pool_sizes: no pool is called ${name}; pools are groups of agents: ${pools.join(', ') || 'none'}`
+      return `cluster_pool_sizes: no pool is called ${name}; pools are groups of agents: ${pools.join(', ') || 'none'}`
     if (size < 0 || size > count)
-      return `k3s_pool_sizes: ${name} cannot have ${size} nodes. Use a number from 0 to ${count}, or add hosts to the group`
+      return `cluster_pool_sizes: ${name} cannot have ${size} nodes. Use a number from 0 to ${count}, or add hosts to the group`
     const other = sizes.slice(at + 1).find(([each]) => overlap(name, each))
     if (other)
-      return `k3s_pool_sizes: ${name}=${size} and ${other.join('=')} apply to the same hosts: remove one of them`
+      return `cluster_pool_sizes: ${name}=${size} and ${other.join('=')} apply to the same hosts: remove one of them`
     if (pool !== null && replicas !== null && overlap(name, pool) && (pool !== name || replicas !== size))
-      return `replicas=${replicas} contradicts the inventory, where ${name} has the size ${size}: change k3s_pool_sizes, and run scale.yaml without replicas`
+      return `replicas=${replicas} contradicts the inventory, where ${name} has the size ${size}: change cluster_pool_sizes, and run scale.yaml without replicas`
   }
   return undefined
 }

@@ -40,7 +40,9 @@ export const kubeSpareHostsModule = defineControl({
     const spare = beyond.filter((host) => !nodes.includes(host))
     const problems = beyond
       .filter((host) => nodes.includes(host))
-      .map((host) => `${host}: its pool has more nodes than k3s_pool_sizes declares; scale.yaml removes it`)
+      .map(
+        (host) => `${host}: its pool has more nodes than cluster_pool_sizes declares; scale.yaml removes it`,
+      )
     return { fields: { spare, problems }, says: [`spare hosts: ${spare.join(', ') || 'none'}`, ...problems] }
   },
 })

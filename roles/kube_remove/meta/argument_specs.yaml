@@ -2,8 +2,8 @@ argument_specs:
   main:
     short_description: Removes nodes from a cluster without losing the majority of etcd. Runs on all servers.
     options:
-      k3s_remove_names: { type: list, elements: str, default: [], description: 'Nodes to remove: names of nodes or of hosts.' }
-      k3s_remove_force: { type: bool, default: false, description: 'Continue if draining takes too long, or if etcd would keep its majority but not survive another failure.' }
-      k3s_drain_timeout: { type: int, description: 'Time limit for draining a node, in seconds. Default: the timeout of k3s_drain, or 300.' }
-      k3s_member_timeout: { type: int, default: 120, description: 'Time limit for the removal of an etcd member, in seconds.' }
-      k3s_successor_timeout: { type: int, default: 300, description: 'How long replace.yaml waits for a node that takes over, in seconds.' }
+      cluster_remove_names: { type: list, elements: str, default: [], description: 'Nodes to remove: names of nodes or of hosts.' }
+      cluster_remove_force: { type: bool, default: false, description: 'Continue if draining takes too long, or if etcd would keep its majority but not survive another failure.' }
+      cluster_drain_timeout: { type: int, description: 'Time limit for draining a node, in seconds. Default: the timeout of cluster_drain, or 300.' }
+      cluster_member_timeout: { type: int, default: 120, description: 'Time limit for the removal of an etcd member, in seconds.' }
+      cluster_successor_timeout: { type: int, default: 300, description: 'How long replace.yaml waits for a node that takes over, in seconds.' }

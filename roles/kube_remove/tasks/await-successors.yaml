@@ -1,5 +1,5 @@
 - name: Wait until the nodes that take over are Ready
-  k8s_wait: { node: <%= item %>, ready: true, kubectl: <%= kube_kubectl %>, timeout: <%= k3s_successor_timeout %> }
+  k8s_wait: { node: <%= item %>, ready: true, kubectl: <%= kube_kubectl %>, timeout: <%= cluster_successor_timeout %> }
   delegate_to: <%= kube_removal.api_host %>
   loop: <%= kube_remove_successors %>
   run_once: true

@@ -12,12 +12,12 @@
   k8s_wait: { node: <%= kube_leaving_node.name %>, ready: false, kubectl: <%= kube_kubectl %>, timeout: 90 }
   delegate_to: <%= kube_removal.api_host %>
   failed_when: false
-  when: kube_leaving_facts.unreachable === true && kube_leaving_node.ready && kube_leaving_node.member === null && !k3s_remove_force
+  when: kube_leaving_facts.unreachable === true && kube_leaving_node.ready && kube_leaving_node.member === null && !cluster_remove_force
   register: kube_leaving_down
 
 - name: Check that the service can be stopped
   assert:
-    that: "!kube_leaving_runs || k3s_remove_force"
+    that: "!kube_leaving_runs || cluster_remove_force"
     fail_msg: >-
       <%= inventory_hostname %> cannot be reached, but its node is Ready: <%= kube_distribution %> would keep running there and join again.
       Make the host reachable, or add -e force=true and stop <%= kube_distribution %> yourself. Nothing was changed

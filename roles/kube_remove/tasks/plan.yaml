@@ -5,8 +5,8 @@
     answers: <%= kube_answers %>
     errors: <%= kube_answer_errors %>
     hosts: <%= kube_inventory_hosts %>
-    names: <%= k3s_remove_names.map(String) %>
-    force: <%= k3s_remove_force %>
+    names: <%= cluster_remove_names.map(String) %>
+    force: <%= cluster_remove_force %>
   run_once: true
   register: kube_removal
 

@@ -5,8 +5,8 @@
       when: kube_remove_successors.length > 0
 
     - include_role: { name: kube_node, tasks_from: before }
-      vars: { k3s_node_action: remove }
-      when: k3s_before_node !== null && kube_leaving_host_answers
+      vars: { cluster_node_action: remove }
+      when: cluster_before_node !== null && kube_leaving_host_answers
 
 # A server stops before its member leaves etcd: a service that still runs would join again. A node that cannot leave works as before.
 - name: Remove the nodes
@@ -84,5 +84,5 @@
   when: kube_leaving_host_answers && kube_own_facts?.api_vip === true && kube_removed_names.includes(kube_leaving_node.name)
 
 - include_role: { name: kube_node, tasks_from: after }
-  vars: { k3s_node_action: remove }
-  when: k3s_after_node !== null && kube_leaving_host_answers && kube_removed_names.includes(kube_leaving_node.name)
+  vars: { cluster_node_action: remove }
+  when: cluster_after_node !== null && kube_leaving_host_answers && kube_removed_names.includes(kube_leaving_node.name)

@@ -15,13 +15,14 @@ kube_leaving_runs: <%= vars.kube_leaving_facts?.unreachable === true && kube_lea
 
 kube_leaving_host_answers: <%= kube_leaving_node !== null && vars.kube_leaving_facts?.unreachable !== true %>
 
-kube_removal_drains: <%= kubeRemovalDrains({ kube_removal, hostvars, k3s_drain, k3s_drain_timeout }) %>
+kube_removal_drains: >-
+  <%= kubeRemovalDrains({ kube_removal, hostvars, cluster_drain: cluster_drain, cluster_drain_timeout: cluster_drain_timeout }) %>
 # The nodes that an interrupted removal has left cordoned.
 kube_abandoned_names: >-
   <%= (vars.kube_cordons?.results ?? []).filter(result => result.node?.labels['tsplay.dev/cordoned'] === 'removal').map(result => result.item) %>
 # The nodes whose cordon belongs to the removal; others stay as they are.
 kube_drained_names: <%= kube_removal_drains.filter(node => !node.cordoned || kube_abandoned_names.includes(node.name)).map(node => node.name) %>
-kube_drain_failures: "<%= k3s_remove_force ? [] : (vars.kube_drained?.results ?? []).filter(result => result.failed) %>"
+kube_drain_failures: "<%= cluster_remove_force ? [] : (vars.kube_drained?.results ?? []).filter(result => result.failed) %>"
 kube_not_drained: <%= kube_drain_failures.map(result => result.item.name) %>
 # What the step `leave` reported, a line for each node. Check mode expects that all of them leave.
 kube_remove_lines: "<%= ansible_check_mode ? kube_removal.leave.map(node => 'gone ' + node.name) : vars.kube_removed?.stdout_lines ?? [] %>"

@@ -1,4 +1,4 @@
-k3s_scale_pool: null
-k3s_scale_replicas: null
-k3s_scale_prune: false
-k3s_scale_old: []
+cluster_scale_pool: null
+cluster_scale_replicas: null
+cluster_scale_prune: false
+cluster_scale_old: []

@@ -33,7 +33,7 @@ export function dividePool(request: ReplacementRequest): DividedPool | { problem
   if ('problem' in chosen) return chosen
   const size = request.replicas ?? sizes.find(([name]) => name === pool)?.[1]
   if (size === undefined)
-    return { problem: `the size of ${pool} is not known: set k3s_pool_sizes, or add -e replicas=NUMBER` }
+    return { problem: `the size of ${pool} is not known: set cluster_pool_sizes, or add -e replicas=NUMBER` }
   const conflict = sizesProblem(sizes, { ...request, replicas: size })
   if (conflict !== undefined) return { problem: conflict }
 

@@ -101,7 +101,7 @@ export const kubeScalePlanModule = defineControl({
       !rest.sizes.some(([name]) => name === pool)
     )
       lines.push(
-        `to keep this size when cluster.yaml runs, set k3s_pool_sizes: { ${pool}: ${replicas} } in the inventory`,
+        `to keep this size when cluster.yaml runs, set cluster_pool_sizes: { ${pool}: ${replicas} } in the inventory`,
       )
     const action = Object.fromEntries(
       (['join', 'leave', 'stay', 'idle'] as const).flatMap((key) => plan[key].map((host) => [host, key])),

@@ -5,6 +5,6 @@
     groups: <%= groups %>
     server_group: <%= server_group %>
     sizes: <%= kube_declared_sizes %>
-    pool: <%= k3s_scale_pool %>
-    replicas: <%= k3s_scale_replicas %>
+    pool: <%= cluster_scale_pool %>
+    replicas: <%= cluster_scale_replicas %>
   run_once: true

@@ -5,7 +5,7 @@
     groups: <%= groups %>
     server_group: <%= server_group %>
     sizes: <%= kube_declared_sizes %>
-    pool: <%= k3s_scale_pool %>
-    replicas: <%= k3s_scale_replicas %>
-    old: <%= k3s_scale_old %>
+    pool: <%= cluster_scale_pool %>
+    replicas: <%= cluster_scale_replicas %>
+    old: <%= cluster_scale_old %>
   run_once: true

@@ -8,10 +8,10 @@
     agent_group: <%= agent_group %>
     sizes: <%= kube_declared_sizes %>
     limit: "<%= vars.ansible_limit ? ansible_play_hosts_all : omit %>"
-    pool: <%= k3s_scale_pool %>
-    replicas: <%= k3s_scale_replicas %>
+    pool: <%= cluster_scale_pool %>
+    replicas: <%= cluster_scale_replicas %>
     replacement: <%= vars.kube_replacement ?? omit %>
-    prune: <%= k3s_scale_prune %>
+    prune: <%= cluster_scale_prune %>
     release: <%= kube_requested_release %>
     external_database: <%= kube_external_database %>
     endpoint: <%= api_endpoint %>

@@ -8,13 +8,13 @@
     groups: <%= groups %>
     server_group: <%= server_group %>
     sizes: <%= kube_declared_sizes %>
-    pool: <%= k3s_scale_pool %>
-    replicas: <%= k3s_scale_replicas %>
-    old: <%= k3s_scale_old %>
+    pool: <%= cluster_scale_pool %>
+    replicas: <%= cluster_scale_replicas %>
+    old: <%= cluster_scale_old %>
     active: <%= ansible_play_hosts %>
     joined: <%= vars.kube_scale !== undefined && !ansible_check_mode %>
   run_once: true
   register: kube_replacement
 
 - import_role: { name: kube_remove, tasks_from: plan }
-  vars: { k3s_remove_names: <%= kube_replacement.leave %> }
+  vars: { cluster_remove_names: <%= kube_replacement.leave %> }

@@ -5,7 +5,7 @@
     groups: <%= groups %>
     server_group: <%= server_group %>
     agent_group: <%= agent_group %>
-    pool: <%= k3s_scale_pool %>
+    pool: <%= cluster_scale_pool %>
     report: true
   run_once: true
 

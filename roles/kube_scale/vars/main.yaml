@@ -3,7 +3,7 @@ kube_scale_hosts: >-
   <%= kube_nodes.map(host => ({ name: host, server: kube_servers.includes(host), agent: true, addresses: [] })) %>
 
 # Nodes to remove: those that leave the pool, and on request those that the inventory does not list.
-kube_scale_removals: "<%= [...(k3s_scale_prune ? kube_scale.unlisted : []), ...kube_scale.leave] %>"
+kube_scale_removals: "<%= [...(cluster_scale_prune ? kube_scale.unlisted : []), ...kube_scale.leave] %>"
 
 # Whether the firewalls of the nodes need a change.
 kube_scale_left: <%= (vars.kube_removed_nodes ?? []).map(node => node.host) %>

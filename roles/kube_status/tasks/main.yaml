@@ -37,7 +37,7 @@
     asked: <%= kube_servers.some(host => ansible_play_hosts_all.includes(host)) %>
     agentless: <%= kube_status_members.agentless ?? [] %>
     voters: <%= kube_status_members.voters ?? {} %>
-    zones: { label: <%= k3s_zone_label %>, etcd: <%= kube_etcd_zones %> }
+    zones: { label: <%= cluster_zone_label %>, etcd: <%= kube_etcd_zones %> }
     etcd: <%= kube_has_etcd %>
     min_days: <%= min_days %>
     database: <%= kube_external_database %>

@@ -2,12 +2,12 @@ argument_specs:
   main:
     short_description: Tests each node, and the pod network between all nodes.
     options:
-      k3s_verify_checks:
+      cluster_verify_checks:
         type: list
         elements: str
         default: [pods, services, names, node-ports, logs, exec, volume, memory, cgroups]
         choices: [pods, services, names, node-ports, logs, exec, volume, memory, cgroups]
         description: What to test.
-      k3s_verify_image: { type: str, description: 'An image with a shell, wget, httpd and dd. Default: the busybox that k3s uses for local volumes, which is in its air-gap archive.' }
-      k3s_verify_namespace: { type: str, default: tsplay-verify, description: The namespace of the test. It is deleted before and after. }
-      k3s_verify_timeout: { type: int, default: 120, description: 'Time limit for starting the pods, including image downloads, and again for their requests, in seconds.' }
+      cluster_verify_image: { type: str, description: 'An image with a shell, wget, httpd and dd. Default: the busybox that k3s uses for local volumes, which is in its air-gap archive.' }
+      cluster_verify_namespace: { type: str, default: tsplay-verify, description: The namespace of the test. It is deleted before and after. }
+      cluster_verify_timeout: { type: int, default: 120, description: 'Time limit for starting the pods, including image downloads, and again for their requests, in seconds.' }

@@ -1,5 +1,5 @@
 - name: Delete the namespace of the test
   command:
-    argv: "<%= [...kube_kubectl_argv, 'delete', 'namespace', k3s_verify_namespace, '--ignore-not-found', '--timeout=60s', `--wait=${!vars.kube_verify_done}`] %>"
+    argv: "<%= [...kube_kubectl_argv, 'delete', 'namespace', cluster_verify_namespace, '--ignore-not-found', '--timeout=60s', `--wait=${!vars.kube_verify_done}`] %>"
   timeout: 90
   changed_when: false

@@ -5,7 +5,7 @@
   register: kube_verify_nodes
 
 - include_role: { name: kube_distribution, tasks_from: test-image }
-  when: k3s_verify_image === null
+  when: cluster_verify_image === null
 
 - name: Test the nodes and the network between them
   when: "!ansible_check_mode"
@@ -19,10 +19,10 @@
   always:
     # Until their namespace is gone, status.yaml would report them as failed.
     - name: Delete the pods that exceeded their memory limit
-      command: { argv: "<%= [...kube_verify_kubectl, '-n', k3s_verify_namespace, 'delete', 'pods', '-l', 'app=memory', '--wait=false'] %>" }
+      command: { argv: "<%= [...kube_verify_kubectl, '-n', cluster_verify_namespace, 'delete', 'pods', '-l', 'app=memory', '--wait=false'] %>" }
       changed_when: false
       failed_when: false
-      when: k3s_verify_checks.includes('memory')
+      when: cluster_verify_checks.includes('memory')
 
     # Kubernetes finishes the deletion by itself; the next test waits for it.
     - import_tasks: delete.yaml

@@ -1,9 +1,9 @@
 - name: Plan the next pods, or judge the result
   kube_verify:
     stage: <%= kube_verify_stage %>
-    namespace: <%= k3s_verify_namespace %>
-    image: <%= k3s_verify_image ?? vars.kube_test_image %>
-    checks: <%= k3s_verify_checks %>
+    namespace: <%= cluster_verify_namespace %>
+    image: <%= cluster_verify_image ?? vars.kube_test_image %>
+    checks: <%= cluster_verify_checks %>
     domain: <%= kube_networks.domain %>
     ports: <%= kube_ports %>
     nodes: <%= fromJson(kube_verify_nodes.stdout).items %>
@@ -25,7 +25,7 @@
 
 - name: Wait for the pods
   command:
-    argv: "<%= [...kube_verify_kubectl, '-n', k3s_verify_namespace, 'get', 'pods,services', '-o', 'json'] %>"
+    argv: "<%= [...kube_verify_kubectl, '-n', cluster_verify_namespace, 'get', 'pods,services', '-o', 'json'] %>"
   changed_when: false
   failed_when: false
   # The last attempt does not fail: the next stage tells which pods are late, and why.
@@ -37,7 +37,7 @@
 
 - name: Ask the kubelets for logs, commands and cgroup drivers
   script:
-    cmd: ask-kubelets.sh <%= [k3s_verify_namespace, ...kube_kubectl_argv].map(word => quote(word)).join(' ') %>
+    cmd: ask-kubelets.sh <%= [cluster_verify_namespace, ...kube_kubectl_argv].map(word => quote(word)).join(' ') %>
     stdin: <%= kube_verify_plan.questions.join('\n') %>
   changed_when: false
   when: kube_verify_plan.questions.length > 0

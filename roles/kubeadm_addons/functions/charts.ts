@@ -2,7 +2,7 @@ import { pure } from 'tsplay'
 import { fromYaml } from 'tsplay/kit'
 import type { Chart } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** An item of `k3s_charts`, as the arguments of the module helm. */
+/** An item of `cluster_charts`, as the arguments of the module helm. */
 export const kubeadmChart = pure(
   ({ name, chart, namespace, repo, version, values, spec = {} }: Chart, helm: string) => {
     // Helm never waits for a pod of its own, so `bootstrap` always holds.

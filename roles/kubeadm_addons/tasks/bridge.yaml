@@ -1,4 +1,4 @@
-- name: Read the networks that the nodes have got
+- name: Wait until every node has a pod network
   command:
     argv: <%= [...kubeadm_kubectl_argv, 'get', 'nodes', '-o', kubeadm_columns] %>
     expand_argument_vars: false

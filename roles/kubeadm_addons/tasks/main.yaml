@@ -12,14 +12,13 @@
     - include_tasks: plugin.yaml
       when: kubeadm_default_manifests[kubeadm_pod_network] !== undefined
 
-    - include_role: { name: k3s_addons, tasks_from: objects }
+    - include_role: { name: kube_addons, tasks_from: objects }
       vars:
-        k3s_charts: null
+        cluster_charts: null
         k3s_traefik_values: null
-        k3s_disabled: []
         k3s_addons_speaker: <%= kubeadm_api_host %>
         k3s_addons_dir: <%= inventory_dir %>
-      when: vars.kubeadm_prunes === true || (vars.k3s_manifests ?? vars.k3s_namespaces ?? null) !== null
+      when: vars.kubeadm_prunes === true || (vars.cluster_manifests ?? vars.cluster_namespaces ?? null) !== null
 
     - name: Install the charts
       helm: <%= kubeadmChart(item, kubeadm_helm) %>

@@ -7,5 +7,5 @@ kubeadm_is_download: <%= /^https?:/.test(kubeadm_manifest_source) %>
 kubeadm_manifest_text: >-
   <%= kubeadm_is_download ? vars.kubeadm_network_download.content : readFile(kubeadm_manifest_source.replace(/^(?!\/)/, inventory_dir + '/')) %>
 
-kubeadm_charts: <%= vars.k3s_charts ?? [] %>
-kubeadm_may_have_network: <%= kubeadm_pod_network !== 'none' || kubeadm_charts.length + (vars.k3s_manifests ?? []).length > 0 %>
+kubeadm_charts: <%= vars.cluster_charts ?? [] %>
+kubeadm_may_have_network: <%= kubeadm_pod_network !== 'none' || kubeadm_charts.length + (vars.cluster_manifests ?? []).length > 0 %>

@@ -51,7 +51,7 @@ function nodeVariables(node: ClusterNode, { cluster, server }: DescribeRequest):
   const hasOwnPatches = node.name === own.name && shared.length < own.patches.length
   const variables = {
     kubeadm_hostname: node.name,
-    k3s_node_ip: node.addresses.join(','),
+    cluster_node_ip: node.addresses.join(','),
     ...(node.server
       ? { kubeadm_schedulable: node.schedulable, kubeadm_advertise_address: node.advertise }
       : {}),

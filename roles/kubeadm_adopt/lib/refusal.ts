@@ -4,7 +4,7 @@ import { type AdoptionRequest, type Candidate, missingVariables, surprises } fro
 import { isEmpty, isSame, omit } from './data.js'
 
 /** The variables of one host, which others must not inherit. */
-export const hostVariables = ['kubeadm_hostname', 'k3s_node_ip', 'kubeadm_advertise_address']
+export const hostVariables = ['kubeadm_hostname', 'cluster_node_ip', 'kubeadm_advertise_address']
 const ofServers = ['kubeadm_patches', 'kubeadm_kubelet_config', 'kubeadm_kubelet_args', 'kubeadm_schedulable']
 const ofInstallation = ['kubeadm_install', 'kubeadm_bin_dir', 'container_runtime', 'cgroup_driver']
 

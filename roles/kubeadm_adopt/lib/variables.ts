@@ -30,7 +30,7 @@ export function fixedVariables(node: EffectiveSettings): Settings {
     container_runtime: runtimeOf(node.socket),
     cgroup_driver: node.driver,
     kubeadm_hostname: node.name,
-    k3s_node_ip: node.addresses || undefined,
+    cluster_node_ip: node.addresses || undefined,
     ...(node.server ? ofServers : {}),
   }
 }

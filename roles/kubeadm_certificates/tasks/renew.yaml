@@ -6,12 +6,12 @@
   when: "!kubeadm_has_expired"
 
 - include_role: { name: kube_node, tasks_from: before }
-  vars: { k3s_node_action: restart }
-  when: k3s_before_node !== null
+  vars: { cluster_node_action: restart }
+  when: cluster_before_node !== null
 
 - name: Renew the certificates, and restart the control plane
   kubeadm_step: { src: renew.sh, installation: <%= kubeadm_installation %> }
 
 - include_role: { name: kube_node, tasks_from: after }
-  vars: { k3s_node_action: restart }
-  when: k3s_after_node !== null
+  vars: { cluster_node_action: restart }
+  when: cluster_after_node !== null

@@ -37,7 +37,7 @@ export const kubeadmDefaultAddress = pure(
       const address = candidate === input.api_vip ? link?.ipv4.find((each) => each !== candidate) : candidate
       if (link && address) return String(address)
     }
-    throw new Error('the address of this node is unknown: set k3s_node_ip')
+    throw new Error('the address of this node is unknown: set cluster_node_ip')
   },
 )
 

@@ -42,7 +42,7 @@ export const kubeadmPlannedHosts = pure(
       kubeadm_node_name: string
       kubeadm_node_ip: string
       kube_wanted_labels: Settings
-      k3s_zone_label: string
+      cluster_zone_label: string
     }>
   }) =>
     input.kubeadm_nodes
@@ -54,7 +54,7 @@ export const kubeadmPlannedHosts = pure(
           server: own.kubeadm_wanted.role === 'server',
           name: own.kubeadm_node_name,
           addresses: own.kubeadm_node_ip.split(','),
-          zone: String(own.kube_wanted_labels[own.k3s_zone_label] ?? ''),
+          zone: String(own.kube_wanted_labels[own.cluster_zone_label] ?? ''),
           facts: { ...own.facts.kubeadm, state: own.kubeadm_state },
           wanted: own.kubeadm_wanted,
         }

@@ -42,7 +42,7 @@ function fixedProblems({ host, facts, wanted }: PlannedHost): string[] {
   const recorded = JSON.parse(facts.state.fixed!)
   // Earlier records have no advertised address.
   const old = {
-    kubeadm_advertise_address: recorded.k3s_node_ip?.split(',')[0].trim(),
+    kubeadm_advertise_address: recorded.cluster_node_ip?.split(',')[0].trim(),
     ...recorded,
     'etcd.local.dataDir': facts.etcd_dir,
   }

@@ -34,7 +34,7 @@ const reserved = {
   kubeadm_kubelet_args: {
     'cgroup-driver': 'use cgroup_driver',
     'container-runtime-endpoint': 'use container_runtime',
-    'node-ip': 'use k3s_node_ip',
+    'node-ip': 'use cluster_node_ip',
     'hostname-override': 'use kubeadm_hostname',
     'root-dir': 'mount a disk at /var/lib/kubelet',
   },

@@ -27,7 +27,7 @@ export function fixedSettings(node: NodeSettings): Record<string, string> {
     api_endpoint: controlPlaneEndpoint,
     role: node.server ? 'server' : 'agent',
     kubeadm_hostname: node.name,
-    k3s_node_ip: node.addresses,
+    cluster_node_ip: node.addresses,
     container_runtime: node.socket,
     kubeadm_install: node.install,
     ...(node.server ? ofCluster : {}),

@@ -1,2 +1,3 @@
 dependencies:
   - kube_cluster
+  - tsplay_aliases

@@ -7,7 +7,7 @@
   vars: { kubeadm_problems: "<%= kubeadmInventoryProblems({ hostvars, ansible_play_hosts }) %>" }
   run_once: true
 
-- name: Show the variables that only k3s has
+- name: Show the variables that have no effect
   debug: { msg: "warning: these variables are for k3s, and have no effect: <%= kubeadm_unused.join(', ') %>" }
   vars:
     kubeadm_unused: <%= kubeadmK3sVariables(ansible_play_hosts.flatMap(host => Object.getOwnPropertyNames(hostvars[host]))) %>

@@ -14,7 +14,7 @@
     joinable: <%= vars.kubeadm_selected ?? null %>
     answers: <%= kubeadm_answers %>
     etcd: <%= kubeadm_has_etcd %>
-    at_once: <%= k3s_agents_at_once %>
+    at_once: <%= cluster_agents_at_once %>
     force: <%= toBool(vars.force ?? false) %>
   run_once: true
   register: kubeadm_plan

@@ -1,7 +1,7 @@
 # Sets kubeadm_answers. A server that is down does not stop the run.
 - import_tasks: facts.yaml
 
-- name: Read the nodes and the members of etcd
+- name: Wait for the list of nodes and etcd members
   kubeadm_cluster_info: &query { kubectl: <%= kubeadm_kubectl %>, etcd: <%= kubeadm_has_etcd %> }
   when: kube_is_server
   until: kubeadm_info.answered === true || !vars.kubeadm_waits

@@ -3,7 +3,7 @@
     nodes: <%= kube_removal.leave.filter(node => !kube_not_drained.includes(node.name)).map(({ name, addresses, server }) => ({ name, addresses, server })) %>
     kubectl: <%= kubeadm_kubectl %>
     etcd: <%= kubeadm_has_etcd %>
-    timeout: <%= k3s_member_timeout %>
+    timeout: <%= cluster_member_timeout %>
   delegate_to: <%= kube_removal.api_host %>
   run_once: true
   register: kube_removed

@@ -39,7 +39,7 @@ const others = new RegExp(
   `^(${[
     '(ansible|inventory|playbook|role|tsplay|k3s|firewall|preflight|node_prep|container_runtime|cgroup_driver|api)(_.*)?',
     'kubeadm_(?!certificate_key|patches_dir|feature_gates|upload|join|init|upgrade).*',
-    'groups?(_names)?|hostvars|vars|facts|omit|environment|play_hosts|distribution|airgap_dir|cluster_context|manage_firewall|kubeconfig',
+    'groups?(_names)?|hostvars|vars|facts|omit|environment|play_hosts|distribution|airgap_dir|cluster_(?!name$).*|manage_firewall|kubeconfig',
   ].join('|')})$`,
 )
 
@@ -57,7 +57,9 @@ export const kubeadmFromKubespray = pure(
     const hosts = nodes.map((name) => {
       // A variable of tsplay in the inventory wins.
       const added = Object.entries(translate(name, reader(name))).filter(
-        ([key]) => key === 'distribution' || hostvars[name]![key] === undefined,
+        ([key]) =>
+          key === 'distribution' ||
+          [key, key.replace(/^cluster_/, 'k3s_')].every((each) => hostvars[name]![each] === undefined),
       )
       return { name, ...Object.fromEntries(added) }
     })

@@ -35,9 +35,9 @@ export function translate(host: string, read: Read): Settings {
     kubeadm_hostname: isOn(read('override_system_hostname', true))
       ? read('kube_override_hostname', host)
       : undefined,
-    k3s_node_ip: read('ip', undefined),
-    k3s_node_labels: read('node_labels', undefined),
-    k3s_node_taints: read('node_taints', undefined),
+    cluster_node_ip: read('ip', undefined),
+    cluster_node_labels: read('node_labels', undefined),
+    cluster_node_taints: read('node_taints', undefined),
     container_runtime: read('container_manager', undefined),
     cgroup_driver: read('kubelet_cgroup_driver', undefined),
     node_prep_swap_off: isOn(read('kubelet_fail_swap_on', true)),
@@ -103,7 +103,7 @@ export function refusals(read: Read): string[] {
     ...(plugin in networks
       ? []
       : [
-          `kube_network_plugin ${plugin} is not supported: set it to cni, and install ${plugin} with k3s_charts or k3s_manifests`,
+          `kube_network_plugin ${plugin} is not supported: set it to cni, and install ${plugin} with cluster_charts or cluster_manifests`,
         ]),
     ...Object.entries(restricted).flatMap(([name, [supported, remedy]]) => {
       const value = read<unknown>(name, supported)

@@ -8,10 +8,10 @@ export const kubeadmDrains = pure(
   (input: {
     kubeadm_wanted: NodeState
     kubeadm_state: Partial<NodeState>
-    k3s_upgrade_drain: string
+    cluster_upgrade_drain: string
     kubeadm_hosts: Hosts
   }) => {
-    const { kubeadm_wanted: wanted, k3s_upgrade_drain: policy } = input
+    const { kubeadm_wanted: wanted, cluster_upgrade_drain: policy } = input
     const { driver, release = wanted.release } = input.kubeadm_state
     if (input.kubeadm_hosts.length === 1) return false
     if (driver !== wanted.driver) return true

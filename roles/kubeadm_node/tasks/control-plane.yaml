@@ -1,6 +1,6 @@
 - include_role: { name: kube_node, tasks_from: before }
-  vars: { k3s_node_action: "<%= kubeadm_plan.upgrade.includes(inventory_hostname) ? 'upgrade' : 'restart' %>" }
-  when: k3s_before_node !== null
+  vars: { cluster_node_action: "<%= kubeadm_plan.upgrade.includes(inventory_hostname) ? 'upgrade' : 'restart' %>" }
+  when: cluster_before_node !== null
 
 - include_role: { name: kubeadm_cluster, tasks_from: quorum }
 
@@ -33,5 +33,5 @@
         kubeadm_changed_parts: <%= ['etcd', 'mounted'].filter(part => kubeadm_state[part] !== kubeadm_wanted[part]) %>
 
 - include_role: { name: kube_node, tasks_from: after }
-  vars: { k3s_node_action: "<%= kubeadm_plan.upgrade.includes(inventory_hostname) ? 'upgrade' : 'restart' %>" }
-  when: k3s_after_node !== null
+  vars: { cluster_node_action: "<%= kubeadm_plan.upgrade.includes(inventory_hostname) ? 'upgrade' : 'restart' %>" }
+  when: cluster_after_node !== null

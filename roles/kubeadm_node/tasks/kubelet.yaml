@@ -1,6 +1,6 @@
 - include_role: { name: kube_node, tasks_from: before }
-  vars: &action { k3s_node_action: "<%= kubeadm_upgrades ? 'upgrade' : 'restart' %>" }
-  when: k3s_before_node !== null
+  vars: &action { cluster_node_action: "<%= kubeadm_upgrades ? 'upgrade' : 'restart' %>" }
+  when: cluster_before_node !== null
 
 - include_role: { name: kubeadm_cluster, tasks_from: quorum }
 
@@ -63,4 +63,4 @@
 
 - include_role: { name: kube_node, tasks_from: after }
   vars: *action
-  when: k3s_after_node !== null
+  when: cluster_after_node !== null

@@ -7,10 +7,10 @@
 
 - name: Reboot the node
   when: kubeadm_rebooted.stdout === '' && facts.uptime_s >= Number(vars.min_uptime ?? 0)
-  vars: { k3s_node_action: reboot }
+  vars: { cluster_node_action: reboot }
   block:
     - include_role: { name: kube_node, tasks_from: before }
-      when: k3s_before_node !== null
+      when: cluster_before_node !== null
 
     - include_role: { name: kubeadm_cluster, tasks_from: quorum }
 
@@ -18,7 +18,7 @@
       when: toBool(vars.drain ?? false)
 
     - name: Reboot the host
-      reboot: { reboot_timeout: <%= vars.k3s_reboot_timeout ?? 600 %>, test_command: systemctl is-active --quiet kubelet }
+      reboot: { reboot_timeout: <%= vars.cluster_reboot_timeout ?? 600 %>, test_command: systemctl is-active --quiet kubelet }
 
     - name: Wait for the control plane of the host
       kubeadm_step: { src: rebooted.sh, installation: <%= kubeadm_installation %> }
@@ -41,4 +41,4 @@
       changed_when: false
 
     - include_role: { name: kube_node, tasks_from: after }
-      when: k3s_after_node !== null
+      when: cluster_after_node !== null

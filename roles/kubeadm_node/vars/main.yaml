@@ -3,7 +3,7 @@ kubeadm_mounted_files: <%= kubeadmMountedFiles({ kubeadm_settings }) %>
 
 kubeadm_upgrades: <%= facts.kubeadm.installed !== kubeadm_release %>
 kubeadm_changes_driver: <%= kubeadm_state.driver !== kube_cgroup_driver %>
-kubeadm_drains: <%= kubeadmDrains({ kubeadm_wanted, kubeadm_state, k3s_upgrade_drain, kubeadm_hosts }) %>
+kubeadm_drains: <%= kubeadmDrains({ kubeadm_wanted, kubeadm_state, cluster_upgrade_drain, kubeadm_hosts }) %>
 # The server that drains this node: another one, because the API server of this one may restart.
 kubeadm_other_server: <%= kubeadm_answering.find(host => host !== inventory_hostname) ?? kubeadm_api_host %>
 

@@ -98,7 +98,7 @@ export function familyProblems({ cluster, service }: ClusterNetworks, nodeIps: r
     .filter((family) => nodeIps.length > 0 && !familiesOf(nodeIps).includes(family))
     .map(
       (family) =>
-        `networks: cluster-cidr has ${family}, but the node address ${nodeIps.join(',')} does not: add an ${family} address to k3s_node_ip or node-ip, after a comma`,
+        `networks: cluster-cidr has ${family}, but the node address ${nodeIps.join(',')} does not: add an ${family} address to cluster_node_ip or node-ip, after a comma`,
     )
   if (pods.length > 0 && pods.join(' and ') !== services)
     problems.push(

@@ -45,7 +45,7 @@ preflight_host:
   facts: <%= facts %>
   installed: <%= kube_installed %>
   kubelet_args: <%= kube_kubelet.args %>
-  node_ips: <%= [kube_kubelet.node_ip ?? k3s_node_ip ?? []].flat().flatMap(each => each.split(',')) %>
+  node_ips: <%= [kube_kubelet.node_ip ?? cluster_node_ip ?? []].flat().flatMap(each => each.split(',')) %>
   addresses: <%= preflight_links.flatMap(link => [...link.ipv4, ...link.ipv6]) %>
 # Interfaces that are not made by containers or the pod network.
 preflight_links: >-

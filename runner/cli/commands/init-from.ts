@@ -51,7 +51,7 @@ export function initRun(
     server: { hosts: { [host]: {} } },
   })
   const disk = diskFiles()
-  const playbook = join(shippedFolder('playbooks', disk), 'parts/init.yaml')
+  const playbook = join(shippedFolder('roles', disk), 'kube_adopt/init.yaml')
   const options = readOptions(
     { ...values, inventory: [inventory] },
     [playbook],

@@ -4,8 +4,13 @@ import type { ItemOutcome } from './task-run.js'
 
 const longest = 160
 
-/** Returns a one-line reason for a retry: the failure and its last line of output, or the false `until` condition. */
-export function retryReason({ status, message, result }: ItemOutcome, unmet: Compiled | undefined): string {
+/** Returns a one-line reason for a retry: the failure and its last line of output, the name of a wait, or the false `until` condition. */
+export function retryReason(
+  { status, message, result }: ItemOutcome,
+  unmet: Compiled | undefined,
+  title: string,
+): string {
+  if (status !== 'failed' && /^wait /i.test(title)) return short(title.replace(/^wait/i, 'waiting'))
   if (status !== 'failed') return unmet ? `\`${short(conditionText(unmet))}\` is false` : ''
   const said = lastLine(result.stderr) || lastLine(result.stdout)
   const isExit = typeof result.rc === 'number' && (!message || message === 'non-zero return code')

@@ -159,7 +159,7 @@ async function untilDone(
       host: host.name,
       left: retries - attempt + 1,
       delayMs,
-      message: outcome.effective?.noLog ? hidden : retryReason(outcome, unmet),
+      message: outcome.effective?.noLog ? hidden : retryReason(outcome, unmet, context.title),
     })
     await delay(delayMs, undefined, { signal: stop }).catch(() => undefined)
     if (stop.aborted) return { ...outcome, status: 'failed', message: 'interrupted' }

@@ -11,7 +11,8 @@ export function extendNames(known: Known, layers: readonly Layer[]): Known {
   const own = (): string[] => layers.flatMap((layer) => [...layer.vars.keys()])
   return {
     used: known.used,
-    has: (name) => known.has(name) || layers.some((layer) => layer.vars.has(name)),
+    has: (name) =>
+      known.has(name) || layers.some((layer) => layer.vars.has(name) || layer.aliases?.has(name)),
     guess: (name) => didYouMean(name, own()) ?? known.guess(name),
   }
 }
@@ -68,4 +69,5 @@ export function checkLayers(layers: readonly Layer[], known: Known, report: Repo
 
 export function addNames(layer: Layer, names: Set<string>): void {
   for (const name of layer.vars.keys()) names.add(name)
+  for (const name of layer.aliases?.keys() ?? []) names.add(name)
 }

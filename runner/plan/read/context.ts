@@ -37,6 +37,10 @@ export interface Reader {
   readonly roles: Map<string, SharedParts>
   /** Collects the options that playbooks declare. */
   readonly playbookOptions: Set<string>
+  /** The values that variables can have in this run, as the headers of the enclosing playbooks declare them. */
+  readonly possibleValues?: ReadonlyMap<string, readonly unknown[]> | undefined
+  /** Collects the former names of role variables, by their current names. */
+  readonly formerNames: Map<string, string>
   readonly playDefaults?: PlayDefaults | undefined
   /** Undefined if everything is loaded eagerly. */
   readonly deferral?: Deferral | undefined

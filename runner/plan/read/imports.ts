@@ -11,6 +11,7 @@ import { type ParseContext, type PlayParts, type Reader, staticContext } from '.
 import { onlyHandlers } from './include/handlers.js'
 import { extendContext, inheritKeywords } from './inherit.js'
 import { supported } from './keywords.js'
+import { decidedCondition } from './possible-values.js'
 import { ansibleLayers, ownVariables, type RoleUse, withRoles } from './role/layers.js'
 import { readRole } from './role/role.js'
 import type { Role } from './role/types.js'
@@ -64,11 +65,18 @@ const noRole: ReadRole = { nodes: [], roles: [], handlers: [] }
 
 /** Loads an entry of a play's `roles` or a role's `dependencies`: a name, or a mapping with `role` and variables. */
 export function readRoleEntry(
-  node: Node,
+  written: Node,
   context: ParseContext,
   reader: Reader,
   dependents: readonly string[] = [],
 ): ReadRole {
+  const decided = written.kind === 'mapping' ? decidedCondition(written, reader) : undefined
+  if (decided === false) return noRole
+  // Without its condition, the entry is a duplicate of a plain one.
+  const node =
+    decided && written.kind === 'mapping'
+      ? { ...written, entries: written.entries.filter(({ key }) => key !== 'when') }
+      : written
   const mapping = node.kind === 'mapping' ? node : undefined
   const nameNode = mapping ? (nodeOf(mapping, 'role') ?? nodeOf(mapping, 'name')) : node
   const name = nameNode && staticText(nameNode, 'the name of a role', staticContext(context), reader)

@@ -8,7 +8,7 @@ import { actionNames, directives, type FoundModule, lookUpModule, plainName } fr
 import { isOtherModule } from './ansible-modules.js'
 import { onlyWarning, type ParseContext, type Reader, readValue } from './context.js'
 import { argumentWords } from './free-form.js'
-import { takesKeyword } from './include-keywords.js'
+import { takesKeyword } from './include/keywords.js'
 import { isLoop, supported } from './keywords.js'
 import { isTemplate } from './structure.js'
 

@@ -1,26 +1,38 @@
 import { dirname, resolve } from 'node:path'
+import type { Inventory } from '../../inventory/inventory.js'
 import type { MappingNode, Node } from '../../syntax/node.js'
 import { asMapping } from '../../syntax/read.js'
 import { parseYaml } from '../../syntax/yaml.js'
 import { readHeader } from '../header.js'
 import { plainName } from './action-names.js'
-import type { Reader } from './context.js'
+import { type Reader, readValue } from './context.js'
 import { inheritKeywords, noKeywords } from './inherit.js'
 import { decideFile } from './language.js'
 import { type Imported, playVars, type ReadPlay, readPlay } from './play.js'
-import { playbookFiles } from './role/find.js'
+import { combinations, decidedCondition, readPossibleValues } from './possible-values.js'
+import { movedPlaybook, playbookFiles } from './role/find.js'
 import { staticText } from './static-text.js'
-import { checkKeys, expectList, nodeOf } from './structure.js'
+import { checkKeys, expectList, isTemplate, nodeOf } from './structure.js'
 
-const notImported: Imported = { keywords: noKeywords, layers: [] }
+/** The position of a playbook in the run. */
+interface Origin {
+  /** The playbooks that import it, outermost first. */
+  readonly chain: readonly string[]
+  readonly imported: Imported
+  /** The `playbook_dir` of the importing playbook. A part keeps it. */
+  readonly dir?: string
+  /** Only for the first playbook of the run: no play can have changed the inventory yet. */
+  readonly inventory?: Inventory | undefined
+}
+
+/** Loads the plays of a playbook that the command line names. */
+export const readEntryPoint = (path: string, reader: Reader, inventory?: Inventory): ReadPlay[] =>
+  readPlaybook(path, reader, { chain: [], imported: { keywords: noKeywords, layers: [] }, inventory })
 
 /** Loads the plays of a playbook, and inlines the plays of imported playbooks. */
-export function readPlaybook(
-  path: string,
-  reader: Reader,
-  chain: readonly string[] = [],
-  outer: Imported = notImported,
-): ReadPlay[] {
+function readPlaybook(path: string, outer: Reader, origin: Origin): ReadPlay[] {
+  let reader = outer
+  let dir = dirname(path)
   const file = reader.files.read(path)
   if (!file) {
     reader.report({ code: 'missing-file', message: `the playbook does not exist: ${path}` })
@@ -45,16 +57,36 @@ export function readPlaybook(
     const header = readHeader(written, reader.report)
     if (header) {
       for (const name of header.options.keys()) reader.playbookOptions.add(name)
+      if (header.isPart && origin.dir === undefined) {
+        reader.report({
+          code: 'structure',
+          message: 'this playbook is a part of others, and cannot run alone',
+          span: written.span,
+          hint: 'run a playbook that imports it; `tsplay doc` lists the shipped ones',
+        })
+        return []
+      }
+      if (header.isPart) dir = origin.dir!
+      if (header.possibleValues?.size)
+        reader = {
+          ...reader,
+          possibleValues: readPossibleValues(header.possibleValues, origin.inventory, reader),
+        }
       continue
     }
     const mapping = withPlainNames(written)
-    const imported = nodeOf(mapping, 'import_playbook')
-    if (imported) {
-      const handed = handedDown(mapping, outer, reader)
-      plays.push(...readImportedPlaybook(imported, path, reader, [...chain, path], handed))
+    const name = nodeOf(mapping, 'import_playbook')
+    if (name) {
+      if (decidedCondition(mapping, reader) === false) continue
+      const inner = {
+        chain: [...origin.chain, path],
+        imported: handedDown(mapping, origin.imported, reader),
+        dir,
+      }
+      plays.push(...readImport(name, reader, inner))
       continue
     }
-    const play = readPlay(mapping, dirname(path), outer, reader)
+    const play = readPlay(mapping, dir, origin.imported, reader)
     if (play) plays.push(play)
   }
   return plays
@@ -81,33 +113,31 @@ function handedDown(mapping: MappingNode, outer: Imported, reader: Reader): Impo
 }
 
 /** Resolves an imported playbook: either `namespace.collection.playbook` or a path relative to the importing playbook. */
-function importedPath(name: string, dir: string, { files, collectionPaths: folders }: Reader): string {
-  const found = playbookFiles(name, dir, folders).find((path) => files.isFile(path))
-  return found ?? resolve(dir, name)
+function importedPath(name: string, dir: string, reader: Reader): string {
+  const { files } = reader
+  const path =
+    playbookFiles(name, dir, reader.collectionPaths).find((each) => files.isFile(each)) ?? resolve(dir, name)
+  return files.isFile(path) ? path : (movedPlaybook(path, reader) ?? path)
 }
 
-function readImportedPlaybook(
-  node: Node,
-  from: string,
-  reader: Reader,
-  chain: readonly string[],
-  outer: Imported,
-): ReadPlay[] {
-  const name = staticText(
-    node,
-    "'import_playbook'",
-    { layers: outer.layers, playbookDir: dirname(from) },
-    reader,
-  )
-  if (!name) return []
-  const path = importedPath(name, dirname(from), reader)
-  if (chain.includes(path)) {
+/** Loads an `import_playbook`: once for each possible value of the variables in its name. */
+function readImport(node: Node, reader: Reader, origin: Origin & { readonly dir: string }): ReadPlay[] {
+  const { chain, imported, dir } = origin
+  return combinations(isTemplate(node) ? readValue(node, reader).names : [], reader).flatMap((values) => {
+    const name = staticText(
+      node,
+      "'import_playbook'",
+      { layers: [...imported.layers, values], playbookDir: dir },
+      reader,
+    )
+    if (!name) return []
+    const path = importedPath(name, dirname(chain.at(-1)!), reader)
+    if (!chain.includes(path)) return readPlaybook(path, reader, origin)
     reader.report({
       code: 'cycle',
       message: `the playbook imports itself: ${[...chain, path].join(' → ')}`,
       span: node.span,
     })
     return []
-  }
-  return readPlaybook(path, reader, chain, outer)
+  })
 }

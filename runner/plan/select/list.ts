@@ -1,4 +1,5 @@
 import type { Compiled } from '../../expression/compiled.js'
+import { validateArgumentSpecModule } from '../../modules/control/validate-argument-spec.js'
 import type { Plan, PlanNode, Play, RoleInfo, Task } from '../plays.js'
 import { tagsOf } from './tags.js'
 
@@ -24,6 +25,8 @@ export interface Listing {
   readonly hosts?: ((play: Play) => readonly string[]) | undefined
   readonly tasks: boolean
   readonly tags: boolean
+  /** Whether to shorten the listing at a task: omit it if it validates role variables, and fold it if it is a conditional include. */
+  readonly isBrief?: ((task: Task) => boolean) | undefined
 }
 
 /** Formats `--list-hosts`, `--list-tasks` and `--list-tags` as Ansible does, but also lists the tasks of includes. */
@@ -36,10 +39,10 @@ export function listPlan(plan: Plan, listing: Listing): string {
     .join('')
 }
 
-function listed(play: Play, index: number, { hosts, tasks, tags }: Listing): string {
+function listed(play: Play, index: number, { hosts, tasks, tags, isBrief = () => false }: Listing): string {
   const names = hosts?.(play)
   const lists = [
-    ...(tasks ? ['    tasks:', ...play.nodes.flatMap((node) => lines(node, '      '))] : []),
+    ...(tasks ? ['    tasks:', ...play.nodes.flatMap((node) => lines(node, '      ', isBrief))] : []),
     ...(tags ? [`      TASK TAGS: [${[...tagsOf(play.nodes)].sort().join(', ')}]`] : []),
   ]
   return [
@@ -52,7 +55,7 @@ function listed(play: Play, index: number, { hosts, tasks, tags }: Listing): str
     .concat('\n')
 }
 
-function lines(node: PlanNode, indent: string): string[] {
+function lines(node: PlanNode, indent: string, isBrief: (task: Task) => boolean): string[] {
   const line = (title: string, role: RoleInfo | undefined, tags: readonly string[]): string =>
     `${indent}${role ? `${role.name} : ` : ''}${title}\tTAGS: [${[...tags].sort().join(', ')}]`
   const lineOf = (task: Task): string => line(titleOf(task), task.role, task.keywords.tags)
@@ -60,10 +63,16 @@ function lines(node: PlanNode, indent: string): string[] {
     case 'meta':
       return node.implicit ? [] : [line(node.name ? asWritten(node.name) : 'meta', node.role, node.tags)]
     case 'task':
-      return [lineOf(node)]
-    case 'include':
-      return [lineOf(node.task), ...node.children.flatMap((child) => lines(child, `${indent}  `))]
+      return node.action.module === validateArgumentSpecModule && isBrief(node) ? [] : [lineOf(node)]
+    case 'include': {
+      const { task, children } = node
+      const inside = (at: string): string[] => children.flatMap((child) => lines(child, at, isBrief))
+      if (!isBrief(task)) return [lineOf(task), ...inside(`${indent}  `)]
+      if (task.keywords.when.length === 0 && children.length > 0) return inside(indent)
+      const title = [titleOf(task), ...(task.name ? [] : task.action.parts.map(asWritten))].join(' ')
+      return [line(title, task.role, task.keywords.tags)]
+    }
     case 'block':
-      return [...node.block, ...node.rescue, ...node.always].flatMap((child) => lines(child, indent))
+      return [...node.block, ...node.rescue, ...node.always].flatMap((child) => lines(child, indent, isBrief))
   }
 }

@@ -15,7 +15,7 @@ export function kubeadmVariables(state: LabState): Record<string, unknown> {
   const offline = {
     airgap_dir: folder,
     kubeadm_image_repository: repository,
-    k3s_verify_image: `${repository}/busybox:lab`,
+    cluster_verify_image: `${repository}/busybox:lab`,
   }
   const etcd = {
     extraArgs: { 'heartbeat-interval': 200, 'election-timeout': 2000 },

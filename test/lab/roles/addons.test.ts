@@ -48,7 +48,7 @@ const sha256 = (text: string): string => createHash('sha256').update(text).diges
 
 /** Everything that the role can be asked for. */
 const wishes = (): Record<string, unknown> => ({
-  k3s_manifests: [
+  cluster_manifests: [
     { file: join(folder, 'local.yaml'), namespace: 'shop' },
     { url: `${address}/crons.yaml`, sha256: sha256(remote) },
     {
@@ -62,7 +62,7 @@ const wishes = (): Record<string, unknown> => ({
       spec: { type: 'LoadBalancer', ports: [{ port: 443 }] },
     },
   ],
-  k3s_charts: [
+  cluster_charts: [
     {
       name: 'rancher-logging',
       repo: 'https://charts.example.com',
@@ -71,7 +71,7 @@ const wishes = (): Record<string, unknown> => ({
     },
   ],
   k3s_traefik_values: { deployment: { replicas: 2 } },
-  k3s_namespaces: {
+  cluster_namespaces: {
     shop: {
       pod_security: 'restricted',
       labels: { team: 'shop' },
@@ -84,21 +84,21 @@ const wishes = (): Record<string, unknown> => ({
   k3s_files: { 'audit.yaml': audit('Metadata'), 'users.csv': 'secret,anna,1' },
   k3s_etcdctl_version: 'v3.5.21',
   k3s_etcdctl_dir: folder,
-  k3s_region: 'north',
+  cluster_node_region: 'north',
 })
 
 /** An inventory of one server with etcd and one agent of a pool, with these variables. */
 const inventoryOf = (vars: Record<string, unknown>, agentVars: Record<string, unknown> = {}): string => {
   const inventory = readInventory(lab)
   const { server, agent } = inventory.k3s_cluster.children
-  server.hosts = { 'server-1': { ...server.hosts['server-1'], k3s_zone: 'a' } }
-  agent.hosts = { 'agent-1': { ...agent.hosts['agent-1'], k3s_zone: 'b', ...agentVars } }
+  server.hosts = { 'server-1': { ...server.hosts['server-1'], cluster_node_zone: 'a' } }
+  agent.hosts = { 'agent-1': { ...agent.hosts['agent-1'], cluster_node_zone: 'b', ...agentVars } }
   Object.assign(inventory.k3s_cluster.vars, {
     server_config_yaml: {
       'cluster-init': true,
       'kube-apiserver-arg': ['v=1', `audit-policy-file=${files}/audit.yaml`],
     },
-    k3s_node_labels: { 'node-role.kubernetes.io/worker': 'true' },
+    cluster_node_labels: { 'node-role.kubernetes.io/worker': 'true' },
     ...vars,
   })
   return writeInventory(lab, 'addons', inventory)
@@ -245,8 +245,8 @@ describe('addons', () => {
   })
 
   it('go when nobody asks for them any more, but for what holds data', async () => {
-    const { k3s_charts: _, k3s_traefik_values: __, k3s_manifests, ...others } = wishes()
-    const left = { ...others, k3s_manifests: [(k3s_manifests as unknown[])[2]] }
+    const { cluster_charts: _, k3s_traefik_values: __, cluster_manifests, ...others } = wishes()
+    const left = { ...others, cluster_manifests: [(cluster_manifests as unknown[])[2]] }
     const fewer = inventoryOf(left)
     const touched = await watchDisks(lab, hosts)
     const foretold = await play(fewer, 'addons', '--check', '--diff')
@@ -266,7 +266,7 @@ describe('addons', () => {
     expect(failures(again)).toBe('')
     expect(changes(again)).toEqual(none)
     const absent = { file: join(folder, 'local.yaml'), namespace: 'shop', state: 'absent' }
-    const cleared = await play(inventoryOf({ ...left, k3s_manifests: [absent] }), 'addons')
+    const cleared = await play(inventoryOf({ ...left, cluster_manifests: [absent] }), 'addons')
     expect(failures(cleared)).toBe('')
     expect(await kubectl('get persistentvolumeclaims,services -n shop -o name')).toBe('')
   })
@@ -274,7 +274,7 @@ describe('addons', () => {
   it('are refused where they are not what was pinned, before anything is applied', async () => {
     cpSync(join(folder, 'local.yaml'), join(folder, 'other.yaml'))
     const wrong = inventoryOf({
-      k3s_manifests: [join(folder, 'other.yaml'), { url: `${address}/crons.yaml`, sha256: sha256('x') }],
+      cluster_manifests: [join(folder, 'other.yaml'), { url: `${address}/crons.yaml`, sha256: sha256('x') }],
     })
     const refused = await play(wrong, 'addons')
     expect(refused.code).toBe(2)

@@ -82,8 +82,8 @@ afterAll(async () => {
 describe('a cluster of servers of several kinds', () => {
   const labels = { pool: 'gpu', [zone]: 'a' }
   const agent = {
-    k3s_node_labels: labels,
-    k3s_node_taints: ['gpu=true:NoSchedule'],
+    cluster_node_labels: labels,
+    cluster_node_taints: ['gpu=true:NoSchedule'],
     k3s_join_token_ttl: '1h',
   }
 
@@ -130,7 +130,11 @@ describe('a cluster of servers of several kinds', () => {
     expect(await agentLabels()).toMatch(/pool=gpu.*zone=a|zone=a.*pool=gpu/)
     expect(await agentTaints()).toBe('gpu')
     const before = await started('agent-1')
-    const later = { ...agent, k3s_node_labels: { ...labels, pool: null, disk: 'ssd' }, k3s_node_taints: [] }
+    const later = {
+      ...agent,
+      cluster_node_labels: { ...labels, pool: null, disk: 'ssd' },
+      cluster_node_taints: [],
+    }
     isDone(await play(inventoryOf({}, later), 'cluster'))
     expect(await agentLabels()).not.toContain('pool=')
     expect(await agentLabels()).toContain('disk=ssd')

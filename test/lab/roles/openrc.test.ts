@@ -25,7 +25,7 @@ const partsOf = (...tasks: object[]): string => {
     become: true,
     gather_facts: true,
     module_defaults,
-    vars: { k3s_config: {}, k3s_loaded: { stdout_lines: [] } },
+    vars: { k3s_config: {}, k3s_state: {} },
     roles: ['k3s_cluster'],
     tasks,
   }

@@ -80,9 +80,8 @@ afterAll(() => Promise.all(hosts.map((name) => lab.fresh(name))))
 
 it('the table has every playbook that works on a cluster', () => {
   const others = ['prepare', 'reset', 'status', 'conformance', 'docker', 'rootless', 'unlock']
-  const parts = ['all-servers', 'api-vip', 'pools', 'rollout', 'secrets-encryption-step']
   const shipped = readdirSync(`${root}/playbooks`).flatMap((name) => /^(.*)\.yaml$/.exec(name)?.[1] ?? [])
-  expect(shipped.sort()).toEqual([...playbooks, ...others, ...parts].sort())
+  expect(shipped.sort()).toEqual([...playbooks, ...others].sort())
 })
 
 describe('with k3s', () => {
@@ -140,7 +139,7 @@ describe('with k3s', () => {
     '%s.yaml leaves such hosts alone while they are spare',
     async (playbook) => {
       const run = await play(
-        inventoryOf(['server-1'], ['agent-1', ...names], { k3s_pool_sizes: { agent: 1 } }),
+        inventoryOf(['server-1'], ['agent-1', ...names], { cluster_pool_sizes: { agent: 1 } }),
         playbook,
       )
       expect(failures(run)).toBe('')
@@ -182,7 +181,7 @@ describe('with k3s', () => {
     unchanged(await expectRefusal(inventoryOf(['server-1'], ['agent-1']), 'remove-node', reason))
     unchanged(
       await expectRefusal(
-        inventoryOf(['server-1'], ['agent-1'], { k3s_pool_sizes: { agent: 0 } }),
+        inventoryOf(['server-1'], ['agent-1'], { cluster_pool_sizes: { agent: 0 } }),
         'scale',
         reason,
       ),

@@ -15,7 +15,7 @@ const inventory = readInventory(lab)
 const { vars, children } = inventory.k3s_cluster
 children.server.hosts = { 'server-1': children.server.hosts['server-1']! }
 const [first, second] = [children.agent.hosts['agent-1']!, children.agent.hosts['agent-2']!]
-vars.k3s_agents_at_once = 2
+vars.cluster_agents_at_once = 2
 
 async function run(playbook: string, ...args: string[]): Promise<Played> {
   const played = await play(writeInventory(lab, 'plan', inventory), playbook, ...args)
@@ -60,7 +60,7 @@ describe('the plan names exactly the nodes that the run restarts, and no secret'
       ['agent-1'],
       'kubelet-arg: (not set) → max-pods=200',
     ],
-    ['a label', second, { k3s_node_labels: { disk: 'ssd' } }, [], 'label disk: (not set) → ssd'],
+    ['a label', second, { cluster_node_labels: { disk: 'ssd' } }, [], 'label disk: (not set) → ssd'],
     [
       'a secret setting',
       vars,

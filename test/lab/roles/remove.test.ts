@@ -110,7 +110,7 @@ describe('the removal of an agent', () => {
 
   it('is given up where a budget keeps a pod, and the node works as before', async () => {
     expect(await waitFor(async () => (await kubectl('get pods')).includes('Running'), 20_000, 300)).toBe(true)
-    const kept = await remove('agent-2', '-e', 'k3s_drain_timeout=2')
+    const kept = await remove('agent-2', '-e', 'cluster_drain_timeout=2')
     expect(kept.code).toBe(2)
     expect(failures(kept)).toMatch(/still work: agent-2 [\s\S]*PodDisruptionBudget \S+ of pod default\//)
     expect(await cluster()).toContain('agent-2 Ready')
@@ -133,7 +133,7 @@ describe('the removal of an agent', () => {
   })
 
   it('is completed by a second run where the host lost its power in the first', async () => {
-    const first = remove('agent-2', '-e', 'k3s_drain_timeout=6')
+    const first = remove('agent-2', '-e', 'cluster_drain_timeout=6')
     await becomes('agent-2 Ready,SchedulingDisabled')
     await lab.cut('agent-2')
     await first

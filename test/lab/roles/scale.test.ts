@@ -58,7 +58,7 @@ beforeAll(async () => {
         'agent-2': agent.hosts['agent-2']!,
         'server-3': { ...spare, agent_config_yaml: { 'node-name': 'gpu-2' } },
       },
-      vars: { k3s_node_labels: { pool: 'gpu' }, k3s_node_taints: ['gpu=true:NoSchedule'] },
+      vars: { cluster_node_labels: { pool: 'gpu' }, cluster_node_taints: ['gpu=true:NoSchedule'] },
     },
   }
   Object.assign(data.k3s_cluster.children, { agent: { children: pools } })
@@ -212,7 +212,7 @@ describe('a node that the inventory does not know', () => {
     expect(wrong(told)).toBe('')
     expect(told.output).toContain('not in the inventory: agent-2; to remove them, add -e prune=true')
     expect(await cluster()).toHaveLength(3)
-    expect(wrong(await scale('prune=true', 'k3s_drain_timeout=10'))).toBe('')
+    expect(wrong(await scale('prune=true', 'cluster_drain_timeout=10'))).toBe('')
     expect(await cluster()).toEqual(['agent-1 Ready', 'server-1 Ready'])
   })
 })

@@ -182,7 +182,7 @@ describe('an upgrade that meets an obstacle', () => {
     k3s.write('server-1', '/root/guarded.yaml', guarded)
     await kubectl('apply -f /root/guarded.yaml')
     await expect.poll(() => kubectl('get pods -n precious'), { timeout: 20_000 }).toContain('Running')
-    const stopped = await play(wanting(to, { k3s_drain: { timeout: 3 } }), 'upgrade')
+    const stopped = await play(wanting(to, { cluster_drain: { timeout: 3 } }), 'upgrade')
     expect(failures(stopped)).toMatch(/could not drain node server-1[\s\S]*disruption budget/)
     expect(stopped.code).toBe(2)
     expect(await versions()).toEqual(all(from))
@@ -246,7 +246,7 @@ describe('an upgrade that meets an obstacle', () => {
   it('goes on where it ended, and gives an agent its old release back at once', async () => {
     await lab.exec('server-2', `sudo rm ${faultFile}`)
     breakStart('agent-1', to)
-    const back = { ...quick, k3s_upgrade_rollback: true, k3s_agents_at_once: 1 }
+    const back = { ...quick, k3s_upgrade_rollback: true, cluster_agents_at_once: 1 }
     const stopped = await play(wanting(to, back), 'upgrade')
     expect(failures(stopped)).toContain(`k3s ${from} runs again`)
     expect(batches(stopped)).toEqual([['agent-1']])
@@ -258,7 +258,7 @@ describe('an upgrade that meets an obstacle', () => {
   it('comes to its end, and keeps what a way back needs', async () => {
     await lab.exec('agent-1', `sudo rm ${faultFile}`)
     // Both would be allowed at once, but for their zones.
-    const zones = { 'agent-1': { k3s_zone: 'b' }, 'agent-2': { k3s_zone: 'a' } }
+    const zones = { 'agent-1': { cluster_node_zone: 'b' }, 'agent-2': { cluster_node_zone: 'a' } }
     // Nothing would start this pod again: its node is not drained.
     const bare =
       '{"metadata":{"name":"bare"},"spec":{"nodeName":"agent-1","containers":[{"name":"a","image":"a"}]}}'
@@ -266,7 +266,7 @@ describe('an upgrade that meets an obstacle', () => {
       'server-1',
       `echo '{"apiVersion":"v1","kind":"Pod",${bare.slice(1)}' | k3s kubectl apply -f -`,
     )
-    const done = await play(wanting(to, { k3s_agents_at_once: 2 }, zones), 'upgrade')
+    const done = await play(wanting(to, { cluster_agents_at_once: 2 }, zones), 'upgrade')
     expect(failures(done)).toBe('')
     expect(done.output).toContain('default/bare would be deleted for good')
     expect(await kubectl('get pod bare')).toContain('Running')
@@ -312,7 +312,7 @@ if (isNightly)
     it('by a cut in the middle of a restart is taken up by the next run', async () => {
       await interrupted(wanting(beyond), '"Start k3s"', 'SIGKILL')
       // The next one is cut, too, when all agents are being restarted.
-      const hasty = wanting(beyond, { k3s_agents_at_once: '100%', k3s_upgrade_drain: 'never' })
+      const hasty = wanting(beyond, { cluster_agents_at_once: '100%', cluster_upgrade_drain: 'never' })
       await interrupted(hasty, /"Start k3s".*"hosts":\["agent-/, 'SIGKILL')
       await etcd.holds('cut')
       const left = await versions()

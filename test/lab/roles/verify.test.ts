@@ -21,7 +21,7 @@ it('where no pods run, tells which nodes and what that leaves unproven, and leav
     for (const name of Object.keys(hosts)) if (!nodes.includes(name)) delete hosts[name]
   const path = writeInventory(lab, 'verify', inventory)
   expect(failures(await play(path, 'cluster'))).toBe('')
-  const tested = await play(path, 'verify', '-e', 'k3s_verify_timeout=4')
+  const tested = await play(path, 'verify', '-e', 'cluster_verify_timeout=4')
   expect(tested.code).toBe(2)
   expect(failures(tested)).toContain(
     'pods on agent-1 get no IP address; pods on server-1 get no IP address; not checked: connections between pods, ' +

@@ -37,7 +37,7 @@ spec:
       volumes: [{ name: www, secret: { secretName: canary } }]
       containers:
         - name: main
-          image: "${cluster.vars.k3s_verify_image ?? 'busybox:1.37.0'}"
+          image: "${cluster.vars.cluster_verify_image ?? 'busybox:1.37.0'}"
           command: [httpd, -f, -p, "8080", -h, /www]
           volumeMounts: [{ name: www, mountPath: /www }]
           readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 2, timeoutSeconds: 5 }

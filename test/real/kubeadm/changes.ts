@@ -113,8 +113,8 @@ export async function addons(cluster: Cluster): Promise<void> {
   await cluster.play('kubeconfig', `kubeconfig=${file}`)
   assert.ok(readFileSync(file, 'utf8').includes(`https://${cluster.vars.api_vip}:8443`))
   cluster.set({
-    k3s_manifests: [{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'addon' } }],
-    k3s_node_labels: { pool: 'a' },
+    cluster_manifests: [{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'addon' } }],
+    cluster_node_labels: { pool: 'a' },
   })
   await cluster.play('addons')
   await cluster.kubectl('get configmap addon')
@@ -122,7 +122,7 @@ export async function addons(cluster: Cluster): Promise<void> {
     (await cluster.kubectl('get nodes -l pool=a -o name')).split('\n').length,
     cluster.hosts.length,
   )
-  cluster.set({ k3s_manifests: undefined })
+  cluster.set({ cluster_manifests: undefined })
   await cluster.play('addons')
   assert.doesNotMatch(await cluster.kubectl('get configmaps'), /addon/)
 }

@@ -26,7 +26,7 @@ export class Cluster {
     rmSync(this.dir, { recursive: true, force: true })
     mkdirSync(this.dir, { mode: 0o700 })
     this.save(readCluster(this.lab.inventoryPath))
-    this.set({ firewall_enable: true, k3s_drain: { timeout: 120 }, kubeadm_timeout: 180 })
+    this.set({ firewall_enable: true, cluster_drain: { timeout: 120 }, kubeadm_timeout: 180 })
     this.place(servers, agents)
   }
 
@@ -71,7 +71,7 @@ export class Cluster {
       await must(process.execPath, ['dist/runner/cli.cjs', ...words], { cwd: root, timeoutMs: 120_000 }),
     )
     this.save(parse(readFileSync(file, 'utf8').replace(/^( +)own-(\S+:)$/gm, '$1$2')).kubernetes)
-    this.set({ cluster_context: vars.cluster_context, k3s_verify_image: vars.k3s_verify_image })
+    this.set({ cluster_context: vars.cluster_context, cluster_verify_image: vars.cluster_verify_image })
   }
 
   addAgent(name: string): void {

@@ -49,7 +49,13 @@ export async function scale(cluster: Cluster): Promise<void> {
   await cluster.kubectl(`cordon ${agents.join(' ')}`)
   await cluster.kubectl('rollout restart deployment/canary')
   await cluster.kubectl('rollout status deployment/canary --timeout=180s')
-  await cluster.refuses(/budget/i, 'scale', 'pool=agent', `replicas=${agents.length}`, 'k3s_drain_timeout=8')
+  await cluster.refuses(
+    /budget/i,
+    'scale',
+    'pool=agent',
+    `replicas=${agents.length}`,
+    'cluster_drain_timeout=8',
+  )
   assert.doesNotMatch(await cluster.kubectl('get node agent-2'), /SchedulingDisabled/)
 
   await cluster.kubectl(`uncordon ${agents.join(' ')}`)

@@ -83,7 +83,9 @@ export async function chart(cluster: Cluster): Promise<void> {
     `mkdir -p /srv/chart/templates && cd /srv/chart && echo '{ apiVersion: v2, name: shop, version: 1.0.0 }' >Chart.yaml
     printf 'apiVersion: v1\\nkind: ConfigMap\\nmetadata: { name: shop-{{ .Values.size }} }' >templates/map.yaml`,
   )
-  cluster.set({ k3s_charts: [{ name: 'shop', chart: '/srv/chart', namespace: 'shop', values: { size: 3 } }] })
+  cluster.set({
+    cluster_charts: [{ name: 'shop', chart: '/srv/chart', namespace: 'shop', values: { size: 3 } }],
+  })
   await cluster.play('addons')
   await cluster.kubectl('get configmap -n shop shop-3')
 }

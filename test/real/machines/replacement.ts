@@ -123,11 +123,11 @@ export const replacement: Steps = {
     const own = isKubeadm(bench)
       ? {}
       : { k3s_disable: ['traefik', 'servicelb', 'metrics-server', 'local-storage'] }
-    writeSettings(bench, { ...own, firewall_enable: true, k3s_pool_sizes: { web: blue.length } })
+    writeSettings(bench, { ...own, firewall_enable: true, cluster_pool_sizes: { web: blue.length } })
     await applyMachines(bench, { server, blue })
     await bench.tsplay(0, ...sources, 'cluster.yaml')
     const image =
-      readCluster(lab.inventoryPath).vars?.k3s_verify_image ??
+      readCluster(lab.inventoryPath).vars?.cluster_verify_image ??
       (isKubeadm(bench)
         ? 'busybox:1.37.0'
         : await bench.sh('agent-1', "k3s ctr images ls -q | grep -m 1 'busybox:'"))
@@ -198,7 +198,7 @@ export const replacement: Steps = {
       { k8s_wait: { node: 'agent-2', ready: false, kubectl: kubectlOf(bench) }, delegate_to: 'server-1' },
     ]
     writeFileSync(join(bench.dir, 'hook.yaml'), JSON.stringify(hook))
-    const vars = { old: 'green', k3s_before_node: 'hook.yaml', k3s_successor_timeout: 30 }
+    const vars = { old: 'green', cluster_before_node: 'hook.yaml', cluster_successor_timeout: 30 }
     const output = await bench.tsplay(2, ...command, '-e', JSON.stringify(vars))
     assert.match(output, /Drain the nodes.*Wait until the nodes that take over are Ready .*failed/)
     assert.deepEqual(await pool(bench), ['agent-1 Ready', 'agent-2 NotReady', ...ready(green)])

@@ -24,7 +24,7 @@ output "inventory" {
   value = {
     server = local.groups.server
     agent = { children = {
-      web = { children = { blue = local.groups.blue, green = local.groups.green }, vars = { k3s_node_labels = { pool = "web" } } }
+      web = { children = { blue = local.groups.blue, green = local.groups.green }, vars = { cluster_node_labels = { pool = "web" } } }
     } }
   }
 }
@@ -72,7 +72,7 @@ export const terraform: Steps = {
       const listed = await bench.tsplay(0, 'inventory', '--list', ...inventory)
       const { server, blue, _meta } = JSON.parse(listed)
       assert.deepEqual([server.hosts, blue.hosts], [['server-1'], ['agent-1']])
-      assert.deepEqual(_meta.hostvars['agent-1'].k3s_node_labels, { pool: 'web' })
+      assert.deepEqual(_meta.hostvars['agent-1'].cluster_node_labels, { pool: 'web' })
       assert.doesNotMatch(listed, /not-for-the-inventory/)
       assert.match(await bench.tsplay(0, 'adhoc', 'web', ...inventory, '-a', 'uname -sn'), /Linux agent-1/)
     }

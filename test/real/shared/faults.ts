@@ -59,7 +59,11 @@ export async function faults(cluster: AnyCluster): Promise<void> {
     await cluster.sh(agent, make)
     try {
       const reason = new RegExp(`^(?!.*on server-1).*${reported.replace('NODE', agent)}`)
-      await cluster.refuses(reason, 'verify', `{"k3s_verify_checks":["${check}"],"k3s_verify_timeout":30}`)
+      await cluster.refuses(
+        reason,
+        'verify',
+        `{"cluster_verify_checks":["${check}"],"cluster_verify_timeout":30}`,
+      )
     } finally {
       await cluster.sh(agent, repair)
     }

@@ -21,8 +21,7 @@ const options = new Map<string, ArgumentOption>(
 
 it('docs/operate.md documents exactly the shipped playbooks, each once and with a command', () => {
   const described = [...operate.matchAll(/^### (.+)$/gm)].map(([, name]) => name)
-  const parts = /^(.*) are parts of other playbooks\.$/m.exec(operate)![1]!.match(/[a-z-]+\.yaml/g)!
-  expect([...described, ...parts].toSorted()).toEqual(playbooks.toSorted())
+  expect(described.toSorted()).toEqual(playbooks.toSorted())
   for (const section of operate.split(/^### /m).slice(1))
     expect(section, section.split('\n')[0]).toMatch(/```\ntsplay -i inventory\.yaml [a-z-]+\.yaml/)
   for (const [, name] of operate.matchAll(/^tsplay -i inventory\.yaml (\S+)/gm))

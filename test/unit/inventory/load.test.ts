@@ -9,7 +9,7 @@ const cluster = `k3s_cluster:
         general: { hosts: { "10.0.0.[21:23]": } }
         gpu:
           hosts: { "10.0.0.[31:32]": }
-          vars: { k3s_node_labels: { pool: gpu }, k3s_node_taints: ["gpu=true:NoSchedule"] }
+          vars: { cluster_node_labels: { pool: gpu }, cluster_node_taints: ["gpu=true:NoSchedule"] }
   vars: { ansible_user: debian, ansible_become: true, k3s_version: v1.34.2+k3s1 }
 `
 
@@ -21,8 +21,8 @@ describe('groups and hosts', () => {
     expect(inventory.hostsOf('agent')).toHaveLength(5)
     expect(inventory.hostsOf('all')).toEqual(inventory.hostsOf('k3s_cluster'))
     expect(inventory.groupNames('10.0.0.31')).toEqual(['agent', 'gpu', 'k3s_cluster'])
-    expect(value('10.0.0.31', 'k3s_node_labels')).toEqual({ pool: 'gpu' })
-    expect(value('10.0.0.21', 'k3s_node_labels')).toBeUndefined()
+    expect(value('10.0.0.31', 'cluster_node_labels')).toEqual({ pool: 'gpu' })
+    expect(value('10.0.0.21', 'cluster_node_labels')).toBeUndefined()
     expect(value('10.0.0.21', 'ansible_become')).toBe(true)
   })
 

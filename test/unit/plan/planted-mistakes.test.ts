@@ -300,10 +300,10 @@ const mistakes: readonly Mistake[] = [
   ),
   vars('a version that YAML makes a number', 'k3s_channel: 1.30', '1.30', /quote it/),
   vars('Jinja that does not parse', 'x: "{{ a | }}"', '}}"', /expected a name/),
-  vars('an unknown filter', 'k3s_node_ip: "{{ token | to_jsn }}"', 'to_jsn', /did you mean to_json/),
+  vars('an unknown filter', 'cluster_node_ip: "{{ token | to_jsn }}"', 'to_jsn', /did you mean to_json/),
   vars(
     'an undefined name in the inventory',
-    'k3s_node_ip: "{{ k3s_verson }}"',
+    'cluster_node_ip: "{{ k3s_verson }}"',
     'k3s_verson',
     /nothing defines the variable 'k3s_verson'/,
   ),

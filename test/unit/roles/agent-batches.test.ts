@@ -12,10 +12,10 @@ async function batches(agents: string, atOnce: number | string): Promise<number[
   }))
   const given = {
     k3s_agent_places: places,
-    k3s_agents_at_once: atOnce,
+    cluster_agents_at_once: atOnce,
     k3s_agents: places.map((_, index) => `a${index}`),
     kube_wanted_labels: {},
-    k3s_zone_label: 'zone',
+    cluster_zone_label: 'zone',
   }
   const ran = await play(
     `- hosts: web\n  gather_facts: false\n  vars_files: [${variables.join(', ')}]\n  tasks:\n    - debug: { msg: <%= k3s_agent_batches.join() %> }\n`,

@@ -37,7 +37,7 @@ it('runs a renamed module with its former arguments', async () => {
 it('finds a renamed role, and a former task file of it', async () => {
   const ran = await play(
     '- hosts: s1\n  gather_facts: false\n  tasks:\n    - import_role: { name: k3s_scale, tasks_from: refuse }\n    - import_role: { name: k3s_remove, tasks_from: know }',
-    { files: { 'inventory.yaml': inventory }, args: ['-e', 'k3s_scale_pool=nowhere'] },
+    { files: { 'inventory.yaml': inventory }, args: ['-e', 'cluster_scale_pool=nowhere'] },
   )
   expect([ran.exitCode, ran.stdout]).toEqual([2, expect.stringContaining('nowhere')])
 })

@@ -24,7 +24,7 @@ function typedWords(): Map<string, string> {
 
 it('every variable of the roles that is no text can be given as a word on the command line', () => {
   const extraVars = typedWords()
-  expect([...extraVars.keys()]).toEqual(expect.arrayContaining(['k3s_scale_replicas', 'drain', 'keep']))
+  expect([...extraVars.keys()]).toEqual(expect.arrayContaining(['cluster_scale_replicas', 'drain', 'keep']))
   const files = diskFiles()
   const load = (playbooks: readonly string[]) =>
     loadPlan({

@@ -27,7 +27,7 @@ const ofK3s = new Set(
     ]),
 )
 // Roles of both kinds define these for themselves.
-for (const name of ['k3s_drain_timeout', 'min_days', 'kube_idle_files']) ofK3s.delete(name)
+for (const name of ['cluster_drain_timeout', 'min_days', 'kube_idle_files']) ofK3s.delete(name)
 
 it.each(shared)('%s depends only on kube_distribution', (role) => {
   expect(parse(read(`${role}/meta/main.yaml`))).toEqual({ dependencies: ['kube_distribution'] })

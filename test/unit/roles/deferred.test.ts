@@ -99,9 +99,9 @@ describe('includes that wait until a host comes to them', () => {
     }
   }
   it.each([
-    ['a name that nothing defines', 'k3s_manifests: "<%= nowhere %>"', /nowhere/],
+    ['a name that nothing defines', 'cluster_manifests: "<%= nowhere %>"', /nowhere/],
     ['a misspelt variable', 'agent_tokne: a', /did you mean 'agent_token'/],
-    ['variables that need each other', 'k3s_bin_dir: "<%= k3s_etcdctl_path %>"', /circular/],
+    ['variables that need each other', 'cluster_charts: "<%= k3s_addons_charts %>"', /circular/],
     ['a value of a wrong type', 'api_port: [a]', /api_port/],
   ])('hide no mistake: %s', (_, variables, expected) => {
     const found = problemsOf(true, variables)
@@ -110,7 +110,7 @@ describe('includes that wait until a host comes to them', () => {
   })
 
   it('hide no mistake in a role of the user’s that stands for one that ships', () => {
-    const files = { 'roles/k3s_addons/tasks/asked.yaml': '- copi: {}\n' }
+    const files = { 'roles/kube_addons/tasks/asked.yaml': '- copi: {}\n' }
     const found = problemsOf(true, '', files)
     expect(JSON.stringify(found)).toContain('copi')
     expect(found).toEqual(problemsOf(false, '', files))

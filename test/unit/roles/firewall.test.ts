@@ -113,11 +113,11 @@ describe('the addresses of a node', () => {
   it.each<[string, Record<string, unknown>, Record<string, unknown>, string[]]>([
     ['that of the inventory and that of its facts', {}, {}, ['10.0.0.12', '192.0.2.12']],
     ['in a cluster of both families, both', {}, dual, ['10.0.0.12', '192.0.2.12', '2001:db8::12']],
-    ['what k3s_node_ip says alone', { k3s_node_ip: '10.9.0.2,fd00::2' }, {}, ['10.9.0.2', 'fd00::2']],
+    ['what cluster_node_ip says alone', { cluster_node_ip: '10.9.0.2,fd00::2' }, {}, ['10.9.0.2', 'fd00::2']],
     ['what node-ip says alone', { extra_server_args: '--node-ip 10.9.0.2' }, {}, ['10.9.0.2']],
     [
       'and its address outside',
-      { k3s_node_ip: '10.9.0.2', server_config_yaml: { 'node-external-ip': '203.0.113.2' } },
+      { cluster_node_ip: '10.9.0.2', server_config_yaml: { 'node-external-ip': '203.0.113.2' } },
       {},
       ['10.9.0.2', '203.0.113.2'],
     ],

@@ -6,17 +6,7 @@ import { play, temporaryFolder } from '../../support/playbook.js'
 import { onEach } from './variables.js'
 
 const root = resolve(import.meta.dirname, '../../..')
-const playbooks = readdirSync(resolve(root, 'playbooks')).filter(
-  (name) =>
-    name.endsWith('.yaml') &&
-    ![
-      'all-servers.yaml',
-      'api-vip.yaml',
-      'pools.yaml',
-      'rollout.yaml',
-      'secrets-encryption-step.yaml',
-    ].includes(name),
-)
+const playbooks = readdirSync(resolve(root, 'playbooks')).filter((name) => name.endsWith('.yaml'))
 
 /** What `tsplay PLAYBOOK --list-hosts` shows for an inventory. */
 async function listHosts(playbook: string, inventory: string) {

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../support/playbook.js'
 
-const tasks = fileURLToPath(new URL('../../../roles/k3s_service/tasks/loaded.yaml', import.meta.url))
+const tasks = fileURLToPath(new URL('../../../roles/k3s_service/tasks/state.yaml', import.meta.url))
 
 it('k3s restarts for every file that it reads at its start, and for no other', async () => {
   const settings = [
@@ -18,7 +18,7 @@ it('k3s restarts for every file that it reads at its start, and for no other', a
   ]
   const others = [
     'etc/k3s.yaml',
-    'etc/config.yaml.d/registration.yaml',
+    'etc/config.yaml.d/00-tsplay-registration.yaml',
     'data/agent/etc/containerd/config.toml',
     'data/agent/etc/kubelet.conf.d/00-k3s-defaults.conf',
   ]
@@ -31,14 +31,10 @@ it('k3s restarts for every file that it reads at its start, and for no other', a
     k3s_service_files: [{ dest: join(dir, 'units/k3s.service'), read: true }],
     systemd_dir: join(dir, 'units'),
     k3s_unit: 'k3s',
-    k3s_registration_file: 'registration.yaml',
-    k3s_loaded_file: join(dir, 'loaded'),
-    k3s_left_file: join(dir, 'left'),
     k3s_openrc: true,
-    k3s_runs_by: { openrc: 'true' },
   }
   const look = { import_tasks: tasks }
-  const show = { debug: { msg: '<%= k3s_loaded.stdout_lines[0] %>' } }
+  const show = { debug: { msg: '<%= k3s_state.digest %>' } }
   /** What the files come to before and after each change. */
   const changes = [...settings, ...others].flatMap((name) => [
     { copy: { dest: join(dir, name), content: 'changed' } },

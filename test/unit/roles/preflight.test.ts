@@ -230,19 +230,19 @@ it.each([
 it('warns once if a zone holds the majority of etcd', () => {
   const zones = (a: object, b: object) =>
     problems(
-      { s: { vars: { k3s_zone: 'x' } }, a: { vars: { ...a } }, b: { vars: { ...b } } },
+      { s: { vars: { cluster_node_zone: 'x' } }, a: { vars: { ...a } }, b: { vars: { ...b } } },
       {},
       'warnings',
       { server: ['s', 'a', 'b'], agent: [] },
     )
   const warned = { ...fine, s: [expect.stringMatching(/^zone x has 2 of 3 etcd members/)] }
-  expect(zones({ k3s_zone: 'x' }, { k3s_zone: 'y' })).toEqual(warned)
-  expect(zones({ k3s_zone: 'z', k3s_node_labels: { 'topology.kubernetes.io/zone': 'x' } }, {})).toEqual(
-    warned,
-  )
-  expect(zones({ k3s_zone: 'y' }, { k3s_zone: 'z' })).toEqual(fine)
+  expect(zones({ cluster_node_zone: 'x' }, { cluster_node_zone: 'y' })).toEqual(warned)
+  expect(
+    zones({ cluster_node_zone: 'z', cluster_node_labels: { 'topology.kubernetes.io/zone': 'x' } }, {}),
+  ).toEqual(warned)
+  expect(zones({ cluster_node_zone: 'y' }, { cluster_node_zone: 'z' })).toEqual(fine)
   expect(zones({}, {})).toEqual(fine)
-  expect(problems({}, { k3s_zone: 'x' }, 'warnings')).toEqual(fine)
+  expect(problems({}, { cluster_node_zone: 'x' }, 'warnings')).toEqual(fine)
 })
 
 it.each([

@@ -19,7 +19,7 @@ const inventory = {
     vars: { ansible_connection: 'local' },
     hosts: {
       h1: { ansible_host: '192.0.2.11' },
-      h2: { ansible_host: '192.0.2.12', k3s_node_ip: '10.0.0.12' },
+      h2: { ansible_host: '192.0.2.12', cluster_node_ip: '10.0.0.12' },
     },
   },
 }

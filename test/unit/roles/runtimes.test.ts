@@ -83,7 +83,7 @@ imports = ["/etc/containerd/conf.d/*.toml"]
       [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.nvidia.options]
           SystemdCgroup = false
 `
-    const after = (await settings(before, { k3s_pause_image: 'new/pause:$1' })) as string
+    const after = (await settings(before, { cluster_pause_image: 'new/pause:$1' })) as string
     expect(after).toBe(
       before
         .replace('["cri", "aufs"]', '[ "aufs"]')
@@ -94,7 +94,7 @@ imports = ["/etc/containerd/conf.d/*.toml"]
           '\n',
         ),
     )
-    expect(await settings(after, { k3s_pause_image: 'new/pause:$1' })).toBe(after)
+    expect(await settings(after, { cluster_pause_image: 'new/pause:$1' })).toBe(after)
   })
 
   it.each(["'", '"'])('of version 3 are found in quotes of the kind %s', async (quote) => {
@@ -111,14 +111,14 @@ disabled_plugins = [
   [plugins.${cri}.containerd.runtimes.runc.options]
     SystemdCgroup = false
 `
-    const after = (await settings(before, { k3s_pause_image: 'p' })) as string
+    const after = (await settings(before, { cluster_pause_image: 'p' })) as string
     expect(after).not.toMatch(/disabled_plugins[^\]]*cri\.v1/)
     expect(after).toContain('io.containerd.snapshotter.v1.zfs')
     expect(after).toContain('bin_dirs = ["/k3s/cni"]')
     expect(after).toContain('SystemdCgroup = true')
     expect(after.match(/runtimes\.runc\.options\]/g)).toHaveLength(1)
     expect(after).toContain('[plugins.\'io.containerd.cri.v1.images\'.pinned_images]\n  sandbox = "p"')
-    expect(await settings(after, { k3s_pause_image: 'p' })).toBe(after)
+    expect(await settings(after, { cluster_pause_image: 'p' })).toBe(after)
   })
 
   it.each([
@@ -222,7 +222,11 @@ describe("k3s's own containerd", () => {
   })
 
   it('takes snapshotter, pause image and default runtime, but for what the user says himself', async () => {
-    const given = { k3s_snapshotter: 'stargz', k3s_pause_image: 'r/pause:3', k3s_default_runtime: 'nvidia' }
+    const given = {
+      k3s_snapshotter: 'stargz',
+      cluster_pause_image: 'r/pause:3',
+      k3s_default_runtime: 'nvidia',
+    }
     const dropIn = '/etc/rancher/k3s/config.yaml.d/05-tsplay-runtime.yaml'
     expect((await files(given))[dropIn]).toBe(
       '# Written by tsplay.\nsnapshotter: stargz\ndefault-runtime: nvidia\npause-image: r/pause:3\n',
@@ -262,7 +266,7 @@ describe("k3s's own containerd", () => {
     const asked = {
       registries_config_yaml: 'mirrors: {}',
       containerd_config_extra: '[a]',
-      k3s_pause_image: 'p',
+      cluster_pause_image: 'p',
     }
     expect(await unwanted(asked)).toEqual([written[2], written[4]])
   })

@@ -33,7 +33,7 @@ const playbook = `- hosts: k3s_cluster
     - import_role: { name: kube_scale }
       vars: { kube_answers: "<%= ['s1', 's2'].map(host => combine(hostvars[host].kube_cluster_info, { host })) %>", k3s_external_database: true }
     - import_role: { name: kube_remove, tasks_from: plan }
-      vars: { k3s_remove_names: <%= kube_scale_removals %> }
+      vars: { cluster_remove_names: <%= kube_scale_removals %> }
 - hosts: <%= groups.kube_leave ?? [] %>
   tasks: [{ fail: { msg: nobody leaves } }]
 - hosts: <%= groups.kube_join ?? [] %>

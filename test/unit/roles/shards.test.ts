@@ -4,8 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { play } from '../../support/playbook.js'
 
 const folder = resolve(import.meta.dirname, '../../../playbooks')
-const parts = ['all-servers.yaml', 'pools.yaml', 'rollout.yaml', 'secrets-encryption-step.yaml']
-const playbooks = readdirSync(folder).filter((name) => name.endsWith('.yaml') && !parts.includes(name))
+const playbooks = readdirSync(folder).filter((name) => name.endsWith('.yaml'))
 
 /** They change each host for itself. */
 const allowed = ['conformance.yaml', 'prepare.yaml', 'unlock.yaml']

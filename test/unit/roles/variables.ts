@@ -15,7 +15,10 @@ const folder = fileURLToPath(new URL('../../../roles/', import.meta.url))
 /** The files of a role's defaults and vars, after those of its dependencies. */
 export function variableFiles(role: string): string[] {
   const meta = `${folder}${role}/meta/main.yaml`
-  const dependencies: string[] = existsSync(meta) ? parse(readFileSync(meta, 'utf8')).dependencies : []
+  const entries = (existsSync(meta) && parse(readFileSync(meta, 'utf8')).dependencies) || []
+  const dependencies: string[] = entries.map((entry: string | { role: string }) =>
+    typeof entry === 'string' ? entry : entry.role,
+  )
   const own = ['defaults', 'vars'].flatMap((kind) => {
     const main = `${folder}${role}/${kind}/main`
     return existsSync(main) ? readdirSync(main).map((file) => `${main}/${file}`) : [`${main}.yaml`]

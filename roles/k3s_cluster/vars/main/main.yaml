@@ -36,7 +36,7 @@ k3s_token_given: <%= token !== null && token !== '' %>
 k3s_listen_port: <%= Number(k3s_server_settings['https-listen-port'] ?? 6443) %>
 # k3s's own default networks are of the family of the first server's address.
 k3s_default_address: >-
-  <%= k3sDefaultAddress({ k3s_node_ip, k3s_settings, kube_own_facts, ansible_host: vars.ansible_host }) %>
+  <%= k3sDefaultAddress({ cluster_node_ip, k3s_settings, kube_own_facts, ansible_host: vars.ansible_host }) %>
 k3s_ipv6_only: <%= ipVersion(hostvars[k3s_servers[0]]?.k3s_default_address) === 6 %>
 k3s_default_cidrs: "<%= k3s_ipv6_only ? ['fd00:42::/56', 'fd00:43::/112'] : ['10.42.0.0/16', '10.43.0.0/16'] %>"
 k3s_cluster_cidrs: <%= [k3s_server_settings['cluster-cidr'] ?? k3s_default_cidrs[0]].flat().flatMap(cidr => cidr.split(',')) %>
@@ -95,7 +95,7 @@ k3s_user_kubelet_args: <%= [k3s_user_config['kubelet-arg'] ?? []].flat() %>
 k3s_kubelet_args: <%= k3sKubeletArgs({ k3s_user_kubelet_args, k3s_runtime_kubelet_args }) %>
 # What tasks/node-network.yaml has chosen, unless the user has set it.
 k3s_network_config: >-
-  <%= k3sNetworkConfig({ k3s_node_ip, k3s_settings, k3s_node_network: vars.k3s_node_network }) %>
+  <%= k3sNetworkConfig({ cluster_node_ip, k3s_settings, k3s_node_network: vars.k3s_node_network }) %>
 k3s_node_config: >-
   <%= combine(k3s_network_config, k3s_runtime_config, k3s_user_config, k3s_kubelet_args.length === 0 ? {} : { 'kubelet-arg': k3s_kubelet_args }) %>
 
@@ -146,7 +146,7 @@ k3s_cluster_release: >-
   <%= k3sInheritedRelease({ facts, groups, k3s_channel, k3s_servers, hostvars, k3s_server_versions: vars.k3s_server_versions }) %>
 # Where this run has started no k3s, the nodes are still as they were when it began.
 k3s_steady_hosts: >-
-  <%= ansible_play_hosts.filter(host => hostvars[host].k3s_loaded?.stdout_lines[2] === 'ready' && !hostvars[host].k3s_started) %>
+  <%= ansible_play_hosts.filter(host => hostvars[host].k3s_state?.ready && !hostvars[host].k3s_started) %>
 
 # Settings that follow from the findings of node_prep. Those of the user win.
 k3s_host_settings: >-

@@ -25,7 +25,7 @@ k3s_wants_etcd: <%= !k3s_external_database && (k3s_servers.length > 1 || k3s_ser
 k3s_wanted_config: "<%= kube_is_server ? vars.k3s_wanted_server_config : k3s_node_config %>"
 k3s_wanted_server_config: >-
   <%= k3sServerSettings({ k3s_server_switches, k3s_node_config, k3s_disabled, k3s_apiserver_args, api_endpoint, api_vip, k3s_user_config }) %>
-k3s_registration: "<%= { 'node-label+': kubeKubeletLabels({ kube_wanted_labels }), 'node-taint+': k3s_node_taints ?? [] } %>"
+k3s_registration: "<%= { 'node-label+': kubeKubeletLabels({ kube_wanted_labels }), 'node-taint+': cluster_node_taints ?? [] } %>"
 # { settings, environment } after this run has configured the node.
 k3s_next: <%= k3sNextSettings({ k3s_wanted_config, k3s_registration, k3s_args, k3s_environment_given, kube_own_facts }) %>
 # The keys of the inventory that the node does not run with yet. With another release, that is all of them.

@@ -2,17 +2,10 @@
 k3s_loaded_file: <%= k3s_config_dir %>/.tsplay-loaded
 # The release that an upgrade which has not come to its end set out from, and where that is written.
 k3s_left_file: <%= k3s_config_dir %>/.tsplay-left
-k3s_left_release: <%= vars.k3s_loaded?.stdout_lines?.[4] ?? null %>
+k3s_left_release: <%= vars.k3s_state?.previous_release ?? null %>
 k3s_from_release: <%= k3s_left_release ?? facts.k3s.installed %>
 # Read at the registration of the node alone; later, the API is where they are changed.
 k3s_registration_file: 00-tsplay-registration.yaml
-# Whether it runs, and starts with the host.
-k3s_runs_by:
-  openrc: rc-service <%= k3s_unit %> status >/dev/null && [ -e /etc/runlevels/default/<%= k3s_unit %> ]
-  systemd: >-
-    systemctl show -p ActiveState,UnitFileState <%= k3s_unit %> |
-    { read -r active; read -r enabled; [ "$active" = ActiveState=active ] &&
-    case $enabled in *=enabled* | *=static | *=indirect | *=alias | *=generated) ;; *) false ;; esac; }
 k3s_openrc: <%= facts.init === 'openrc' %>
 k3s_folder_given: <%= (vars.airgap_dir ?? null) !== null %>
 
@@ -38,15 +31,15 @@ k3s_service_files: <%= [...k3s_fixed_files.filter(file => file.used), ...k3s_giv
 # kube-apiserver's admission configuration: the Pod Security Standard of namespaces that name none.
 k3s_admission: <%= k3sAdmission({ k3s_pod_security }) %>
 
-# Also where only loaded.yaml is used, by roles that change files themselves.
+# Also where only state.yaml is used, by roles that change files themselves.
 k3s_restart: >-
   <%= k3sRestart({
-    k3s_loaded: vars.k3s_loaded, k3s_started_early: vars.k3s_started_early, node_prep_written: vars.node_prep_written,
+    k3s_state: vars.k3s_state, k3s_started_early: vars.k3s_started_early, node_prep_written: vars.node_prep_written,
     node_prep_gone: vars.node_prep_gone, k3s_config_file: vars.k3s_config_file, k3s_copied: vars.k3s_copied,
     k3s_fetched: vars.k3s_fetched, k3s_runtime_files: vars.k3s_runtime_files, k3s_runtime_gone: vars.k3s_runtime_gone,
     k3s_unit_files: vars.k3s_unit_files, k3s_secret_files: vars.k3s_secret_files, k3s_nvidia: vars.k3s_nvidia
   }) %>
-k3s_starts: <%= k3s_restart || vars.k3s_started_early === true || k3s_loaded.stdout_lines[3] !== 'running' %>
+k3s_starts: <%= k3s_restart || vars.k3s_started_early === true || !k3s_state.running %>
 # k3s keeps its own containerd and kubelet in step, unless the user overrides one.
 k3s_drivers_may_differ: >-
   <%= k3sDriversMayDiffer({
@@ -57,7 +50,7 @@ k3s_drivers_may_differ: >-
 k3s_changes_release: <%= k3sChangesRelease({ k3s_from_release, k3s_left_release, k3s_release, facts }) %>
 k3s_drains: >-
   <%= k3sDrains({
-    k3s_is_node, kube_members, k3s_changes_release, facts, k3s_upgrade_drain, k3s_from_release, k3s_release,
+    k3s_is_node, kube_members, k3s_changes_release, facts, cluster_upgrade_drain, k3s_from_release, k3s_release,
     kube_drained_before: vars.kube_drained_before
   }) %>
 # The first servers of a cluster may have no API that could be asked yet.

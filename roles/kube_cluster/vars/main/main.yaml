@@ -15,7 +15,7 @@ kube_has_own_cas: <%= (hostvars[kube_servers[0] ?? '']?.cluster_ca_dir ?? null) 
 # The servers that share api_vip.
 kube_balancers: "<%= hostvars[kube_servers[0] ?? '']?.api_vip ? kube_api_servers : [] %>"
 
-# The sizes of all pools, from k3s_pool_sizes of any host, and the hosts that playbooks/pools.yaml has found spare.
+# The sizes of all pools, from cluster_pool_sizes of any host, and the hosts that playbooks/pools.yaml has found spare.
 kube_declared_sizes: <%= kubePoolSizes({ groups, hostvars, server_group, agent_group }) %>
 kube_spare: <%= groups.kube_spare ?? [] %>
 # The hosts by what scale.yaml and remove-node.yaml do with them. Idle hosts are not nodes, and do not join.
@@ -31,7 +31,7 @@ kube_former_nodes: <%= [...kube_leaving, ...groups.kube_idle ?? []] %>
 
 # The address of each node in the inventory.
 kube_addresses: >-
-  <%= Object.fromEntries(kube_nodes.map(host => [host, hostvars[host].k3s_node_ip ?? hostvars[host].ansible_host ?? host])) %>
+  <%= Object.fromEntries(kube_nodes.map(host => [host, hostvars[host].cluster_node_ip ?? hostvars[host].ansible_host ?? host])) %>
 # All names and addresses of each server in the inventory.
 kube_server_names: >-
   <%= Object.fromEntries(kube_servers.map(host => [host, unique([kube_addresses[host], hostvars[host].ansible_host ?? host, host])])) %>
@@ -44,6 +44,6 @@ kube_own_runtime: <%= container_runtime === kube_distribution %>
 kube_kubelet_driver: <%= kubeKubeletDriver({ kube_kubelet }) %>
 kube_cgroup_driver: <%= kubeCgroupDriver({ cgroup_driver, kube_own_runtime, kube_kubelet_driver, kube_own_facts }) %>
 
-kube_wanted_labels: <%= kubeWantedLabels({ k3s_zone, k3s_zone_label, k3s_region, kube_own_labels, k3s_node_labels }) %>
+kube_wanted_labels: <%= kubeWantedLabels({ cluster_node_zone, cluster_zone_label, cluster_node_region, kube_own_labels, cluster_node_labels }) %>
 # The zone of each server that is a member of etcd.
-kube_etcd_zones: "<%= kubeZones(kube_has_etcd ? kube_etcd_servers : [], hostvars, k3s_zone_label) %>"
+kube_etcd_zones: "<%= kubeZones(kube_has_etcd ? kube_etcd_servers : [], hostvars, cluster_zone_label) %>"

@@ -15,7 +15,7 @@ kubeadm_etcd_dir: <%= kube_own_facts?.kubeadm?.etcd_dir ?? kubeadmEtcdDir(kubead
 kubeadm_pause_image: <%= kubeadmPauseImage({ kubeadm_image_repository, kubeadm_release }) %>
 kubeadm_url: <%= kubeUrl({ api_endpoint, api_port }) %>
 # The addresses of this node, with a comma for dual stack.
-kubeadm_node_ip: <%= k3s_node_ip ?? kubeadmDefaultAddress({ facts, kube_addresses, inventory_hostname, api_vip }) %>
+kubeadm_node_ip: <%= cluster_node_ip ?? kubeadmDefaultAddress({ facts, kube_addresses, inventory_hostname, api_vip }) %>
 
 kubeadm_cluster_document: >-
   <%= kubeadmClusterDocument({
@@ -45,7 +45,8 @@ kubeadm_settings:
   ignoredChecks: <%= kubeadm_ignore_preflight_errors %>
   timeout: <%= kubeadm_timeout %>
   labels: <%= kubeKubeletLabels({ kube_wanted_labels }) %>
-  taints: <%= kubeWantedTaints({ k3s_node_taints, kube_own_taints }) ?? [] %>
+  taints: >-
+    <%= kubeWantedTaints({ cluster_node_taints: cluster_node_taints, kube_own_taints }) ?? [] %>
 # The record of this host after the run: NodeState in lib/types.ts.
 kubeadm_wanted: <%= kubeadmWantedState({ kubeadm_settings }) %>
 

@@ -47,7 +47,7 @@ kubeadm_ports: <%= kubeadmPorts({ kube_is_server, kubeadm_has_etcd, kubeadm_list
 kubeadm_networks: <%= kubeadmNetworks({ kubeadm_cluster_document }) %>
 kubeadm_kubelet:
   args: <%= kubeadmKubeletFlags({ kubeadm_kubelet_args, kubeadm_kubelet_config }) %>
-  node_ip: <%= k3s_node_ip %>
+  node_ip: <%= cluster_node_ip %>
   external_ip: null
 
 kubeadm_runtime_default: <%= kubeadmDefaultRuntime({ kube_own_facts }) %>

@@ -16,9 +16,9 @@ import {
 } from '../context.js'
 import { findSummary } from '../deferred/summary.js'
 import { importRole } from '../imports.js'
-import { isHandedDown, takesKeyword } from '../include-keywords.js'
 import { extendContext, inheritKeywords } from '../inherit.js'
 import { isLoop } from '../keywords.js'
+import { decidedCondition } from '../possible-values.js'
 import { roleFolder } from '../role/find.js'
 import { readRole } from '../role/role.js'
 import { staticText } from '../static-text.js'
@@ -26,6 +26,7 @@ import { checkFields, checkKeys, nodeOf } from '../structure.js'
 import { ownLayers, readTaskFile, taskFrame } from '../tasks.js'
 import { spelledAsMapping, withArgs, withRoleAsName } from './arguments.js'
 import { readComputedAction } from './computed-action.js'
+import { isHandedDown, takesKeyword } from './keywords.js'
 import { markerOf, type Names, readLate, remembered } from './late.js'
 
 /** The parsed arguments of an import or include. */
@@ -59,6 +60,7 @@ export function readDirective(
   if (name === 'action') return [readComputedAction(entry, mapping, context, reader)]
   const isImport = name.startsWith('import_')
   checkDirective(name, entry, mapping, isImport, reader)
+  if (decidedCondition(mapping, reader) === false) return []
   const written = readRequest(name, entry, mapping, reader)
   if (!written) return []
   // In Ansible, the `vars` of a block override those of an enclosing import.

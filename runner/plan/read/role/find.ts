@@ -1,4 +1,4 @@
-import { basename, dirname, resolve } from 'node:path'
+import { basename, dirname, relative, resolve } from 'node:path'
 import { didYouMean } from '../../../errors.js'
 import type { Span } from '../../../source.js'
 import type { ParseContext, Reader } from '../context.js'
@@ -25,17 +25,24 @@ export function roleFolder(name: string, near: Near, reader: Reader): string | u
     ...roleFolders(near, reader).map((folder) => resolve(folder, name)),
   ].find((candidate) => reader.files.isDirectory(candidate))
   if (found) return found
-  const renamed = newName(name, reader)
-  return renamed && roleFolder(renamed, near, reader)
+  const current = renamed('roles', name, reader)
+  return current && roleFolder(current, near, reader)
 }
 
 /** The directory that maps the former names of shipped roles and their task files. It is in the last role path. */
 export const aliasFolder = ({ rolePaths }: Reader): string =>
   resolve(rolePaths.at(-1) ?? '', 'tsplay_aliases')
 
-function newName(name: string, reader: Reader): string | undefined {
-  const names = JSON.parse(reader.files.read(`${aliasFolder(reader)}/roles.json`)?.text ?? '{}') as object
+function renamed(table: 'roles' | 'playbooks', name: string, reader: Reader): string | undefined {
+  const names = JSON.parse(reader.files.read(`${aliasFolder(reader)}/${table}.json`)?.text ?? '{}') as object
   return new Map<string, string>(Object.entries(names)).get(name)
+}
+
+/** Returns the current path of a shipped playbook that has moved. */
+export function movedPlaybook(path: string, reader: Reader): string | undefined {
+  const folder = resolve(aliasFolder(reader), '../../playbooks')
+  const moved = renamed('playbooks', relative(folder, path), reader)
+  return moved && resolve(folder, moved)
 }
 
 /** Resolves a role name, or a path if it is written literally. Reports an error if the role does not exist. */

@@ -10,7 +10,7 @@ import type { Layer, Variable } from '../../../vars/layers.js'
 import { loadVariables } from '../../../vars/load.js'
 import type { Reader } from '../context.js'
 import { decideRole, isShipped } from '../language.js'
-import { checkFields, collectionsOf, expectList, nodeOf } from '../structure.js'
+import { checkFields, collectionsOf, expectList, expectText, nodeOf } from '../structure.js'
 import { readArgumentSpecs, specFor } from './argument-spec.js'
 import { aliasFolder, findRole, type Near } from './find.js'
 import type { Role, SharedParts } from './types.js'
@@ -51,7 +51,14 @@ export function readRole(
 }
 
 /** The allowed keys of a role's meta file. `galaxy_info` is for Ansible Galaxy, `collections` for finding Python modules. */
-export const metaFields = ['dependencies', 'allow_duplicates', 'argument_specs', 'galaxy_info', 'collections']
+export const metaFields = [
+  'dependencies',
+  'former_names',
+  'allow_duplicates',
+  'argument_specs',
+  'galaxy_info',
+  'collections',
+]
 
 function readShared(key: string, path: string, span: Span, outer: Reader, from: RoleFiles): SharedParts {
   const inJinja = decideRole(path, outer, isJinja(span.file))
@@ -68,7 +75,10 @@ function readShared(key: string, path: string, span: Span, outer: Reader, from: 
     isJinja: inJinja,
     collections: meta ? collectionsOf(meta, reader) : [],
     specs: readArgumentSpecs(path, meta, reader),
-    defaults: layerOf(variableFiles(path, 'defaults', from, span, reader), 'role-defaults', reader),
+    defaults: {
+      ...layerOf(variableFiles(path, 'defaults', from, span, reader), 'role-defaults', reader),
+      aliases: meta && readAliases(meta, reader),
+    },
     vars: layerOf(variableFiles(path, 'vars', from, span, reader), 'role-vars', reader),
     dependencies: expectList(meta && nodeOf(meta, 'dependencies'), "'dependencies'", reader),
     allowDuplicates: (duplicates && asBoolean(duplicates, "'allow_duplicates'", report)) ?? false,
@@ -86,6 +96,20 @@ function metaOf(path: string, reader: Reader): MappingNode | undefined {
   const info = meta && nodeOf(meta, 'galaxy_info')?.span
   for (const trap of traps) if (!info || !trap.span || !isWithin(trap.span, info)) reader.report(trap)
   return meta
+}
+
+/** Parses `former_names`. Maps each of a variable's two names to both, the current one first. */
+function readAliases(meta: MappingNode, reader: Reader): Layer['aliases'] {
+  const node = nodeOf(meta, 'former_names')
+  if (!node) return undefined
+  const aliases = new Map<string, readonly [string, string]>()
+  for (const { key, value } of asMapping(node, "'former_names'", reader.report)?.entries ?? []) {
+    const former = expectText(value, `the former name of '${key}'`, reader)
+    if (former === undefined) continue
+    reader.formerNames.set(key, former)
+    aliases.set(key, [key, former]).set(former, [key, former])
+  }
+  return aliases
 }
 
 const isWithin = (inner: Span, outer: Span): boolean => inner.start >= outer.start && inner.end <= outer.end

@@ -51,7 +51,7 @@ it('puts equal settings into the group, and the others on the host', () => {
   expect(children).toEqual({
     server: {
       hosts: {
-        a: { ansible_host: '192.0.2.12', k3s_node_ip: '192.0.2.12', extra_server_args: '--tls-san=a' },
+        a: { ansible_host: '192.0.2.12', cluster_node_ip: '192.0.2.12', extra_server_args: '--tls-san=a' },
         b: { ansible_host: '192.0.2.11', k3s_server_role: 'control-plane' },
       },
       vars: {

@@ -10,7 +10,7 @@ it.each([
   [{ kube_runtime }, '', 'docker.io/rancher/mirrored-pause:3.6'],
   [{ kube_runtime }, 'sandbox_image = "registry.k8s.io/pause:3.8"', 'docker.io/rancher/mirrored-pause:3.6'],
   [{ kube_runtime }, "  sandbox = 'example.com/pause:1'", ''],
-  [{ kube_runtime, k3s_pause_image: 'own' }, '', 'own'],
+  [{ kube_runtime, cluster_pause_image: 'own' }, '', 'own'],
 ])('chooses the pause image for %j and the configuration %j', (given, text, image) => {
   expect(kubePauseImage(vars({ ...given, cgroup_containerd_file: { text } }))).toBe(image)
 })

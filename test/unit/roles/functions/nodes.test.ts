@@ -6,11 +6,6 @@ import {
   kubeOutdatedRules,
   kubeUnknownPeers,
 } from '../../../../roles/firewall/functions/firewall.js'
-import {
-  k3sCharts,
-  k3sManifestSources,
-  k3sUnclearManifests,
-} from '../../../../roles/k3s_addons/functions/addons.js'
 import { k3sMajorityStopped } from '../../../../roles/k3s_cluster/functions/cluster.js'
 import { k3sServerSwitches } from '../../../../roles/k3s_cluster/functions/server.js'
 import {
@@ -25,6 +20,11 @@ import {
 } from '../../../../roles/k3s_reset/functions/reset.js'
 import { k3sAdmission } from '../../../../roles/k3s_service/functions/server.js'
 import { k3sTokenReport, k3sTokenServer } from '../../../../roles/k3s_token/functions/token.js'
+import {
+  k3sCharts,
+  k3sManifestSources,
+  k3sUnclearManifests,
+} from '../../../../roles/kube_addons/functions/addons.js'
 import {
   kubeAnswerErrors,
   kubeAnswers,
@@ -240,7 +240,7 @@ it.each([
 it('a manifest is a file, a URL or objects', () => {
   const object = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'a' } }
   const sources = k3sManifestSources(
-    vars({ k3s_manifests: ['a.yaml', 'https://e/x', object, { file: 'a', url: 'b' }] }),
+    vars({ cluster_manifests: ['a.yaml', 'https://e/x', object, { file: 'a', url: 'b' }] }),
   )
   expect(sources.slice(0, 3)).toEqual([{ file: 'a.yaml' }, { url: 'https://e/x' }, { objects: [object] }])
   expect(k3sUnclearManifests(vars({ k3s_addons_sources: sources }))).toEqual(['{"file":"a","url":"b"}'])
@@ -248,7 +248,9 @@ it('a manifest is a file, a URL or objects', () => {
 })
 
 it('a chart has its values as text', () => {
-  const [chart] = k3sCharts(vars({ k3s_charts: [{ name: 'c', values: { a: 1 }, spec: { timeout: '5m' } }] }))
+  const [chart] = k3sCharts(
+    vars({ cluster_charts: [{ name: 'c', values: { a: 1 }, spec: { timeout: '5m' } }] }),
+  )
   expect(chart!.objects[0]!.spec).toEqual({
     chart: 'c',
     targetNamespace: 'default',

@@ -10,12 +10,12 @@ import {
 import { vars } from './given.js'
 
 describe('k3s restarts', () => {
-  const loaded = { k3s_loaded: { stdout_lines: ['a', 'a'] } }
+  const loaded = { k3s_state: { outdated: false } }
   const file = (read: boolean) => ({ results: [{ changed: true, item: { read } }] })
 
   it.each([
     ['for nothing', {}, false],
-    ['for what an interrupted run has changed', { k3s_loaded: { stdout_lines: ['a', 'b'] } }, true],
+    ['for what an interrupted run has changed', { k3s_state: { outdated: true } }, true],
     ['for config.yaml', { k3s_config_file: { changed: true } }, true],
     ['for a file that it reads at its start', { k3s_unit_files: file(true) }, true],
     ['not for one that it reads again', { k3s_unit_files: file(false) }, false],
@@ -74,17 +74,17 @@ describe('a change of the release', () => {
     k3s_is_node: true,
     kube_members: ['a', 'b'],
     k3s_changes_release: true,
-    k3s_upgrade_drain: 'auto',
+    cluster_upgrade_drain: 'auto',
   }
   it.each([
     ['to another minor drains the node', {}, true],
     ['of the patch does not', { k3s_release: 'v1.33.2+k3s1' }, false],
     [
       'of the patch does, if it always shall',
-      { k3s_release: 'v1.33.2+k3s1', k3s_upgrade_drain: 'always' },
+      { k3s_release: 'v1.33.2+k3s1', cluster_upgrade_drain: 'always' },
       true,
     ],
-    ['drains never', { k3s_upgrade_drain: 'never' }, false],
+    ['drains never', { cluster_upgrade_drain: 'never' }, false],
     ['does not drain the only node', { kube_members: ['a'] }, false],
     ['drains again after an interruption', { kube_drained_before: true, k3s_changes_release: false }, true],
     ['does not drain a server without an agent', { k3s_is_node: false, kube_drained_before: true }, false],

@@ -250,7 +250,7 @@ it('a description has the settings of each kubelet, and no secret', () => {
     ...{ name: 'a1', address: '192.0.2.21', server: false },
     variables: {
       kubeadm_hostname: 'a1',
-      k3s_node_ip: '192.0.2.21',
+      cluster_node_ip: '192.0.2.21',
       kubeadm_kubelet_config: { maxPods: 9 },
       kubeadm_kubelet_args: { v: '2' },
     },

@@ -3,9 +3,9 @@ import {
   limitItems,
   namespaceSource,
   podSecurityProblem,
-} from '../../../../roles/k3s_addons/lib/namespaces.js'
-import type { AddonSource } from '../../../../roles/k3s_addons/lib/object.js'
-import { planAddons } from '../../../../roles/k3s_addons/lib/plan.js'
+} from '../../../../roles/kube_addons/lib/namespaces.js'
+import type { AddonSource } from '../../../../roles/kube_addons/lib/object.js'
+import { planAddons } from '../../../../roles/kube_addons/lib/plan.js'
 
 const source = (state: 'present' | 'absent', ...objects: [kind: string, name: string][]): AddonSource => ({
   label: 'x',

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { addCluster } from '../../../../roles/k3s_kubeconfig/lib/kubeconfig.js'
+import { addCluster } from '../../../../roles/kube_kubeconfig/lib/kubeconfig.js'
 
 const admin = {
   clusters: [

@@ -133,10 +133,10 @@ describe('what the user has set', () => {
 it('refuses hosts with the same address whose inventory tells no other, and says what to set', () => {
   expect(planned([virtualBox(1, {}, 'h1'), virtualBox(2, {}, 'h2')]).problem).toBe(
     'this host and h2 have the same address on the default route, 10.0.2.15, so nodes could not reach each other: ' +
-      'set k3s_node_ip: 192.168.56.11 for this host',
+      'set cluster_node_ip: 192.168.56.11 for this host',
   )
   const lonely = [1, 2].map((nth) => node(`h${nth}`, '10.0.2.15', hostNetwork({ eth0: ['10.0.2.15'] })))
   expect(planned(lonely).problem).toMatch(
-    /give this host a second network, and set k3s_node_ip to its address there$/,
+    /give this host a second network, and set cluster_node_ip to its address there$/,
   )
 })

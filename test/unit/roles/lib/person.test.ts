@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process'
 import { expect, it } from 'vitest'
-import { type ClusterObject, planAccess, recordOf } from '../../../../roles/k3s_person/lib/access.js'
-import { credentialsOf, isCurrent } from '../../../../roles/k3s_person/lib/credentials.js'
-import type { UserRequest } from '../../../../roles/k3s_person/lib/request.js'
-import { newSigningRequest } from '../../../../roles/k3s_person/lib/signing-request.js'
-import { k3sPersonRequestModule as module } from '../../../../roles/k3s_person/library/k3s_person_request.js'
+import { type ClusterObject, planAccess, recordOf } from '../../../../roles/kube_user_access/lib/access.js'
+import { credentialsOf, isCurrent } from '../../../../roles/kube_user_access/lib/credentials.js'
+import type { UserRequest } from '../../../../roles/kube_user_access/lib/request.js'
+import { newSigningRequest } from '../../../../roles/kube_user_access/lib/signing-request.js'
+import { k3sPersonRequestModule as module } from '../../../../roles/kube_user_access/library/k3s_person_request.js'
 import { issue } from '../../../lab/k3s/src/pki/issue.js'
 
 const requestOf = (options: object) =>

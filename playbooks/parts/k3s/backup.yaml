@@ -1,0 +1,8 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Copies a snapshot and the configuration to the controller.
+
+- name: Back up the cluster
+  hosts: <%= k3s_server_hosts %>
+  become: true
+  gather_facts: true
+  roles: [k3s_backup]

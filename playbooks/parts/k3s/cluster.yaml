@@ -1,0 +1,47 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Starts the nodes, and restarts those whose configuration or binary has changed.
+
+# The nodes of a new cluster need only the first server, and etcd admits one member at a time. Later plays wait for each node.
+- name: Start the servers of a new cluster
+  hosts: <%= k3s_early_servers %>
+  become: true
+  serial: [1, 100%]
+  any_errors_fatal: true
+  roles: [{ role: k3s_server, vars: { k3s_start_only: true } }]
+
+- name: Start the agents of a new cluster
+  hosts: <%= k3s_early_agents %>
+  become: true
+  any_errors_fatal: true
+  roles: [{ role: k3s_agent, vars: { k3s_start_only: true } }]
+
+- name: Install the servers, one at a time
+  hosts: <%= k3s_servers %>
+  become: true
+  serial: 1
+  any_errors_fatal: true
+  pre_tasks:
+    - include_role: { name: k3s_upgrade, tasks_from: save }
+  roles: [k3s_server]
+
+- name: Install the agents in batches
+  hosts: <%= k3s_agents_by_zone %>
+  become: true
+  serial: <%= k3s_agent_batches %>
+  any_errors_fatal: true
+  roles: [k3s_agent]
+
+- name: Update labels, taints and addons
+  hosts: <%= k3s_hosts %>
+  become: true
+  roles: [k3s_cluster]
+  tasks:
+    - include_role: { name: kube_node }
+
+    - include_role: { name: kube_addons, tasks_from: asked }
+
+    - include_role: { name: k3s_cluster, tasks_from: network-plugin }
+      when: k3s_server_settings['flannel-backend'] === 'none' && !ansible_check_mode
+
+    - include_role: { name: kube_plan, tasks_from: access }
+      when: k3s_is_first_server && facts.k3s.role === null && !ansible_check_mode

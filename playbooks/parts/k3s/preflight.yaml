@@ -1,0 +1,13 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Checks whether the hosts can form a cluster.
+
+- name: Check the hosts
+  hosts: <%= k3s_hosts %>
+  become: true
+  gather_facts: true
+  vars: { preflight_check_config: true }
+  roles: [preflight, k3s_upgrade]
+  post_tasks:
+    - name: Report success
+      debug: { msg: "<%= ansible_play_hosts.length %> hosts can be nodes of <%= cluster_context %>" }
+      run_once: true

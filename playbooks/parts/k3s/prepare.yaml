@@ -1,0 +1,25 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Checks and prepares the hosts. No running node is restarted.
+
+- name: Prepare the nodes
+  hosts: <%= k3s_hosts %>
+  become: true
+  gather_facts: true
+  any_errors_fatal: true
+  pre_tasks:
+    - include_role: { name: k3s_binary, tasks_from: files }
+      when: airgap_dir !== null && k3s_version !== null
+  roles: [preflight, k3s_upgrade, node_prep, container_runtime, cgroup_driver, firewall, k3s_binary]
+  tasks:
+    - include_role: { name: k3s_cluster, tasks_from: check-keys }
+      when: k3s_new_keys.length > 0
+
+    - include_role: { name: k3s_cluster, tasks_from: start-together }
+      when: kube_is_server && k3s_majority_stopped
+
+    - include_role: { name: k3s_binary, tasks_from: unpack }
+      when: k3s_starts_early
+
+    - name: Select the nodes of a new cluster
+      group_by: { key: k3s_new_cluster }
+      when: k3s_starts_early

@@ -1,0 +1,17 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Removes the cluster from its hosts, after reset.yaml has asked for confirmation.
+
+- name: Check that no remaining cluster needs the hosts
+  hosts: <%= k3s_hosts %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - import_role: { name: k3s_reset, tasks_from: guard }
+      vars: { k3s_reset_force: "<%= vars.force ?? false %>" }
+      run_once: true
+
+- name: Remove k3s
+  hosts: <%= k3s_hosts %>
+  become: true
+  roles: [k3s_reset]

@@ -1,0 +1,70 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Restores the data, and starts the nodes.
+
+- name: Query the servers
+  hosts: <%= k3s_remaining_servers %>
+  become: true
+  gather_facts: true
+  roles: [k3s_cluster]
+
+- name: Check that the restore is possible
+  hosts: <%= k3s_remaining_servers %>
+  become: true
+  any_errors_fatal: true
+  roles: [k3s_restore]
+
+- name: Check and stop the agents
+  hosts: <%= k3s_agents %>
+  become: true
+  gather_facts: true
+  roles: [k3s_health]
+  tasks:
+    - import_role: { name: k3s_restore, tasks_from: release.yaml }
+      any_errors_fatal: true
+
+    - include_role: { name: k3s_power, tasks_from: stopped.yaml }
+      when: facts.k3s.role !== null
+
+- name: Stop the servers
+  hosts: <%= k3s_remaining_servers %>
+  become: true
+  any_errors_fatal: true
+  vars: &api_is_down { k3s_health_skipped: true }
+  roles: [k3s_health]
+  tasks:
+    - include_role: { name: k3s_restore, tasks_from: stop.yaml }
+
+- name: Restore the data on one server
+  hosts: <%= k3s_remaining_servers %>
+  become: true
+  any_errors_fatal: true
+  vars: *api_is_down
+  roles: [k3s_health]
+  tasks:
+    - include_role: { name: k3s_restore, tasks_from: data.yaml }
+
+- name: Join the other servers, one at a time
+  hosts: <%= k3s_surviving_servers %>
+  become: true
+  serial: 1
+  any_errors_fatal: true
+  vars: *api_is_down
+  roles: [k3s_health]
+  tasks:
+    - include_role: { name: k3s_restore, tasks_from: join.yaml }
+
+- name: Start the agents
+  hosts: <%= k3s_agents %>
+  become: true
+  roles: [k3s_health]
+  tasks:
+    - include_role: { name: k3s_restore, tasks_from: agent.yaml }
+      when: facts.k3s.role !== null
+
+- name: Finish the restore
+  hosts: <%= k3s_remaining_servers %>
+  become: true
+  any_errors_fatal: true
+  roles: [k3s_health]
+  tasks:
+    - include_role: { name: k3s_restore, tasks_from: finished.yaml }

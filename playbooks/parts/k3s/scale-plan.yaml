@@ -1,0 +1,17 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Checks the hosts that scale.yaml has selected to join.
+
+- name: Check the release and the settings of the joining hosts
+  hosts: <%= kube_checked_nodes.filter(host => k3s_nodes.includes(host)) %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  pre_tasks:
+    - meta: end_host
+      when: "!kube_joining.includes(inventory_hostname)"
+  roles:
+    - role: k3s_upgrade
+      vars:
+        k3s_first_server: <%= kube_scale.api_host %>
+        k3s_api_host: <%= kube_scale.api_host %>
+        k3s_upgrade_hosts: <%= kube_joining.filter(host => ansible_play_hosts.includes(host)) %>

@@ -1,0 +1,47 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Upgrades the servers one at a time, then the agents in batches.
+
+- name: Find the hosts that have k3s
+  hosts: <%= k3s_hosts %>
+  become: true
+  gather_facts: true
+  any_errors_fatal: true
+  roles: [k3s_cluster]
+  tasks:
+    - include_role: { name: k3s_upgrade, tasks_from: not-installed }
+      when: facts.k3s.role === null
+
+- name: Check the upgrade and bring the release to every node
+  hosts: <%= k3s_hosts %>
+  become: true
+  any_errors_fatal: true
+  pre_tasks:
+    - name: Check that a release is given
+      assert:
+        that: (vars.k3s_version ?? vars.k3s_channel ?? null) !== null
+        fail_msg: "k3s_version is not set: add -e k3s_version=v1.34.8+k3s1, or set k3s_channel in the inventory"
+  roles: [k3s_upgrade, k3s_binary]
+
+- name: Upgrade the servers, one at a time
+  hosts: <%= k3s_servers %>
+  become: true
+  serial: 1
+  any_errors_fatal: true
+  tasks:
+    - import_role: { name: k3s_server, tasks_from: upgrade }
+
+- name: Upgrade the agents in batches
+  hosts: <%= k3s_agents_by_zone %>
+  become: true
+  serial: <%= k3s_agent_batches %>
+  any_errors_fatal: true
+  tasks:
+    - import_role: { name: k3s_agent, tasks_from: upgrade }
+
+- name: Uncordon the nodes of an interrupted upgrade
+  hosts: <%= k3s_hosts %>
+  become: true
+  roles: [k3s_cluster]
+  tasks:
+    - include_role: { name: kube_node }
+      vars: { kube_wanted_labels: {}, cluster_node_taints: null }

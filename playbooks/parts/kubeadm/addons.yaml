@@ -1,0 +1,15 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Applies the labels, taints and addons of the inventory.
+
+- name: Apply the addons
+  hosts: <%= kubeadm_hosts %>
+  become: true
+  gather_facts: true
+  roles: [kube_distribution]
+  tasks:
+    - include_role: { name: kubeadm_cluster, tasks_from: require-adopted }
+
+    - include_role: { name: kubeadm_cluster, tasks_from: require-answer }
+
+    - include_role: { name: kubeadm_addons }
+      vars: { kubeadm_prunes: true }

@@ -1,0 +1,13 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Copies a snapshot and the configuration to the controller.
+
+- name: Back up the cluster
+  hosts: <%= kubeadm_servers %>
+  become: true
+  gather_facts: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_cluster, tasks_from: require-answer }
+
+    - include_role: { name: kubeadm_backup }
+      when: inventory_hostname === kubeadm_api_host

@@ -1,0 +1,54 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Shows or replaces the certificates.
+
+- name: Check the options
+  hosts: <%= kubeadm_hosts %>
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - name: Refuse to replace CAs and keys
+      assert:
+        that: (vars.ca_dir ?? null) === null && !toBool(vars.service_account_key ?? false)
+        fail_msg: ca_dir and service_account_key are only supported with k3s; a new cluster takes cluster_ca_dir. Nothing was changed
+        quiet: true
+      run_once: true
+
+- name: Read the certificates
+  hosts: <%= kubeadm_hosts %>
+  become: true
+  gather_facts: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_certificates }
+
+    - include_role: { name: kubeadm_certificates, tasks_from: table }
+      when: "!toBool(vars.rotate ?? false)"
+
+# Members with expired certificates can only form a quorum together.
+- name: Renew expired certificates
+  hosts: "<%= toBool(vars.rotate ?? false) ? kubeadm_servers : [] %>"
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - meta: end_host
+      when: "!kubeadm_is_joined"
+
+    - include_role: { name: kubeadm_certificates, tasks_from: renew }
+      vars: { kubeadm_renews_expired: true }
+
+- name: Renew the certificates of servers, one at a time
+  hosts: "<%= toBool(vars.rotate ?? false) ? kubeadm_servers : [] %>"
+  become: true
+  gather_facts: false
+  serial: 1
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - meta: end_host
+      when: "!kubeadm_is_joined"
+
+    - include_role: { name: kubeadm_certificates, tasks_from: renew }
+      vars: { kubeadm_renews_expired: false }

@@ -1,0 +1,14 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Checks the inventory before any host is contacted.
+
+- name: Check the inventory
+  hosts: <%= kubeadm_hosts %>
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_cluster, tasks_from: check-inventory }
+
+    - include_role: { name: kubeadm_install, tasks_from: offered }
+
+    - include_role: { name: kube_node, tasks_from: check }

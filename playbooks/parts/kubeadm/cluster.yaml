@@ -1,0 +1,20 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Creates or changes the cluster, joins new nodes, and installs the addons.
+
+- import_playbook: rollout.yaml
+
+- import_playbook: join.yaml
+
+- name: Install the pod network, labels and addons
+  hosts: <%= kubeadm_hosts %>
+  become: true
+  gather_facts: false
+  roles: [kube_distribution]
+  tasks:
+    - include_role: { name: kubeadm_addons }
+
+    - include_role: { name: kube_kubeconfig }
+      when: inventory_hostname === kubeadm_api_host && (vars.kubeconfig ?? null) !== null
+
+    - include_role: { name: kube_plan, tasks_from: access }
+      when: kubeadm_plan.init.includes(inventory_hostname) && !ansible_check_mode

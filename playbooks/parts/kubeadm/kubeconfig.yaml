@@ -1,0 +1,19 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Writes the kubeconfig of the administrator or of a person.
+
+- name: Add the cluster to the kubeconfig
+  hosts: <%= kubeadm_servers %>
+  become: true
+  gather_facts: false
+  roles: [kubeadm_cluster]
+  vars:
+    # Without api_endpoint, the certificate of a server that tsplay has not configured may lack the address of the inventory.
+    k3s_url: "<%= kubeadm_found && api_endpoint === kubeadm_default_endpoint ? 'https://' + kubeadm_found.endpoint : kubeadm_url %>"
+  tasks:
+    - include_role: { name: kubeadm_cluster, tasks_from: require-answer }
+
+    - include_role: { name: kube_kubeconfig }
+      when: inventory_hostname === kubeadm_api_host && vars.k3s_person === undefined
+
+    - include_role: { name: kube_user_access }
+      when: inventory_hostname === kubeadm_api_host && vars.k3s_person !== undefined

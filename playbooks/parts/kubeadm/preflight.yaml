@@ -1,0 +1,15 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Checks whether the hosts can form a cluster.
+
+- name: Check the hosts
+  hosts: <%= kubeadm_hosts %>
+  become: true
+  gather_facts: true
+  roles: [kube_distribution]
+  tasks:
+    - import_role: { name: preflight }
+      vars: { cgroup_driver_rolls: true }
+
+    - name: Report success
+      debug: { msg: "<%= ansible_play_hosts.length %> hosts can be nodes of <%= cluster_context %>" }
+      run_once: true

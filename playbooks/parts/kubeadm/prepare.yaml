@@ -1,0 +1,47 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Plans the steps for kubeadm_mode, and prepares the hosts. No running node is changed.
+
+- name: Check the nodes and plan the steps
+  hosts: <%= kubeadm_hosts %>
+  become: true
+  gather_facts: true
+  any_errors_fatal: true
+  roles: [kube_distribution]
+  tasks:
+    - import_role: { name: preflight }
+      vars: { cgroup_driver_rolls: true }
+
+    - include_role: { name: kubeadm_cluster, tasks_from: plan }
+
+    - name: Keep the plan for the patterns of later plays
+      group_by: { key: kubeadm_planned }
+
+- name: Prepare the nodes
+  hosts: <%= kubeadm_hosts %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kube_distribution]
+  tasks:
+    - meta: end_host
+      when: kubeadm_mode === 'upgrade' && !kubeadm_is_joined
+
+    - include_role: { name: kubeadm_adopt }
+      when: facts.kubeadm.foreign
+
+    - include_role: { name: node_prep }
+      when: kubeadm_mode === 'cluster'
+
+    - include_role: { name: container_runtime }
+      when: kubeadm_mode === 'cluster' && !kubeadm_state.adopted
+
+    # A running node gets another driver in its turn. The runtime of an adopted node is left alone.
+    - include_role: { name: cgroup_driver }
+      when: "!kubeadm_state.adopted && (!kubeadm_state.joined || kubeadm_state.driver === kube_cgroup_driver)"
+
+    - import_role: { name: firewall }
+      when: kubeadm_mode === 'cluster'
+
+    - include_role: { name: kubeadm_install }
+
+    - include_role: { name: kubeadm_node }

@@ -1,0 +1,19 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Removes the cluster from its hosts, after reset.yaml has asked for confirmation.
+
+- name: Check that no remaining cluster needs the hosts
+  hosts: <%= kubeadm_hosts %>
+  become: true
+  gather_facts: true
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_reset, tasks_from: guard }
+
+- name: Remove Kubernetes
+  hosts: <%= kubeadm_hosts %>
+  become: true
+  gather_facts: false
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_reset }

@@ -1,0 +1,61 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Restores the data, and starts the nodes.
+
+- name: Check the backup
+  hosts: <%= kubeadm_hosts %>
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_cluster, tasks_from: check-inventory }
+
+    - include_role: { name: kubeadm_restore, tasks_from: check, apply: { run_once: true } }
+
+- name: Check the hosts, and unpack the snapshot
+  hosts: <%= kubeadm_hosts %>
+  become: true
+  gather_facts: true
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_restore }
+
+- name: Stop the nodes
+  hosts: <%= kubeadm_hosts %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_restore, tasks_from: stop }
+
+- name: Restore the servers
+  hosts: <%= kubeadm_servers %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_restore, tasks_from: servers }
+
+- name: Start the agents
+  hosts: <%= kubeadm_agents %>
+  become: true
+  gather_facts: false
+  roles: [kubeadm_cluster]
+  tasks:
+    - meta: end_host
+      when: "!facts.kubeadm.state.joined"
+
+    - include_role: { name: kubeadm_restore, tasks_from: agents }
+
+- name: Finish the restore
+  hosts: <%= kubeadm_hosts %>
+  become: true
+  gather_facts: false
+  roles: [kubeadm_cluster]
+  tasks:
+    - meta: end_host
+      when: "!facts.kubeadm.state.joined"
+
+    - include_role: { name: kubeadm_restore, tasks_from: finish }

@@ -1,0 +1,12 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Updates the pod routes after nodes have joined or left.
+
+- name: Update the pod network
+  hosts: <%= kube_future_nodes.filter(host => kubeadm_nodes.includes(host)) %>
+  become: true
+  gather_facts: true
+  gather_subset: [min]
+  vars: { kubeadm_selected: <%= kube_joining %> }
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_addons, tasks_from: network }

@@ -1,0 +1,16 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Joins the hosts that scale.yaml has selected.
+
+- name: Install Kubernetes on the joining hosts
+  hosts: <%= [...kubeadm_steps.join_servers ?? [], ...kubeadm_steps.join_agents ?? []] %>
+  become: true
+  gather_facts: false
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_install }
+
+    - include_role: { name: kubeadm_node }
+
+- import_playbook: join.yaml
+
+- import_playbook: routes.yaml

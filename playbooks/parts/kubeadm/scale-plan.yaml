@@ -1,0 +1,19 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Checks the hosts that scale.yaml has selected to join.
+
+- name: Plan the joins
+  hosts: <%= kube_checked_nodes.filter(host => kubeadm_nodes.includes(host)) %>
+  become: true
+  gather_facts: false
+  vars: { kubeadm_mode: scale, kubeadm_selected: <%= kube_joining %> }
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_cluster, tasks_from: check-inventory }
+
+    - include_role: { name: kubeadm_install, tasks_from: offered }
+
+    - include_role: { name: kubeadm_cluster, tasks_from: plan }
+
+    - name: Keep the plan for the patterns of later plays
+      group_by: { key: kubeadm_planned }

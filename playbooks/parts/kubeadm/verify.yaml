@@ -1,0 +1,13 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Tests the nodes and the network from a server that answers.
+
+- name: Test the cluster
+  hosts: <%= kubeadm_servers %>
+  become: true
+  gather_facts: false
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_cluster, tasks_from: require-answer }
+
+    - include_role: { name: kube_verify }
+      when: inventory_hostname === kubeadm_api_host

@@ -1,0 +1,11 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Gives the servers the address api_vip, before any node needs it.
+
+- name: Set up the address of the API
+  hosts: <%= kube_balancers %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kube_distribution]
+  tasks:
+    - include_role: { name: api_vip }

@@ -1,0 +1,13 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Checks cluster_ca_dir before any host is contacted, and then the CAs of the servers.
+
+- name: Check your own CAs
+  hosts: "<%= kube_has_own_cas ? kube_servers : [] %>"
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kube_distribution]
+  tasks:
+    - include_role: { name: kube_ca, tasks_from: check }
+
+    - include_role: { name: kube_ca, tasks_from: compare }

@@ -1,0 +1,12 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Puts the hosts that cluster_pool_sizes does not need into the group kube_spare.
+
+- name: Find the spare hosts
+  # A missing group of servers is an error here. For later plays, this one might still create it.
+  hosts: "<%= kube_declared_sizes.length > 0 || !groups[server_group] ? kube_hosts : [] %>"
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kube_distribution]
+  tasks:
+    - include_role: { name: kube_remove, tasks_from: find-spare }

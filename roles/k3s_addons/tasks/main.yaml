@@ -1,3 +1,0 @@
-- import_tasks: objects.yaml
-
-- import_tasks: host.yaml

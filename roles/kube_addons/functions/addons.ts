@@ -1,0 +1,148 @@
+import { pure } from 'tsplay'
+import { combine, fromYaml, readFile, sha256, toYaml } from 'tsplay/kit'
+import type { AddonObject, ManifestSource } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import type { Chart, LoopResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+
+/** Every manifest as a mapping of `file`, `url` or `objects`. */
+export const k3sManifestSources = pure(
+  ({
+    cluster_manifests: given,
+  }: {
+    cluster_manifests: readonly (string | AddonObject | ManifestSource)[] | null
+  }): ManifestSource[] =>
+    (given ?? []).map((item) => {
+      if (typeof item === 'string') return /^https?:\/\//.test(item) ? { url: item } : { file: item }
+      return 'apiVersion' in item ? { objects: [item] } : item
+    }),
+)
+
+const keys = ['file', 'url', 'sha256', 'objects', 'namespace', 'state']
+
+/** Invalid items of cluster_manifests. */
+export const k3sUnclearManifests = pure(
+  ({ k3s_addons_sources: sources }: { k3s_addons_sources: readonly ManifestSource[] }) =>
+    sources
+      .filter((item) => {
+        const places = [item.file, item.url, item.objects].filter((place) => place !== undefined)
+        const isKnown = Object.keys(item).every((key) => keys.includes(key))
+        return places.length !== 1 || !isKnown || !['present', 'absent', undefined].includes(item.state)
+      })
+      .map((item) => JSON.stringify(item)),
+)
+
+/** The manifests with their objects: a file may have several documents, and lists of objects. */
+export const k3sManifests = pure(
+  ({
+    k3s_addons_sources: sources,
+    k3s_addons_texts: texts,
+  }: {
+    k3s_addons_sources: readonly ManifestSource[]
+    k3s_addons_texts: readonly string[]
+  }) =>
+    sources.map((item, at) => ({
+      label:
+        item.file ??
+        item.url ??
+        item.objects!.map(({ kind, metadata }) => `${kind} ${metadata.name}`).join(', '),
+      namespace: item.namespace ?? 'default',
+      state: item.state ?? 'present',
+      objects: (item.objects ?? documentsOf(texts[at]!)).flatMap((object) =>
+        object.kind === 'List' ? object.items! : [object],
+      ),
+    })),
+)
+
+const documentsOf = (text: string): AddonObject[] =>
+  text
+    .split(/^---(?=\s|$)/m)
+    .map((part) => fromYaml(part) as AddonObject | null)
+    .filter((part) => part !== null)
+
+const valuesText = (values: unknown): string => (typeof values === 'string' ? values : toYaml(values))
+
+/** An object of k3s's Helm controller, as an argument of k3s_addons_plan. */
+const helmObject = (label: string, kind: string, name: string, spec: unknown) => ({
+  label,
+  namespace: 'kube-system',
+  state: 'present',
+  objects: [{ apiVersion: 'helm.cattle.io/v1', kind, metadata: { name, namespace: 'kube-system' }, spec }],
+})
+
+const specOf = ({ name, chart, namespace, repo, version, values, spec }: Chart) =>
+  combine(
+    { chart: chart ?? name, targetNamespace: namespace ?? 'default', createNamespace: true },
+    repo === undefined ? {} : { repo },
+    version === undefined ? {} : { version },
+    values === undefined ? {} : { valuesContent: valuesText(values) },
+    spec ?? {},
+  )
+
+export const k3sCharts = pure(({ cluster_charts: charts }: { cluster_charts: readonly Chart[] | null }) =>
+  (charts ?? []).map((chart) => helmObject(`chart ${chart.name}`, 'HelmChart', chart.name, specOf(chart))),
+)
+
+export const k3sTraefikValues = pure(({ k3s_traefik_values: values }: { k3s_traefik_values: unknown }) =>
+  values === null
+    ? []
+    : [helmObject('values of Traefik', 'HelmChartConfig', 'traefik', { valuesContent: valuesText(values) })],
+)
+
+/** Why the requested objects cannot be applied. */
+export const k3sAddonsProblem = pure(
+  ({
+    k3s_addons_unclear: unclear,
+    k3s_traefik_values: values,
+    k3s_disabled: disabled,
+  }: {
+    k3s_addons_unclear: readonly string[]
+    k3s_traefik_values: unknown
+    k3s_disabled: readonly string[]
+  }) => {
+    if (unclear.length > 0)
+      return `cluster_manifests: each item must have one of file, url and objects, and can have sha256, namespace and state: ${unclear.join('; ')}`
+    if (values !== null && disabled.includes('traefik'))
+      return 'k3s_traefik_values has no effect, because k3s_disable disables Traefik: remove one of them'
+    return 'cluster_charts requires k3s_helm_controller'
+  },
+)
+
+/** The texts of the manifests that are local files or downloads. */
+export const k3sManifestTexts = ({
+  k3s_addons_sources: sources,
+  playbook_dir: dir,
+  k3s_addons_fetched: fetched,
+}: {
+  k3s_addons_sources: readonly ManifestSource[]
+  playbook_dir: string
+  k3s_addons_fetched?: LoopResult<{ url: string; sha256?: string }>
+}) =>
+  sources.map(({ file, url }) => {
+    if (file !== undefined) return readFile(file.startsWith('/') ? file : `${dir}/${file}`)
+    return (fetched?.results ?? []).find(({ item }) => item.url === url)?.content ?? ''
+  })
+
+/** Downloads whose checksum is another one. */
+export const k3sAlteredManifests = pure(
+  ({ k3s_addons_fetched: fetched }: { k3s_addons_fetched?: LoopResult<{ url: string; sha256?: string }> }) =>
+    (fetched?.results ?? [])
+      .filter(
+        ({ item, content }) => item.sha256 !== undefined && sha256(content) !== item.sha256.toLowerCase(),
+      )
+      .map(({ item }) => item.url),
+)
+
+/** Whether a list of sha256sum has this checksum for a file. */
+export const k3sEtcdctlIsGood = ({
+  k3s_etcdctl_offered: { stat },
+  k3s_etcdctl_folder: folder,
+  k3s_etcdctl_name: name,
+}: {
+  k3s_etcdctl_offered: { stat: { exists: boolean; checksum?: string } }
+  k3s_etcdctl_folder: string
+  k3s_etcdctl_name: string
+}) =>
+  stat.exists &&
+  readFile(`${folder}/SHA256SUMS`)
+    .split('\n')
+    .map((line) => line.split(/\s+\*?/))
+    .some(([sum, file]) => sum === stat.checksum && file === `${name}.tar.gz`)

@@ -1,0 +1,76 @@
+import type { AddonSource, ClusterObject } from './object.js'
+
+type Quantities = Readonly<Record<string, string | number>>
+
+/** An entry of `cluster_namespaces`. */
+export interface NamespaceRequest {
+  /** One Pod Security Standard for all modes, or one for each. */
+  readonly pod_security?: string | Readonly<Record<string, string>> | undefined
+  readonly quota?: Quantities | undefined
+  /** The items of a LimitRange, one item, or only the default limits of containers. */
+  readonly limits?: readonly unknown[] | Readonly<Record<string, unknown>> | undefined
+  readonly labels?: Readonly<Record<string, unknown>> | undefined
+  readonly annotations?: Readonly<Record<string, unknown>> | undefined
+}
+
+const modes = ['enforce', 'audit', 'warn'] as const
+const standards = ['privileged', 'baseline', 'restricted']
+
+/** Why `pod_security` cannot be used, if so. */
+export function podSecurityProblem({ pod_security: wish }: NamespaceRequest): string | undefined {
+  const given = typeof wish === 'string' ? { enforce: wish } : (wish ?? {})
+  const wrong = Object.entries(given).find(([mode, value]) =>
+    mode === 'version'
+      ? !/^(latest|v1\.\d+)$/.test(value)
+      : !modes.includes(mode as 'enforce') || !standards.includes(value),
+  )
+  if (wrong === undefined) return undefined
+  return `pod_security must be ${standards.join(', ')}, or a mapping of enforce, audit, warn and version; not ${wrong.join(': ')}`
+}
+
+function podSecurityLabels(wish: NamespaceRequest['pod_security']): Record<string, string> {
+  const given: Readonly<Record<string, string>> =
+    typeof wish === 'string' ? Object.fromEntries(modes.map((mode) => [mode, wish])) : (wish ?? {})
+  const labels = modes.flatMap((mode) => {
+    const standard = given[mode]
+    if (standard === undefined) return []
+    const key = `pod-security.kubernetes.io/${mode}`
+    return [[key, standard] as const, [`${key}-version`, given.version ?? 'latest'] as const]
+  })
+  return Object.fromEntries(labels)
+}
+
+const itemFields = ['type', 'default', 'defaultRequest', 'max', 'min', 'maxLimitRequestRatio']
+
+/** `{ cpu: 500m }` is the default limit of containers; a mapping of LimitRange's own fields is one item, also of containers. */
+export function limitItems(limits: NonNullable<NamespaceRequest['limits']>): readonly unknown[] {
+  if (Array.isArray(limits)) return limits
+  const isItem = Object.keys(limits).some((key) => itemFields.includes(key))
+  return [isItem ? { type: 'Container', ...limits } : { type: 'Container', default: limits }]
+}
+
+/** The namespace, with its quota and its limits. */
+export function namespaceSource(name: string, request: NamespaceRequest | null): AddonSource {
+  const { pod_security, quota, limits, labels, annotations } = request ?? {}
+  const metadata = {
+    name,
+    labels: { ...podSecurityLabels(pod_security), ...labels },
+    ...(annotations && { annotations }),
+  }
+  const inside = (kind: string, object: string, spec: object): ClusterObject => ({
+    apiVersion: 'v1',
+    kind,
+    metadata: { name: object, namespace: name },
+    spec,
+  })
+  return {
+    label: `namespace ${name}`,
+    namespace: name,
+    state: 'present',
+    objects: [
+      { apiVersion: 'v1', kind: 'Namespace', metadata },
+      ...(quota ? [inside('ResourceQuota', 'quota', { hard: quota })] : []),
+      ...(limits ? [inside('LimitRange', 'limits', { limits: limitItems(limits) })] : []),
+    ],
+  }
+}

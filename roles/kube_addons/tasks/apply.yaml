@@ -1,0 +1,51 @@
+# The record is extended first and reduced last, so an interrupted run forgets no object that it has applied.
+- name: Record the objects to apply
+  k8s_manifest: { definition: <%= k3s_addons_note %>, kubectl: <%= kube_kubectl %>, timeout: <%= cluster_addons_timeout %> }
+  vars: { k3s_addons_lines: "<%= [...k3s_addons.requested, ...k3s_addons.dropped] %>" }
+  delegate_to: <%= k3s_addons_speaker %>
+  run_once: true
+  when: k3s_addons_lines.length > 0
+
+- name: Apply namespaces and kinds of objects
+  k8s_manifest: { definition: <%= k3s_addons.batches.bases %>, kubectl: <%= kube_kubectl %>, timeout: <%= cluster_addons_timeout %> }
+  when: k3s_addons.bases.length > 0
+  delegate_to: <%= k3s_addons_speaker %>
+  run_once: true
+
+# The API needs a moment to know a new kind, and k3s to create its own. An object that it calls invalid stays so.
+- name: Apply objects
+  k8s_manifest: { definition: <%= k3s_addons.batches.others %>, kubectl: <%= kube_kubectl %>, timeout: <%= cluster_addons_timeout %> }
+  when: k3s_addons.others.length > 0
+  delegate_to: <%= k3s_addons_speaker %>
+  run_once: true
+  register: k3s_addons_applied
+  until: "!k3s_addons_applied.failed || k3s_addons_applied.invalid === true"
+  retries: 5
+  delay: 2
+
+- name: Delete objects that are no longer requested
+  k8s_manifest:
+    definition: <%= k3s_addons.deleted %>
+    state: absent
+    kubectl: <%= kube_kubectl %>
+    timeout: <%= cluster_addons_timeout %>
+  delegate_to: <%= k3s_addons_speaker %>
+  run_once: true
+  when: k3s_addons.deleted.length > 0
+
+- name: Show what was not deleted because it holds data
+  debug:
+    msg: <%= k3s_addons.kept.map(line => line + ' is no longer requested. It is kept with its content; to delete it, set state absent') %>
+  run_once: true
+  when: k3s_addons.kept.length > 0
+
+- name: Record the present objects
+  k8s_manifest:
+    definition: <%= k3s_addons_note %>
+    state: "<%= k3s_addons_lines.length > 0 ? 'present' : 'absent' %>"
+    kubectl: <%= kube_kubectl %>
+    timeout: <%= cluster_addons_timeout %>
+  vars: { k3s_addons_lines: <%= k3s_addons.requested %> }
+  delegate_to: <%= k3s_addons_speaker %>
+  run_once: true
+  when: k3s_addons.dropped.length > 0

@@ -1,0 +1,50 @@
+- name: Check the requested objects
+  assert:
+    that:
+      - k3s_addons_unclear.length === 0
+      - k3s_traefik_values === null || !vars.k3s_disabled?.includes('traefik')
+      - cluster_charts === null || cluster_charts.length === 0 || vars.k3s_helm_controller
+    fail_msg: <%= k3s_addons_problem %>
+    quiet: true
+  run_once: true
+
+- name: Download the manifests
+  uri: { url: <%= item.url %>, return_content: true, timeout: <%= cluster_addons_timeout %> }
+  loop: <%= k3s_addons_remote %>
+  loop_control: { label: <%= item.url %> }
+  delegate_to: localhost
+  become: false
+  run_once: true
+  register: k3s_addons_fetched
+
+- name: Check the checksums of the manifests
+  assert:
+    that: k3s_addons_altered.length === 0
+    fail_msg: "the SHA-256 checksum does not match: <%= k3s_addons_altered.join(', ') %>. Nothing was applied"
+    quiet: true
+  run_once: true
+
+- name: Read what earlier runs have applied
+  command:
+    argv: <%= [...kube_kubectl_argv, 'get', 'configmap', 'tsplay-addons', '-n', 'kube-system', '-o', 'json', '--ignore-not-found'] %>
+  delegate_to: <%= k3s_addons_speaker %>
+  run_once: true
+  changed_when: false
+  check_mode: false
+  failed_when: k3s_addons_record.rc !== 0 && !ansible_check_mode
+  register: k3s_addons_record
+
+- name: Plan which objects to apply and to delete
+  k3s_addons_plan:
+    sources: <%= [...k3s_addons_traefik, ...k3s_addons_charts, ...k3s_addons_manifests] %>
+    namespaces: <%= cluster_namespaces ?? {} %>
+    recorded: <%= k3s_addons_record.stdout ?? '' %>
+  register: k3s_addons
+
+- include_tasks: apply.yaml
+  when: k3s_addons_record.rc === 0
+
+- name: Show what will be applied once the cluster runs
+  debug: { msg: <%= k3s_addons.requested %> }
+  run_once: true
+  when: k3s_addons_record.rc !== 0 && k3s_addons.requested.length > 0

@@ -1,0 +1,35 @@
+# Derived: nothing here is meant to be set by people.
+k3s_addons_asked: <%= [cluster_manifests, cluster_charts, k3s_traefik_values, cluster_namespaces].some(given => given !== null) %>
+# A server whose API answers, if k3s_health has run.
+k3s_addons_speaker: <%= kube_api_servers.find(host => hostvars[host].k3s_health_nodes?.rc === 0) ?? kube_api_servers[0] %>
+
+# Every manifest as a mapping of file, url, or objects.
+k3s_addons_sources: <%= k3sManifestSources({ cluster_manifests }) %>
+k3s_addons_unclear: <%= k3sUnclearManifests({ k3s_addons_sources }) %>
+k3s_addons_remote: <%= k3s_addons_sources.filter(item => item.url !== undefined) %>
+k3s_addons_altered: >-
+  <%= k3sAlteredManifests({ k3s_addons_fetched: vars.k3s_addons_fetched }) %>
+# Where relative paths of manifests start.
+k3s_addons_dir: <%= playbook_dir %>
+k3s_addons_texts: >-
+  <%= k3sManifestTexts({ k3s_addons_sources, playbook_dir: k3s_addons_dir, k3s_addons_fetched: vars.k3s_addons_fetched }) %>
+# A file may have many documents, and lists of objects.
+k3s_addons_manifests: <%= k3sManifests({ k3s_addons_sources, k3s_addons_texts }) %>
+
+k3s_addons_charts: <%= k3sCharts({ cluster_charts }) %>
+k3s_addons_traefik: <%= k3sTraefikValues({ k3s_traefik_values }) %>
+
+# The record of applied objects, which the next run reads. `k3s_addons_lines` is set by the tasks.
+k3s_addons_note:
+  apiVersion: v1
+  kind: ConfigMap
+  metadata: { name: tsplay-addons, namespace: kube-system }
+  data: { objects: "<%= vars.k3s_addons_lines.toSorted().join('\\n') + '\\n' %>" }
+
+# Names in the releases of etcd.
+k3s_etcdctl_name: etcd-<%= k3s_etcdctl_version %>-linux-<%= facts.arch %>
+k3s_etcdctl_path: <%= kube_paths.bin %>/etcdctl
+k3s_etcdctl_folder: <%= kubeControllerPath(k3s_etcdctl_dir ?? '.', playbook_dir) %>
+k3s_etcdctl_tls: <%= kube_data_dir %>/server/tls/etcd
+k3s_addons_problem: >-
+  <%= k3sAddonsProblem({ k3s_addons_unclear, k3s_traefik_values, k3s_disabled: vars.k3s_disabled ?? [] }) %>

@@ -1,0 +1,32 @@
+# The playbook of `tsplay init --from HOST`. HOST is the only host of the group server. No host is changed.
+- name: Read the cluster
+  hosts: server
+  become: true
+  gather_facts: true
+  tasks:
+    - import_role: { name: kube_adopt, tasks_from: detect }
+
+    - include_role: { name: k3s_adopt, tasks_from: find-nodes }
+      when: kube_distribution === 'k3s'
+
+    - include_role: { name: kubeadm_adopt, tasks_from: describe }
+      when: kube_distribution === 'kubeadm'
+
+- name: Read the other nodes
+  hosts: <%= groups.k3s_found_nodes ?? [] %>
+  become: true
+  gather_facts: false
+  # The cluster knows most settings of a node that cannot be read.
+  ignore_errors: true
+  tasks:
+    - import_role: { name: kube_ownership, tasks_from: read }
+
+- name: Write the inventory
+  hosts: server
+  gather_facts: false
+  roles: [kube_distribution]
+  tasks:
+    - include_role: { name: k3s_adopt, tasks_from: describe }
+      when: kube_distribution === 'k3s'
+
+    - import_role: { name: kube_adopt }

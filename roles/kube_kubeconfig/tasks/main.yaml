@@ -1,0 +1,25 @@
+- name: Read the kubeconfig of the server
+  slurp: { src: <%= kube_paths.kubeconfig %> }
+  no_log: true
+  failed_when: k3s_admin_file.failed && !ansible_check_mode
+  register: k3s_admin_file
+
+- name: Add the cluster to the kubeconfig of the controller
+  delegate_to: localhost
+  become: false
+  no_log: true
+  when: k3s_admin_file.text !== undefined
+  block:
+    - import_tasks: read.yaml
+
+    - name: Add the cluster to its data
+      k3s_kubeconfig:
+        name: <%= cluster_context %>
+        server: <%= vars.k3s_url ?? kubeUrl({ api_endpoint, api_port }) %>
+        admin: <%= fromYaml(k3s_admin_file.text) %>
+        person: <%= vars.k3s_kubeconfig_person ?? null %>
+        present: <%= k3s_kubeconfig_old %>
+        use: <%= use_context %>
+      register: k3s_kubeconfig_new
+
+    - import_tasks: write.yaml

@@ -1,0 +1,87 @@
+import { pure } from 'tsplay'
+import type { Kubeconfig } from 'tsplay/roles/kube_kubeconfig/lib/kubeconfig.js'
+import {
+  type ClusterObject,
+  findObject,
+  missingObjects,
+  planAccess,
+  recordOf,
+  validCertificates,
+} from '../lib/access.js'
+import { type Credentials, credentialsOf, expiryOf, isCurrent, isShortened } from '../lib/credentials.js'
+import type { UserRequest } from '../lib/request.js'
+import { newSigningRequest } from '../lib/signing-request.js'
+
+type Objects = readonly ClusterObject[]
+
+/** The arguments of the kubectl commands that read what a request depends on. */
+export const k3sPersonQueries = pure(({ id, role, namespace }: UserRequest) =>
+  [
+    ['rolebindings,clusterrolebindings', '--all-namespaces'],
+    [
+      '--namespace=kube-system',
+      'configmap/extension-apiserver-authentication',
+      `configmap/${id}`,
+      ...(role === null ? [] : [`clusterrole/${role}`]),
+      ...(namespace === null ? [] : [`namespace/${namespace}`]),
+    ],
+  ].map((words) => ['get', ...words, '--ignore-not-found', '--output=json']),
+)
+
+/** The changes of bindings, the resulting access, and why the request cannot be met. */
+export const k3sPersonPlan = (request: UserRequest, objects: Objects) => ({
+  ...planAccess(request, objects, Date.now()),
+  problems: missingObjects(request, objects),
+})
+
+/** The credentials in the kubeconfig if they can stay; otherwise a new key, and the request for its certificate. */
+export function k3sPersonKey(request: UserRequest, objects: Objects, present: Kubeconfig, name: string) {
+  const ca =
+    findObject(objects, 'ConfigMap', 'extension-apiserver-authentication')?.data?.['client-ca-file'] ?? ''
+  const entry = present.users?.find((user) => user.name === name)?.user as Credentials | undefined
+  if (isCurrent(entry, request, ca, Date.now())) return { credentials: entry, key: null, object: null }
+  const { key, request: pem } = newSigningRequest(request.user, request.groups)
+  const object = {
+    apiVersion: 'certificates.k8s.io/v1',
+    kind: 'CertificateSigningRequest',
+    metadata: { generateName: `${request.id}-` },
+    spec: {
+      request: Buffer.from(pem).toString('base64'),
+      signerName: 'kubernetes.io/kube-apiserver-client',
+      expirationSeconds: request.seconds,
+      usages: ['digital signature', 'client auth'],
+    },
+  }
+  return { credentials: null, key, object }
+}
+
+export const k3sPersonCredentials = pure(credentialsOf)
+
+/** The record of the user's valid certificates, with this one. */
+export function k3sPersonRecord(request: UserRequest, objects: Objects, certificate: string) {
+  const own = { groups: request.groups, expires: expiryOf(certificate) }
+  const others = validCertificates(request, objects, Date.now()).filter(
+    (issued) => JSON.stringify(issued) !== JSON.stringify(own),
+  )
+  return recordOf(
+    request,
+    [...others, own].sort((a, b) => a.expires.localeCompare(b.expires)),
+  )
+}
+
+/** The lines that end a run for a user. */
+export const k3sPersonReport = pure(
+  (request: UserRequest, access: readonly string[], certificate: string | null) => [
+    ...(certificate === null
+      ? []
+      : [`the certificate of ${request.user} expires at ${expiryOf(certificate)}`]),
+    ...(certificate !== null && isShortened(certificate, request)
+      ? [
+          'warning: that is earlier than requested, because cluster-signing-duration of the controller manager or the CA ends before',
+        ]
+      : []),
+    ...(access.length > 0
+      ? access.map((line) => `access: ${line}`)
+      : [`no binding names ${request.user}: add -e role=ROLE -e namespace=NAMESPACE`]),
+  ],
+)

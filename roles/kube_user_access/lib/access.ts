@@ -1,0 +1,136 @@
+import type { UserRequest } from './request.js'
+
+/** The fields that are read of bindings, ConfigMaps, ClusterRoles and Namespaces. */
+export interface ClusterObject {
+  readonly kind: string
+  readonly metadata: { readonly name: string; readonly namespace?: string }
+  readonly roleRef?: { readonly name: string }
+  readonly subjects?: readonly { readonly kind: string; readonly name: string }[]
+  readonly data?: Readonly<Record<string, string>>
+}
+
+/** A certificate that was issued. Kubernetes deletes its request after an hour, and cannot revoke it. */
+export interface Issued {
+  readonly groups: readonly string[]
+  readonly expires: string
+}
+
+const rbac = 'rbac.authorization.k8s.io'
+
+const metadataOf = ({ id, user }: UserRequest, namespace: string | null) => ({
+  name: id,
+  ...(namespace === null ? {} : { namespace }),
+  labels: { 'app.kubernetes.io/managed-by': 'tsplay' },
+  annotations: { 'tsplay.dev/user': user },
+})
+
+export const findObject = (objects: readonly ClusterObject[], kind: string, name: string) =>
+  objects.find((object) => object.kind === kind && object.metadata.name === name)
+
+/** The certificates of the user that are still valid. */
+export function validCertificates(
+  { id }: UserRequest,
+  objects: readonly ClusterObject[],
+  now: number,
+): Issued[] {
+  const all: Issued[] = JSON.parse(findObject(objects, 'ConfigMap', id)?.data?.certificates ?? '[]')
+  return all.filter(({ expires }) => Date.parse(expires) > now)
+}
+
+/** The ConfigMap that lists them. */
+export const recordOf = (request: UserRequest, certificates: readonly Issued[]) => ({
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: metadataOf(request, 'kube-system'),
+  data: { certificates: JSON.stringify(certificates) },
+})
+
+/** What the request names, and the cluster lacks. */
+export function missingObjects(
+  { role, namespace, revoke }: UserRequest,
+  objects: readonly ClusterObject[],
+): string[] {
+  return [
+    role !== null &&
+      !findObject(objects, 'ClusterRole', role) &&
+      `the cluster has no ClusterRole ${role}: use view, edit, admin or one of your own`,
+    namespace !== null &&
+      !revoke &&
+      !findObject(objects, 'Namespace', namespace) &&
+      `the cluster has no namespace ${namespace}: create it, for example with cluster_namespaces`,
+  ].filter((problem) => problem !== false)
+}
+
+/** A user has one binding of tsplay in each namespace, and one for the whole cluster. The role of a binding cannot change. */
+export function bindingChanges(request: UserRequest, objects: readonly ClusterObject[]) {
+  const { user, role, namespace, revoke, id } = request
+  const own = objects.filter(({ roleRef, metadata }) => roleRef !== undefined && metadata.name === id)
+  const here = own.filter(({ metadata }) => (metadata.namespace ?? null) === namespace)
+  if (revoke) return { deleted: namespace === null ? own : here, applied: [] }
+  if (role === null) return { deleted: [], applied: [] }
+  const binding = {
+    apiVersion: `${rbac}/v1`,
+    kind: namespace === null ? 'ClusterRoleBinding' : 'RoleBinding',
+    metadata: metadataOf(request, namespace),
+    roleRef: { apiGroup: rbac, kind: 'ClusterRole', name: role },
+    subjects: [{ apiGroup: rbac, kind: 'User', name: user }],
+  }
+  return { deleted: here.filter(({ roleRef }) => roleRef!.name !== role), applied: [binding] }
+}
+
+/** A line for each binding that names the user, or one of these groups. */
+export function accessLines(
+  user: string,
+  groups: readonly string[],
+  bindings: readonly ClusterObject[],
+): string[] {
+  return bindings.flatMap(({ kind, metadata: { name, namespace }, roleRef, subjects = [] }) =>
+    subjects
+      .filter((subject) =>
+        subject.kind === 'User'
+          ? subject.name === user
+          : subject.kind === 'Group' && groups.includes(subject.name),
+      )
+      .map((subject) => {
+        const through = subject.kind === 'Group' ? ` through the group ${subject.name}` : ''
+        return `${roleRef!.name} in ${namespace ?? 'all namespaces'}${through} (${kind} ${name})`
+      }),
+  )
+}
+
+/** The bindings to delete and to apply, and the access that the user has afterwards. */
+export function planAccess(request: UserRequest, objects: readonly ClusterObject[], now: number) {
+  const { user, namespace, revoke } = request
+  const { deleted, applied } = bindingChanges(request, objects)
+  const valid = validCertificates(request, objects, now)
+  const isReplaced = (object: ClusterObject) =>
+    applied.some(
+      ({ kind, metadata }) =>
+        kind === object.kind &&
+        metadata.name === object.metadata.name &&
+        metadata.namespace === object.metadata.namespace,
+    )
+  const isInScope = ({ metadata }: ClusterObject) =>
+    !revoke || namespace === null || (metadata.namespace ?? namespace) === namespace
+  const kept = objects.filter(
+    (object) => !deleted.includes(object) && !isReplaced(object) && isInScope(object),
+  )
+  return {
+    deleted: deleted.map(({ kind, metadata }) => ({
+      apiVersion: `${rbac}/v1`,
+      kind,
+      metadata: { name: metadata.name, namespace: metadata.namespace },
+    })),
+    applied,
+    access: accessLines(
+      user,
+      [...request.groups, ...valid.flatMap(({ groups }) => groups)],
+      [...applied, ...kept],
+    ),
+    valid_until:
+      valid
+        .map(({ expires }) => expires)
+        .sort()
+        .at(-1) ?? null,
+  }
+}

@@ -1,0 +1,59 @@
+- include_role: { name: kube_kubeconfig, tasks_from: read }
+  vars: { kubeconfig: <%= k3s_person_file %> }
+
+- name: Keep the certificate of the kubeconfig, or create a key
+  set_fact: { k3s_person_key: "<%= k3sPersonKey(k3s_person, k3s_person_objects, fromYaml(k3s_kubeconfig_now.text ?? '') ?? {}, k3s_person_context) %>" }
+  no_log: true
+
+- name: Show that a certificate would be requested
+  debug: { msg: "<%= k3s_person.user %> would get a new certificate" }
+  changed_when: true
+  when: k3s_person_key.object !== null && ansible_check_mode
+
+# Only the request goes to the server. The key stays on the controller.
+- name: Get a certificate
+  when: k3s_person_key.object !== null && !ansible_check_mode
+  block:
+    - name: Request a certificate
+      command:
+        argv: "<%= [...k3s_person_kubectl, 'create', '--validate=false', '--output=name', '--filename=-'] %>"
+        stdin: <%= toJson(k3s_person_key.object) %>
+      register: k3s_person_requested
+
+    - name: Approve the request
+      command: { argv: "<%= [...k3s_person_kubectl, 'certificate', 'approve', k3s_person_requested.stdout] %>" }
+
+    - name: Wait for the certificate
+      command: { argv: "<%= [...k3s_person_kubectl, 'get', k3s_person_requested.stdout, '--output=jsonpath={.status.certificate}'] %>" }
+      changed_when: false
+      failed_when: false
+      until: k3s_person_signed.stdout !== '' || k3s_person_signed.attempts > 60
+      retries: 60
+      delay: 1
+      register: k3s_person_signed
+
+    - name: Check that the cluster has signed it
+      assert:
+        that: k3s_person_signed.stdout !== ''
+        fail_msg: the cluster has not signed the request in time, so no access was given. Check kube-controller-manager with status.yaml
+        quiet: true
+  always:
+    - name: Delete the request
+      command: { argv: "<%= [...k3s_person_kubectl, 'delete', k3s_person_requested.stdout, '--ignore-not-found'] %>" }
+      changed_when: false
+      when: vars.k3s_person_requested?.rc === 0
+
+- name: Store the certificate
+  when: k3s_person_certificate !== null
+  block:
+    # Before the key is written: a withdrawal must know the groups of every certificate that can be used.
+    - name: Record the groups and the expiry of the certificate
+      k8s_manifest: { definition: "<%= k3sPersonRecord(k3s_person, k3s_person_objects, k3s_person_certificate) %>", kubectl: <%= kube_kubectl %> }
+
+    - include_role: { name: kube_kubeconfig }
+      vars:
+        kubeconfig: <%= k3s_person_file %>
+        k3s_kubeconfig_person:
+          name: <%= k3s_person_context %>
+          namespace: <%= k3s_person.namespace %>
+          credentials: <%= k3s_person_key.credentials ?? k3sPersonCredentials(k3s_person, k3s_person_certificate, k3s_person_key.key) %>

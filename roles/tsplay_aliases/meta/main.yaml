@@ -1,0 +1,34 @@
+# The settings that both distributions share. Either name sets and reads the same variable.
+former_names:
+  cluster_node_ip: k3s_node_ip
+  cluster_node_labels: k3s_node_labels
+  cluster_node_taints: k3s_node_taints
+  cluster_zone_label: k3s_zone_label
+  cluster_node_zone: k3s_zone
+  cluster_node_region: k3s_region
+  cluster_pool_sizes: k3s_pool_sizes
+  cluster_agents_at_once: k3s_agents_at_once
+  cluster_upgrade_drain: k3s_upgrade_drain
+  cluster_drain: k3s_drain
+  cluster_drain_timeout: k3s_drain_timeout
+  cluster_member_timeout: k3s_member_timeout
+  cluster_successor_timeout: k3s_successor_timeout
+  cluster_reboot_timeout: k3s_reboot_timeout
+  cluster_before_node: k3s_before_node
+  cluster_after_node: k3s_after_node
+  cluster_node_action: k3s_node_action
+  cluster_pause_image: k3s_pause_image
+  cluster_manifests: k3s_manifests
+  cluster_charts: k3s_charts
+  cluster_namespaces: k3s_namespaces
+  cluster_addons_timeout: k3s_addons_timeout
+  cluster_verify_checks: k3s_verify_checks
+  cluster_verify_image: k3s_verify_image
+  cluster_verify_namespace: k3s_verify_namespace
+  cluster_verify_timeout: k3s_verify_timeout
+  cluster_remove_names: k3s_remove_names
+  cluster_remove_force: k3s_remove_force
+  cluster_scale_pool: k3s_scale_pool
+  cluster_scale_replicas: k3s_scale_replicas
+  cluster_scale_prune: k3s_scale_prune
+  cluster_scale_old: k3s_scale_old

@@ -1,0 +1,10 @@
+- include_role: { name: k3s_service, tasks_from: state }
+
+- name: Set the former result
+  set_fact:
+    k3s_loaded:
+      stdout_lines:
+        - <%= k3s_state.digest %>
+        - <%= k3s_state.loaded_digest ?? 'nothing' %>
+        - "<%= k3s_state.ready ? 'ready' : 'started' %>"
+        - "<%= k3s_state.running ? 'running' : 'down' %>"

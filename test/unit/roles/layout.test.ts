@@ -1,0 +1,111 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { relative, resolve } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { loadPlan } from '../../../runner/plan/load.js'
+import { diskFiles } from '../../../runner/syntax/files.js'
+import { play, temporaryFolder } from '../../support/playbook.js'
+
+const root = resolve(import.meta.dirname, '../../..')
+const nodes = (vars: string) =>
+  `all:\n  vars: { ansible_connection: local, ${vars} }\nserver: { hosts: { a: {} } }\n`
+
+/** Returns the files of the package that loading a playbook reads. */
+function filesRead(playbook: string, files: Record<string, string>) {
+  const cwd = temporaryFolder(files)
+  const disk = diskFiles()
+  const paths = new Set<string>()
+  const read = (path: string) => {
+    paths.add(relative(root, path))
+    return disk.read(path)
+  }
+  const inventories = [resolve(cwd, 'inventory.yaml')]
+  loadPlan({ inventories, playbooks: [playbook], extraVars: new Map(), files: { ...disk, read }, cwd })
+  return [...paths].filter((path) => /^(roles|playbooks)\/.*\.yaml$/.test(path))
+}
+
+describe('a run loads one distribution', () => {
+  it.each(['cluster.yaml', 'upgrade.yaml', 'scale.yaml', 'restore.yaml', 'reset.yaml'])('%s', (playbook) => {
+    const ofK3s = filesRead(playbook, { 'inventory.yaml': nodes('') })
+    const ofKubeadm = filesRead(playbook, { 'inventory.yaml': nodes('distribution: kubeadm') })
+    expect(ofK3s.filter((path) => /kubeadm(?!_kubespray)/.test(path))).toEqual([])
+    expect(ofKubeadm.filter((path) => /k3s/.test(path))).toEqual([])
+    expect(ofK3s.join()).toContain('parts/k3s/')
+    expect(ofKubeadm.join()).toContain('parts/kubeadm/')
+  })
+
+  it('loads kubeadm for an inventory of kubespray', () => {
+    const read = filesRead('backup.yaml', { 'inventory.yaml': 'kube_control_plane: { hosts: { a: {} } }\n' })
+    expect(read.filter((path) => /parts\/.*backup/.test(path))).toEqual([
+      'playbooks/parts/kubeadm/backup.yaml',
+    ])
+  })
+
+  it('loads both after plays of the user, which may change the inventory', () => {
+    const site = `- import_playbook: ${root}/playbooks/backup.yaml\n`
+    const read = filesRead('site.yaml', { 'inventory.yaml': nodes(''), 'site.yaml': site })
+    expect(read.filter((path) => /parts\/.*backup/.test(path))).toHaveLength(2)
+  })
+})
+
+it('refuses every part as an entry point', () => {
+  const parts = readdirSync(`${root}/playbooks/parts`, { recursive: true, encoding: 'utf8' })
+  const files = parts.filter((name) => name.endsWith('.yaml'))
+  expect(files.length).toBeGreaterThan(30)
+  for (const name of files)
+    expect(() => filesRead(`parts/${name}`, { 'inventory.yaml': nodes('') }), name).toThrow(
+      /cannot run alone/,
+    )
+})
+
+it('gives a part the playbook_dir of the importing playbook', async () => {
+  const part =
+    '- part: Shows it.\n- { hosts: h1, gather_facts: false, tasks: [debug: { msg: <%= playbook_dir %> }] }\n'
+  const dir = temporaryFolder({ 'parts/a.yaml': part })
+  expect((await play('- import_playbook: parts/a.yaml\n', { dir })).messages).toEqual([`h1: ${dir}`])
+})
+
+it('imports each moved playbook by its former path', () => {
+  const moved = JSON.parse(readFileSync(`${root}/roles/tsplay_aliases/playbooks.json`, 'utf8'))
+  const site = Object.keys(moved).map((name) => `- import_playbook: ${root}/playbooks/${name}\n`)
+  const inventory = nodes('kubeadm_mode: cluster, k3s_encryption_pass: 1, k3s_person: {}')
+  const read = filesRead('site.yaml', { 'inventory.yaml': inventory, 'site.yaml': site.join('') })
+  expect(read).toEqual(expect.arrayContaining(Object.values(moved).map((name) => `playbooks/${name}`)))
+})
+
+describe('a renamed setting', () => {
+  const show = `- hosts: server
+  gather_facts: false
+  roles: [kube_distribution]
+  tasks:
+    - debug: { msg: "<%= [cluster_agents_at_once, cluster_agents_at_once, hostvars.a.cluster_agents_at_once].join(' ') %>" }
+`
+  const run = (vars: string, args: string[] = [], book = show) =>
+    play(book, { files: { 'inventory.yaml': nodes(vars) }, args })
+
+  it.each([
+    ['', '25%'],
+    ['cluster_agents_at_once: 3', '3'],
+    ['cluster_agents_at_once: 4, distribution: kubeadm', '4'],
+    ['cluster_agents_at_once: 5, distribution: kubeadm', '5'],
+    ['cluster_agents_at_once: 6, cluster_agents_at_once: 6', '6'],
+  ])('has one value under both names: %s', async (vars, value) => {
+    const { messages, stderr } = await run(vars)
+    expect(messages, stderr).toEqual([`a: ${value} ${value} ${value}`])
+  })
+
+  it('takes the former name from set_fact over the current one from the inventory', async () => {
+    const book = show.replace('  tasks:\n', '  tasks:\n    - set_fact: { cluster_agents_at_once: 7 }\n')
+    expect((await run('cluster_agents_at_once: 4', [], book)).messages).toEqual(['a: 7 7 7'])
+  })
+
+  it.each([
+    ['cluster_agents_at_once: 4, cluster_agents_at_once: 5', []],
+    ['cluster_agents_at_once: 4', ['-e', 'cluster_agents_at_once=5']],
+  ])('is refused with two values: %s %j', async (vars, args) => {
+    const { exitCode, stderr } = await run(vars, args)
+    expect(stderr).toContain(
+      "'cluster_agents_at_once' and its former name 'cluster_agents_at_once' have different values",
+    )
+    expect(exitCode).toBe(1)
+  })
+})
