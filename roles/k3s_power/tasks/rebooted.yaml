@@ -41,7 +41,7 @@
       k8s_node:
         name: <%= k3s_node_name %>
         drain: >-
-          <%= kubeDrainOptions({ cluster_drain: cluster_drain, cluster_drain_timeout: cluster_drain_timeout }) %>
+          <%= kubeDrainOptions({ k3s_drain: cluster_drain, k3s_drain_timeout: cluster_drain_timeout }) %>
         kubectl: <%= k3s_kubectl %>
       delegate_to: <%= k3s_api_host %>
       when: k3s_is_node && k3s_reboots && drain

@@ -2,7 +2,7 @@ import { pure } from 'tsplay'
 import { combine } from 'tsplay/kit'
 import type { Hosts, HostVars, NodeObject, Taint, Text } from '../lib/types.js'
 
-// The key cluster_node_taints keeps its former name, because copies of earlier roles call these functions.
+// The key k3s_node_taints keeps its former name, because copies of earlier roles call these functions.
 
 /** All labels of a node; `null` removes one. `cluster_node_labels` wins over the variables for single labels. */
 export const kubeWantedLabels = pure(
@@ -70,12 +70,12 @@ const asText = ({ key, value, effect }: Taint): string => `${key}${value ? `=${v
 /** All taints of a node, with those of its distribution; null if they are not managed. */
 export const kubeWantedTaints = pure(
   (input: {
-    cluster_node_taints: readonly string[] | null
+    k3s_node_taints: readonly string[] | null
     kube_own_taints: Readonly<Record<string, boolean>>
     kube_listed_nodes?: readonly Pick<NodeObject, 'metadata' | 'spec'>[]
     kube_node_name?: string
   }) => {
-    const { cluster_node_taints: listed, kube_own_taints: own } = input
+    const { k3s_node_taints: listed, kube_own_taints: own } = input
     if (Object.keys(own).length === 0) return listed
     const node = input.kube_listed_nodes?.find(({ metadata }) => metadata.name === input.kube_node_name)
     const present = (node?.spec?.taints ?? []).filter((taint) => !isCondition(taint)).map(asText)
@@ -90,7 +90,7 @@ export const kubeNodeChanges = pure(
     kube_listed_nodes: readonly Pick<NodeObject, 'metadata' | 'spec'>[]
     kube_node_name: string
     kube_wanted_labels: Readonly<Record<string, unknown>>
-    cluster_node_taints: readonly string[] | null
+    k3s_node_taints: readonly string[] | null
   }) => {
     const node = input.kube_listed_nodes.find(({ metadata }) => metadata.name === input.kube_node_name)
     if (node === undefined) return { labels: {}, schedulable: false, differs: false }
@@ -101,7 +101,7 @@ export const kubeNodeChanges = pure(
       .filter(([key, value]) => (labels[key] ?? null) !== value)
     if (schedulable) changed.push([cordonedBy, null])
     const taints = (node.spec?.taints ?? []).filter((taint) => !isCondition(taint)).map(asText)
-    const wanted = input.cluster_node_taints ?? taints
+    const wanted = input.k3s_node_taints ?? taints
     return {
       labels: Object.fromEntries(changed),
       schedulable,

@@ -2,15 +2,15 @@ import { pure } from 'tsplay'
 import { kubeControllerPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
 import type { HostVars, Removal, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-// The keys cluster_drain and cluster_drain_timeout keep their former names, because copies of earlier roles call these functions.
+// The keys k3s_drain and k3s_drain_timeout keep their former names, because copies of earlier roles call these functions.
 
 const withTimeout = (options: object, timeout: number | string | null): object =>
   timeout === null ? options : { ...options, timeout: Number(timeout) }
 
 /** The argument `drain` of k8s_node for this host. */
 export const kubeDrainOptions = pure(
-  (input: { cluster_drain: object; cluster_drain_timeout: number | string | null }) =>
-    withTimeout(input.cluster_drain, input.cluster_drain_timeout),
+  (input: { k3s_drain: object; k3s_drain_timeout: number | string | null }) =>
+    withTimeout(input.k3s_drain, input.k3s_drain_timeout),
 )
 
 /** The leaving nodes to drain, each with the options of its host. Nothing can stop the pods of a node that is down. */
@@ -18,8 +18,8 @@ export const kubeRemovalDrains = pure(
   (input: {
     kube_removal: Removal
     hostvars: HostVars<{ kube_leaving_down?: { seen?: string }; cluster_drain: object }>
-    cluster_drain: object
-    cluster_drain_timeout: number | string | null
+    k3s_drain: object
+    k3s_drain_timeout: number | string | null
   }) =>
     input.kube_removal.leave.flatMap(({ name, host, ready, cordoned, version }) => {
       const own = host === null ? undefined : input.hostvars[host]!
@@ -27,8 +27,8 @@ export const kubeRemovalDrains = pure(
       // A server without an agent has no version, and no pods.
       if (isDown || version === null) return []
       const drain = withTimeout(
-        { force: true, ...(own?.cluster_drain ?? input.cluster_drain) },
-        input.cluster_drain_timeout,
+        { force: true, ...(own?.cluster_drain ?? input.k3s_drain) },
+        input.k3s_drain_timeout,
       )
       return [{ name, host, cordoned, drain }]
     }),

@@ -12,9 +12,9 @@
   delegate_to: <%= kube_api_servers[0] %>
   vars: &changes
     kube_taints: >-
-      <%= kubeWantedTaints({ cluster_node_taints: cluster_node_taints, kube_own_taints, kube_listed_nodes, kube_node_name }) %>
+      <%= kubeWantedTaints({ k3s_node_taints: cluster_node_taints, kube_own_taints, kube_listed_nodes, kube_node_name }) %>
     kube_node_changes: >-
-      <%= kubeNodeChanges({ kube_listed_nodes, kube_node_name, kube_wanted_labels, cluster_node_taints: kube_taints }) %>
+      <%= kubeNodeChanges({ kube_listed_nodes, kube_node_name, kube_wanted_labels, k3s_node_taints: kube_taints }) %>
   when: kube_node_changes.differs
 
 - name: Plan the labels and taints

@@ -77,34 +77,34 @@ describe('a renamed setting', () => {
   gather_facts: false
   roles: [kube_distribution]
   tasks:
-    - debug: { msg: "<%= [cluster_agents_at_once, cluster_agents_at_once, hostvars.a.cluster_agents_at_once].join(' ') %>" }
+    - debug: { msg: "<%= [cluster_agents_at_once, k3s_agents_at_once, hostvars.a.cluster_agents_at_once].join(' ') %>" }
 `
   const run = (vars: string, args: string[] = [], book = show) =>
     play(book, { files: { 'inventory.yaml': nodes(vars) }, args })
 
   it.each([
     ['', '25%'],
-    ['cluster_agents_at_once: 3', '3'],
+    ['k3s_agents_at_once: 3', '3'],
     ['cluster_agents_at_once: 4, distribution: kubeadm', '4'],
-    ['cluster_agents_at_once: 5, distribution: kubeadm', '5'],
-    ['cluster_agents_at_once: 6, cluster_agents_at_once: 6', '6'],
+    ['k3s_agents_at_once: 5, distribution: kubeadm', '5'],
+    ['cluster_agents_at_once: 6, k3s_agents_at_once: 6', '6'],
   ])('has one value under both names: %s', async (vars, value) => {
     const { messages, stderr } = await run(vars)
     expect(messages, stderr).toEqual([`a: ${value} ${value} ${value}`])
   })
 
   it('takes the former name from set_fact over the current one from the inventory', async () => {
-    const book = show.replace('  tasks:\n', '  tasks:\n    - set_fact: { cluster_agents_at_once: 7 }\n')
+    const book = show.replace('  tasks:\n', '  tasks:\n    - set_fact: { k3s_agents_at_once: 7 }\n')
     expect((await run('cluster_agents_at_once: 4', [], book)).messages).toEqual(['a: 7 7 7'])
   })
 
   it.each([
-    ['cluster_agents_at_once: 4, cluster_agents_at_once: 5', []],
-    ['cluster_agents_at_once: 4', ['-e', 'cluster_agents_at_once=5']],
+    ['cluster_agents_at_once: 4, k3s_agents_at_once: 5', []],
+    ['cluster_agents_at_once: 4', ['-e', 'k3s_agents_at_once=5']],
   ])('is refused with two values: %s %j', async (vars, args) => {
     const { exitCode, stderr } = await run(vars, args)
     expect(stderr).toContain(
-      "'cluster_agents_at_once' and its former name 'cluster_agents_at_once' have different values",
+      "'cluster_agents_at_once' and its former name 'k3s_agents_at_once' have different values",
     )
     expect(exitCode).toBe(1)
   })

@@ -46,7 +46,7 @@ kubeadm_settings:
   timeout: <%= kubeadm_timeout %>
   labels: <%= kubeKubeletLabels({ kube_wanted_labels }) %>
   taints: >-
-    <%= kubeWantedTaints({ cluster_node_taints: cluster_node_taints, kube_own_taints }) ?? [] %>
+    <%= kubeWantedTaints({ k3s_node_taints: cluster_node_taints, kube_own_taints }) ?? [] %>
 # The record of this host after the run: NodeState in lib/types.ts.
 kubeadm_wanted: <%= kubeadmWantedState({ kubeadm_settings }) %>
 

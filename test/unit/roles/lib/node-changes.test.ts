@@ -13,7 +13,7 @@ const nodeChanges = (node: NodeObject, { labels, taints }: WantedNode) =>
     kube_listed_nodes: [node],
     kube_node_name: 'a1',
     kube_wanted_labels: labels,
-    cluster_node_taints: taints ?? null,
+    k3s_node_taints: taints ?? null,
   })
 const nodeLine = (node: NodeObject) => kubeNodeLines({ kube_listed_nodes: [node] })[0]
 
