@@ -12,9 +12,9 @@ import { dirname, join } from 'node:path'
 import { hashOf, imageOf } from './image.js'
 import { must } from './run.js'
 
-/** Where the small hosts keep their address, for /etc/rc to read. */
+/** The file from which /etc/rc reads the address of a busybox host. */
 export const BOX_ADDRESS = 'etc/lab-address'
-/** Where dropbear's host key lies. */
+/** The path of dropbear's host key. */
 export const BOX_KEY = 'etc/dropbear/host_ed25519'
 
 const FILES: Record<string, string> = {
@@ -32,7 +32,7 @@ ip route add default via "$gateway"
 `,
 }
 
-/** The libraries an ELF program is linked with, in ldd's words: `name => /path (address)` or `/path (address)`. */
+/** Returns the library paths in the output of ldd. Each line is `name => /path (address)` or `/path (address)`. */
 export const parseLdd = (text: string): string[] =>
   text
     .split('\n')
@@ -49,8 +49,8 @@ const sourcesOf = async (): Promise<{ busybox: string; dropbear: string; librari
 const digest = (path: string): string => createHash('sha256').update(readFileSync(path)).digest('hex')
 
 /**
- * The image of the small hosts: busybox (static), dropbear and its libraries, from the controller's own packages;
- * no bash, no GNU coreutils, no sudo, no Python, no package manager, no os-release.
+ * Builds the image of the busybox hosts from the controller's own packages: static busybox, dropbear and its libraries.
+ * It has no bash, GNU coreutils, sudo, Python, package manager or os-release.
  */
 export const busyboxImage = async (): Promise<string> => {
   const sources = await sourcesOf()

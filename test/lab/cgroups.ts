@@ -2,10 +2,10 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmdirSync, writeFileS
 import { dirname, join } from 'node:path'
 import { waitFor } from './run.js'
 
-/** True when systemd runs the controller: it alone may then make control groups, and systemd-nspawn asks it to. */
+/** True if the controller runs systemd. Only systemd may create cgroups then, and systemd-nspawn requests them from it. */
 export const systemdRunsController = (): boolean => existsSync('/run/systemd/system')
 
-/** Mount points of the control group hierarchies, versions 1 and 2, in a /proc/self/mountinfo text. */
+/** Returns the mount points of the cgroup v1 and v2 hierarchies listed in /proc/self/mountinfo. */
 export const cgroupMounts = (mountinfo: string): string[] =>
   mountinfo
     .split('\n')
@@ -18,8 +18,8 @@ const hierarchies = (): string[] =>
   systemdRunsController() ? [] : cgroupMounts(readFileSync('/proc/self/mountinfo', 'utf8'))
 
 /**
- * Makes the host's control group in every hierarchy and returns them. Without one, hosts on a controller without
- * systemd would share the root group, and each would see the others' services as its own.
+ * Creates the host's cgroup in every hierarchy and returns the paths. Otherwise, hosts on a controller without
+ * systemd would share the root cgroup, and each would see the services of the others as its own.
  */
 export const makeCgroups = (machine: string): string[] =>
   hierarchies().map((mount) => {
@@ -33,8 +33,8 @@ export const makeCgroups = (machine: string): string[] =>
   })
 
 /**
- * To the rest of the machine a control group is one process, whatever is in it: with all labs in one, each host gets little of a busy
- * machine. So the group weighs as much as it has hosts. Files of versions 1 and 2, with what a process weighs and what is allowed.
+ * Sets the CPU weight of the parent cgroup in proportion to its number of hosts. By default, a whole cgroup has the weight of
+ * one process, which starves the hosts on a busy machine. `weights` lists the file, default and maximum for cgroup v1 and v2.
  */
 export const weigh = (parent: string): void => {
   const hosts = readdirSync(parent, { withFileTypes: true }).filter((entry) => entry.isDirectory()).length
@@ -48,7 +48,7 @@ export const weigh = (parent: string): void => {
   }
 }
 
-/** A version 1 cpuset admits no process before it has its CPUs and memory nodes. */
+/** A cgroup v1 cpuset rejects processes until its CPUs and memory nodes are set. */
 const inheritCpuset = (dir: string): void => {
   for (const file of ['cpuset.cpus', 'cpuset.mems']) {
     if (existsSync(join(dir, 'cgroup.clone_children')) && existsSync(join(dir, file))) {
@@ -60,14 +60,14 @@ const inheritCpuset = (dir: string): void => {
   }
 }
 
-/** Removes a host's control groups, once nothing runs in them; true when they are gone. */
+/** Removes a host's cgroups once they are empty. Returns true on success. */
 export const removeCgroups = async (machine: string): Promise<boolean> => {
   const gone = await Promise.all(hierarchies().map((mount) => removeGroup(join(mount, PARENT, machine))))
-  for (const mount of hierarchies()) tryRemove(join(mount, PARENT)) // stays while another host is in it
+  for (const mount of hierarchies()) tryRemove(join(mount, PARENT)) // fails while it contains another host
   return gone.every(Boolean)
 }
 
-/** A bound against hanging: the last processes of a group may still be ending, which a busy machine may take long for. */
+/** The timeout is generous because the last processes of a cgroup can be slow to exit on a busy machine. */
 const removeGroup = (dir: string): Promise<boolean> =>
   waitFor(() => {
     removeDeepestFirst(dir)
@@ -86,6 +86,6 @@ const tryRemove = (dir: string): void => {
   try {
     rmdirSync(dir)
   } catch {
-    // gone, or a process is just leaving it: the caller asks again
+    // Already removed, or a process is still exiting. The caller retries.
   }
 }

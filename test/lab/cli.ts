@@ -128,7 +128,7 @@ const main = async ([command = '', ...args]: string[]): Promise<number> => {
 try {
   process.exitCode = await main(process.argv.slice(2))
 } catch (cause) {
-  // A LabError says it all, and so does parseArgs; anything else is a mistake in the lab itself and shows its stack.
+  // LabError and parseArgs messages are self-explanatory. Any other error is a bug in the lab, so print its stack.
   const known = cause instanceof LabError || (cause as { code?: string }).code?.startsWith('ERR_PARSE_ARGS')
   console.error(`lab: ${known ? (cause as Error).message : (cause as Error).stack}`)
   process.exitCode = 1

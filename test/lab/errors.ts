@@ -1,4 +1,4 @@
-/** What the lab could not do: one line that says what, why, and what to do. Shown without a stack trace. */
+/** An expected lab failure. The message gives the problem, its cause and the fix, and is printed without a stack trace. */
 export class LabError extends Error {
   override name = 'LabError'
 }

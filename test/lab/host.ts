@@ -17,18 +17,18 @@ import { seedHost } from './seed.js'
 import { type HostRecord, type LabState, recordHost } from './state.js'
 
 const SUPERVISOR = fileURLToPath(new URL('./supervise.sh', import.meta.url))
-/** A bound against hanging, too: a host that ends while it boots is told at once. */
+/** The boot timeout. It can be generous because a host that exits during boot is reported immediately. */
 const BOOT_MS = 180_000
-/** A bound against hanging: a process that was killed ends when it next gets a processor, which a busy machine may take long for. */
+/** The timeout for killed processes to exit. They must be scheduled first, which can be slow on a busy machine. */
 const DIE_MS = 60_000
 
-/** True while the host is supposed to run: booted, booting or rebooting. */
+/** True if the host is up, booting or rebooting. */
 export const isRunning = (host: HostRecord): boolean => isAlive(host.supervisor)
 
-/** Boots a host that does not run, making its file system if there is none, and waits until it answers on port 22. */
+/** Boots a stopped host, creating its file system if needed, and waits until it answers on port 22. */
 export const bootHost = async (dir: string, state: LabState, host: HostRecord): Promise<void> => {
   if (isRunning(host)) return waitForSsh(dir, host)
-  await stopHost(host) // what a supervisor that was killed left running
+  await stopHost(host) // kills processes orphaned by a killed supervisor
   recordHost(dir, { ...host, supervisor: undefined })
   await prepare(dir, state, host)
   await waitForSsh(dir, await start(dir, state, host))
@@ -78,7 +78,7 @@ const waitForSsh = async (dir: string, host: HostRecord): Promise<void> => {
   throw new LabError(`${host.name} ${what}: ${last}; its console: ${log}`)
 }
 
-/** The end of a console's text, on one line and without its colours. */
+/** Returns the last three lines of a console log as one line, without colour codes. */
 const lastLines = (text: string): string =>
   text
     .replace(/\u001b\[[\d;?]*[A-Za-z]/g, '')
@@ -87,9 +87,9 @@ const lastLines = (text: string): string =>
     .slice(-3)
     .join(' / ')
 
-/** Ends a host as a power cut would: everything in it is killed. Its files stay, and stay mounted. */
+/** Simulates a power cut by killing every process of the host. Its file system stays mounted. */
 export const stopHost = async (host: HostRecord): Promise<void> => {
-  // The supervisor goes by itself when what it runs was killed: so it reaps it, and no zombie is left to PID 1.
+  // Let the supervisor reap its killed child and exit on its own, so that no zombie is left for PID 1.
   const gone = (): boolean => killProcessesOf(host.machine) === 0 && !isRunning(host)
   if (!(await waitFor(gone, 2_000))) killRef(host.supervisor)
   if (!(await waitFor(gone, DIE_MS))) {
@@ -102,7 +102,7 @@ export const stopHost = async (host: HostRecord): Promise<void> => {
   removeNspawnTraces(host.machine, host.merged)
 }
 
-/** Ends a host and deletes what it wrote, its own ssh keys excepted. */
+/** Stops a host and deletes its changes. Its SSH host keys are kept. */
 export const wipeHost = async (dir: string, host: HostRecord): Promise<void> => {
   await stopHost(host)
   const { merged, upper, work, disk, seeded } = hostFiles(dir, host.name)
@@ -111,7 +111,7 @@ export const wipeHost = async (dir: string, host: HostRecord): Promise<void> => 
   for (const folder of [upper, work, disk]) await removeTree(folder)
 }
 
-/** The first bytes of what listens on the host's port 22; '' when nothing answers within a second. */
+/** Returns the SSH banner of a host, or '' if port 22 does not answer within a second. */
 const banner = (address: string): Promise<string> =>
   new Promise((resolve) => {
     const socket = connect({ host: address, port: 22, timeout: 1_000 })

@@ -7,11 +7,11 @@ import { removeTree } from './mounts.js'
 import { IMAGE_CACHE } from './paths.js'
 import { must, run } from './run.js'
 
-/** What an image is made from; its hash names the image, so a changed recipe is another image. */
+/** The inputs of an image. Their hash is the image's name, so a changed recipe builds a new image. */
 export interface Recipe {
   suite: string
   packages: string[]
-  /** Run by sh inside the image, after the packages. */
+  /** A shell script that runs inside the image after the packages are installed. */
   script: string
 }
 
@@ -20,7 +20,7 @@ const PACKAGES = [
   'iputils-ping netbase openssl libstdc++6 less',
 ].flatMap((line) => line.split(' '))
 
-/** What every host has in common; what differs (keys, address, machine id) is written when it boots first. */
+/** The setup common to all hosts. Keys, address and machine ID are written on each host's first boot. */
 const SCRIPT = `set -eu
 useradd --create-home --uid 1000 --shell /bin/bash debian
 echo 'debian ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/debian
@@ -39,11 +39,11 @@ mkdir -p /opt/tsplay-lab
 apt-get clean
 `
 
-/** The releases of Debian that a host can have, by number. */
+/** The supported Debian releases, by number. */
 export const suites = { 11: 'bullseye', 12: 'bookworm', 13: 'trixie' } as const
 export type Debian = keyof typeof suites
 
-/** The release that `--debian` or TSPLAY_LAB_DEBIAN names; 12 unless told. @throws LabError */
+/** Parses the value of `--debian` or TSPLAY_LAB_DEBIAN. The default is 12. @throws LabError */
 export const debianOf = (text = process.env.TSPLAY_LAB_DEBIAN || '12'): Debian => {
   if (Object.hasOwn(suites, text)) return Number(text) as Debian
   throw new LabError(`the lab has Debian ${Object.keys(suites).join(', ')}, not ${text}`)
@@ -56,13 +56,13 @@ export const systemdRecipe = (debian: Debian = 12): Recipe => ({
   script: SCRIPT,
 })
 
-/** Names an image by what it is made from. */
+/** Returns the name of an image: a hash of its inputs. */
 export const hashOf = (parts: unknown): string =>
   createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 12)
 
 /**
- * The folder of the image with this hash, built by `build` when it is not there yet. A build that was cut off leaves
- * no image: it is made beside its place and renamed.
+ * Returns the directory of the image with this hash, calling `build` if it is not cached. The image is built in a
+ * temporary directory and then renamed, so an interrupted build leaves no partial image.
  */
 export const imageOf = async (hash: string, build: (root: string) => Promise<void>): Promise<string> => {
   const place = join(IMAGE_CACHE, hash)
@@ -79,14 +79,14 @@ export const imageOf = async (hash: string, build: (root: string) => Promise<voi
   })
 }
 
-/** Removes what builds that were cut off left. One may still be writing, orphaned: its rest goes with the next build. */
+/** Cleans up after interrupted builds. An orphaned build may still be writing; the next build removes those files. */
 const removeHalves = async (hash: string): Promise<void> => {
   for (const name of readdirSync(IMAGE_CACHE).filter((entry) => entry.startsWith(`${hash}.half.`))) {
     await removeTree(join(IMAGE_CACHE, name)).catch(() => {})
   }
 }
 
-/** The image of the systemd hosts: Debian with sshd, as a cloud's would be. */
+/** Builds the image of the systemd hosts: Debian with sshd, similar to a cloud image. */
 export const systemdImage = (say: (line: string) => void, debian: Debian): Promise<string> => {
   const recipe = systemdRecipe(debian)
   return imageOf(hashOf(recipe), async (root) => {

@@ -4,7 +4,7 @@ import { kubeadmVariables } from './kubeadm/settings.js'
 import { labFiles } from './paths.js'
 import type { HostRecord, LabState } from './state.js'
 
-/** The oldest of the versions that there are stand-ins for: an upgrade has somewhere to go from it. */
+/** The oldest version that has a stand-in, so that tests can upgrade from it. */
 const K3S_VERSION = 'v1.33.10+k3s1'
 
 const KUBELET_ON_V1 = ['server_config_yaml', 'agent_config_yaml'].map((name): [string, string] => [
@@ -12,7 +12,7 @@ const KUBELET_ON_V1 = ['server_config_yaml', 'agent_config_yaml'].map((name): [s
   'kubelet-arg: [fail-cgroupv1=false]\n',
 ])
 
-/** A JSON string is a YAML scalar that no YAML version reads as anything but that string. */
+/** Quotes a value as JSON, which every YAML version parses the same way. */
 const quoted = (value: unknown): string => JSON.stringify(value)
 
 const lines = (indent: number, entries: [string, unknown][]): string[] =>
@@ -27,10 +27,10 @@ const hostsOf = (indent: number, hosts: HostRecord[]): string[] => {
   ]
 }
 
-/** Hosts have the control groups of the machine. From v1.35 on a kubelet refuses version 1 unless told otherwise. */
+/** Whether the machine, and so every lab host, uses cgroup v1. The kubelet rejects v1 by default since v1.35. */
 export const hasCgroupV1 = (): boolean => !existsSync('/sys/fs/cgroup/cgroup.controllers')
 
-/** The inventory of a lab, in the shape of k3s-ansible's: groups server and agent under k3s_cluster, and its variables. */
+/** Renders the lab's inventory in the k3s-ansible layout: the groups server and agent under k3s_cluster. */
 export const renderInventory = (dir: string, state: LabState, cgroupV1 = hasCgroupV1()): string => {
   const { key, knownHosts, k3s } = labFiles(dir)
   const of = (kind: HostRecord['kind']): HostRecord[] => state.hosts.filter((host) => host.kind === kind)

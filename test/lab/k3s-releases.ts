@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, rmSync, statSync, symlinkSync, unli
 import { join, resolve } from 'node:path'
 import { LabError } from './errors.js'
 
-/** The releases of the real k3s that a lab runs, oldest first, and the folder with one folder of each; without one, tsplay downloads them. */
+/** Real k3s releases, oldest first. `folder` has one subdirectory per release; if it is unset, tsplay downloads them. */
 export interface K3sReleases {
   versions: string[]
   folder?: string | undefined
@@ -10,11 +10,11 @@ export interface K3sReleases {
 
 const VERSION = /^v\d+\.\d+\.\d+(-[\w.]+)?\+k3s\d+$/
 
-/** Versions in their order. */
+/** Sorts versions in ascending order, in place. */
 export const oldestFirst = (versions: string[]): string[] =>
   versions.sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
 
-/** What `--k3s` asks for: a version, or a folder that has releases in it. @throws LabError when it is neither. */
+/** Parses `--k3s`: a version or a directory of releases. @throws LabError if it is neither. */
 export const parseK3s = (wanted: string): K3sReleases => {
   if (VERSION.test(wanted)) return { versions: [wanted] }
   const folder = resolve(wanted)
@@ -28,8 +28,8 @@ export const parseK3s = (wanted: string): K3sReleases => {
 }
 
 /**
- * Puts the releases where stand-ins would be, so that `<lab>/k3s/VERSION` is a release whichever k3s the lab runs. Links of before
- * go first: a stand-in of the same version would be written through them.
+ * Symlinks real releases into the stand-ins' directory, so that `<lab>/k3s/VERSION` works for both. Removes old symlinks
+ * first, because a stand-in of the same version would be written through them.
  */
 export const linkReleases = (k3s: K3sReleases | undefined, into: string): void => {
   mkdirSync(into, { recursive: true })

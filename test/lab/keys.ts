@@ -4,20 +4,20 @@ import { hostFiles, labFiles } from './paths.js'
 import { must } from './run.js'
 import { type HostRecord, type LabState, writeWhole } from './state.js'
 
-/** Makes the key that opens every host, once. */
+/** Generates the SSH key for all lab hosts if it does not exist. */
 export const ensureLabKey = async (dir: string): Promise<void> => {
   const { key } = labFiles(dir)
   if (existsSync(key)) return
   await must('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-C', 'tsplay-lab', '-f', key])
 }
 
-/** Types of ssh host keys, as file name parts. Dropbear reads its own format only. */
+/** The SSH host key types, as spelled in file names. Dropbear only reads its own key format. */
 const TYPES = { systemd: ['ed25519', 'ecdsa'], busybox: ['ed25519'] } as const
 
 const typesOf = (host: HostRecord): readonly string[] =>
   host.kind === 'busybox' ? TYPES.busybox : TYPES.systemd
 
-/** Makes the host's own keys, once: they outlive `fresh`, so that known_hosts stays true. */
+/** Generates missing SSH host keys. They survive `fresh`, so known_hosts stays valid. */
 export const ensureHostKeys = async (dir: string, host: HostRecord): Promise<void> => {
   const { keys } = hostFiles(dir, host.name)
   mkdirSync(keys, { recursive: true, mode: 0o700 })
@@ -35,10 +35,10 @@ export const ensureHostKeys = async (dir: string, host: HostRecord): Promise<voi
   }
 }
 
-/** The public key line in what `dropbearkey -y` prints. */
+/** Extracts the public key line from the output of `dropbearkey -y`. */
 export const publicKeyLine = (text: string): string => `${/^ssh-\S+ \S+/m.exec(text)?.[0] ?? ''}\n`
 
-/** Writes known_hosts: every host by its address and its name; one whose keys could not be made yet is left out. */
+/** Writes known_hosts with the address and name of each host. Skips hosts that have no keys yet. */
 export const writeKnownHosts = (dir: string, state: LabState): void => {
   const lines = state.hosts.flatMap((host) =>
     typesOf(host).map((type) => {

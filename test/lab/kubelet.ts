@@ -5,8 +5,8 @@ import { hostFiles } from './paths.js'
 import { must } from './run.js'
 
 /**
- * Run at each boot, before anything else. The kubelet makes control groups, which systemd-nspawn mounts read-only. And it writes
- * settings of the kernel that are the machine's, not the host's: it finds files instead, with the values that it wants.
+ * Runs early in each boot. It remounts the cgroups read-write: systemd-nspawn mounts them read-only, but the kubelet creates
+ * cgroups. The kubelet also sets machine-wide sysctls, so files with the values it expects are bind-mounted over them.
  */
 const SCRIPT = `#!/bin/sh
 for dir in /sys/fs/cgroup/*/; do mount -o remount,bind,rw "$dir"; done
@@ -44,8 +44,8 @@ exec ${PROGRAMS}/current/bin/runc "$@"
 `
 
 /**
- * k3s looks for programs in data/cni first. It is there once k3s has unpacked its own, and again after a reset. The copy is only made
- * while k3s is enabled: otherwise it could land in the directory while a reset deletes it.
+ * k3s searches data/cni first for binaries. That directory appears when k3s unpacks itself, also after a reset. The wrapper is
+ * only copied while k3s is enabled, so that the copy cannot race with a reset that deletes the directory.
  */
 const RUNC_UNIT = `[Unit]
 ConditionCapability=!CAP_SYS_RESOURCE
@@ -56,7 +56,7 @@ Restart=always
 WantedBy=multi-user.target
 `
 
-/** Writes into a host's file system what the real kubelet needs at each boot. */
+/** Installs the boot-time services that a real kubelet needs into a host's file system. */
 export const seedKubelet = (root: string): void => {
   const put = (path: string, text: string, mode: number): void => {
     mkdirSync(dirname(join(root, path)), { recursive: true })
@@ -76,7 +76,7 @@ const enable = (root: string, service: string, target: string): void => {
   symlinkSync(`../${service}.service`, join(wants, `${service}.service`))
 }
 
-/** Lays an ordinary folder over the host's /var/lib: containers are overlays too, and no overlay can be written on another. */
+/** Bind-mounts a plain directory over the host's /var/lib, because containers need overlayfs, which cannot be nested. */
 export const mountDisk = async (dir: string, name: string): Promise<void> => {
   const { merged, disk } = hostFiles(dir, name)
   const place = join(merged, 'var/lib')

@@ -28,7 +28,7 @@ import {
 export { LabError } from './errors.js'
 export type { LabSize } from './plan.js'
 
-/** A host of the lab. `root` is its file system as the controller sees it. */
+/** A lab host. `root` is the path of its file system on the controller. */
 export interface LabHost {
   name: string
   address: string
@@ -36,21 +36,21 @@ export interface LabHost {
   root: string
 }
 
-/** A lab that is up. Every method throws a LabError for a host that it does not have. */
+/** A running lab. Every method throws a LabError for an unknown host. */
 export interface Lab {
   dir: string
   inventoryPath: string
   hosts: LabHost[]
-  /** The versions of k3s that are in `<dir>/k3s`, oldest first: releases of the real one, or stand-ins. */
+  /** The k3s versions in `<dir>/k3s`, oldest first. They are either real releases or stand-ins. */
   releases: string[]
   /**
-   * Stops a host, deletes what it wrote, boots it and waits for its sshd. Its address and ssh host keys stay. `debian`: the
-   * release that it has until it is made fresh again.
+   * Stops a host, deletes its changes, boots it and waits for sshd. Its address and SSH host keys are kept.
+   * `debian` overrides the host's Debian release until the next call.
    */
   fresh(name: string, debian?: Debian): Promise<void>
   /** Kills a host as a power cut would. It stays down until `boot` or `up`. */
   cut(name: string): Promise<void>
-  /** Boots a host that is down and waits for its sshd; does nothing to one that runs. */
+  /** Boots a stopped host and waits for sshd. Leaves a running host alone. */
   boot(name: string): Promise<void>
   /** Runs a shell command on a host with the system's ssh, as `debian` (busybox: `root`) or as `user`. */
   exec(name: string, command: string, user?: string): Promise<Ended>
@@ -64,7 +64,7 @@ const locked = <T>(dir: string, work: () => Promise<T>): Promise<T> => {
   return withLock(labFiles(dir).lock, 300_000, work)
 }
 
-/** Makes sure that these hosts run and answer; hosts that run are left alone. @throws LabError */
+/** Starts the requested hosts and waits until they answer. Leaves running hosts alone. @throws LabError */
 export const labUp = async (size: LabSize = {}, say: Say = silent, dir = labDir()): Promise<Lab> => {
   const { busybox } = counts(size)
   const wanted = size.k3s ?? process.env.TSPLAY_LAB_K3S
@@ -94,7 +94,7 @@ export const labUp = async (size: LabSize = {}, say: Say = silent, dir = labDir(
 const kubeadmPrograms = async (say: Say): Promise<LabState['kubeadm']> =>
   (await kubeadmSource()) === 'download' ? {} : { folder: await kubeadmFolder(kubeadmReleases[0], say) }
 
-/** @throws LabError when there are hosts in which no real kubelet can run */
+/** @throws LabError if an existing host was not set up for a real kubelet */
 const withKubernetes = (dir: string, state: LabState, real: Pick<LabState, 'k3s' | 'kubeadm'>): LabState => {
   if (state.hosts.some(({ kind, kubelet }) => kind !== 'busybox' && !kubelet))
     throw new LabError('the hosts of this lab were made for stand-ins of k3s: `npm run lab -- down` first')
@@ -118,7 +118,7 @@ const writeFiles = (dir: string): void => {
   writeWhole(labFiles(dir).inventory, renderInventory(dir, state), 0o600)
 }
 
-/** Hosts without stand-ins are of use to all tests but those of k3s, which fail on what is missing: so this only says so. */
+/** Builds the k3s stand-ins. A failure is only logged, because only the k3s tests need them. */
 const buildStandIns = async (dir: string, say: Say): Promise<void> => {
   const builder = new URL('./k3s/build.ts', import.meta.url)
   if (!existsSync(builder)) return say('test/lab/k3s/build.ts is not there: no k3s stand-ins were built')
@@ -132,9 +132,9 @@ const buildStandIns = async (dir: string, say: Say): Promise<void> => {
   }
 }
 
-/** Takes the lab down: nothing of it stays but its key, the k3s stand-ins, the logs and the images. True if there was one. */
+/** Removes the lab, except for its key, the k3s stand-ins, the logs and the images. Returns false if there was no lab. */
 export const labDown = async (dir = labDir()): Promise<boolean> => {
-  // An `up` that was killed at its very beginning leaves its lock alone.
+  // An `up` that was killed early leaves a lock but no state file.
   if (!readState(dir) && !isTaken(labFiles(dir).lock)) {
     refuseForeignBridge(dir, undefined)
     return false
@@ -148,19 +148,19 @@ export const labDown = async (dir = labDir()): Promise<boolean> => {
     await networkDown(state)
     rmSync(labFiles(dir).inventory, { force: true })
     rmSync(labFiles(dir).knownHosts, { force: true })
-    removeState(dir) // last: until here, another `down` would finish what this one could not
+    removeState(dir) // last, so that another `down` can finish an interrupted one
     return true
   })
 }
 
-/** The state of the lab in `dir`. @throws LabError when there is none. */
+/** Returns the state of the lab in `dir`. @throws LabError if there is no lab. */
 export const stateOf = (dir: string): LabState => {
   const state = readState(dir)
   if (state) return state
   throw new LabError(`no lab in ${dir}: run \`npm run lab -- up\` first`)
 }
 
-/** A host of the lab in `dir`. @throws LabError when there is no such host, naming those that are. */
+/** Returns the named host of the lab in `dir`. @throws LabError if there is no such host. */
 export const hostOf = (dir: string, name: string): HostRecord => {
   const { hosts } = stateOf(dir)
   const host = hosts.find((each) => each.name === name)
@@ -168,7 +168,7 @@ export const hostOf = (dir: string, name: string): HostRecord => {
   throw new LabError(`no host ${name} in the lab: it has ${hosts.map((each) => each.name).join(', ')}`)
 }
 
-/** The arguments of the system's ssh that reach a host; its own key alone, its recorded host key alone. */
+/** Returns the ssh arguments to reach a host, using only the lab's key and known_hosts. */
 export const sshArguments = (dir: string, host: HostRecord, user?: string): string[] => {
   const { key, knownHosts } = labFiles(dir)
   const options = [
@@ -202,7 +202,7 @@ const releasesOf = (dir: string): string[] => {
   return stateOf(dir).k3s?.versions ?? (existsSync(k3s) ? oldestFirst(readdirSync(k3s)) : [])
 }
 
-/** The lab in `dir` that another process brought up. @throws LabError when there is none. */
+/** Opens the lab in `dir` that another process started. @throws LabError if there is no lab. */
 export const openLab = (dir: string = labDir()): Lab => ({
   dir,
   inventoryPath: labFiles(dir).inventory,

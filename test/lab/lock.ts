@@ -7,9 +7,9 @@ import { sleep } from './run.js'
 const held = new Map<string, number>()
 
 /**
- * Runs `work` while this process holds the lock file. Calls in one process share it; another process waits up to
- * `timeoutMs`. A lock whose holder has ended is taken over.
- * @throws LabError when the time is over, naming the holder.
+ * Runs `work` while holding the lock file. Calls within one process share the lock; other processes wait up to
+ * `timeoutMs`. A lock whose holder has exited is taken over.
+ * @throws LabError on timeout, with the holder's PID.
  */
 export const withLock = async <T>(path: string, timeoutMs: number, work: () => Promise<T>): Promise<T> => {
   const end = Date.now() + timeoutMs
@@ -31,7 +31,7 @@ export const withLock = async <T>(path: string, timeoutMs: number, work: () => P
   }
 }
 
-// A link to nowhere that names its holder: made with its content at once, so that a kill leaves no lock without a holder.
+// The lock is a dangling symlink whose target identifies the holder. Creating it is atomic, so every lock has a holder.
 const take = (path: string): boolean => {
   mkdirSync(dirname(path), { recursive: true })
   try {
@@ -43,10 +43,10 @@ const take = (path: string): boolean => {
   }
 }
 
-/** True when somebody holds the lock, or was killed while holding it. */
+/** True if the lock exists, even if its holder was killed. */
 export const isTaken = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false }) !== undefined
 
-/** The process that the lock names; undefined when it has just gone. */
+/** Returns the process that holds the lock, or undefined if the lock was just released. */
 const holderOf = (path: string): ProcessRef | undefined => {
   try {
     return JSON.parse(readlinkSync(path)) as ProcessRef

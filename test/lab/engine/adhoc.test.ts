@@ -24,7 +24,7 @@ const command = fc.record({
   name: fc.constantFrom('a', 'b', 'c'),
   check: fc.constantFrom(false, false, false, true),
 })
-/** The last one must not run the one before it. */
+/** Checks that the third command does not also apply the second, which ran in check mode. */
 const opening = [
   { on: ['agent-1'], action: 'mkdir', name: 'a', check: false },
   { on: ['agent-1'], action: 'delete', name: 'a', check: true },
@@ -62,7 +62,7 @@ it.each([[[]], [['--keep-connections', '60']]])(
       )
       expect(new Set(found)).toEqual(expected)
     }
-    // Only the option leaves a socket and its folder.
+    // Only --keep-connections leaves a socket and its directory behind.
     expect(readdirSync(runtime, { recursive: true })).toHaveLength(options.length === 0 ? 0 : 2)
   },
 )

@@ -9,7 +9,7 @@ const lab = openLab(ourLabDir())
 const folder = configFolder(lab)
 afterAll(() => folder.remove())
 
-/** Runs tasks on one host of the lab by the command line. */
+/** Runs tasks on one lab host through the CLI. */
 function play(name: string, tasks: string) {
   const playbook = folder.write(
     `${name}.yaml`,

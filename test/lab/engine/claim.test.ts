@@ -11,7 +11,7 @@ const lab = openLab(ourLabDir())
 const folder = configFolder(lab)
 afterAll(() => folder.remove())
 
-/** Writes its mark on two hosts, then stays until it is let go. */
+/** Appends a marker on two hosts. The first run then blocks until /run/claim-go exists. */
 const playbook = folder.write(
   'claim.yaml',
   `- hosts: server-1,agent-1
@@ -29,7 +29,7 @@ const argv = (who: string, ...args: readonly string[]) => [
   ...[program, '-i', `${lab.dir}/inventory.yaml`, playbook],
   ...['-e', `who=${who}`, ...args],
 ]
-// A bound against hanging: some wait for a lock.
+// The timeout is generous because some runs wait for a lock.
 const bound = { timeoutMs: 240_000 }
 const play = (who: string, ...args: readonly string[]) => run(process.execPath, argv(who, ...args), bound)
 const marks = async (name: string) => (await lab.exec(name, 'sudo cat /run/claim-test')).stdout
@@ -50,7 +50,7 @@ it('two runs do not change the same hosts at once, and one that was killed holds
   expect(second.stdout).toMatch(/command\s+ok=2/)
   first.kill('SIGKILL')
   await ended
-  // What it had begun still runs on the hosts, and is waited for.
+  // The killed run's script is still running on the hosts, so the next run waits for it.
   const third = play('third', '--lock-wait', '60')
   await Promise.all(hosts.map((name) => lab.exec(name, 'sudo touch /run/claim-go')))
   expect(await third).toMatchObject({ code: 0 })
@@ -86,7 +86,7 @@ it('a host that cannot be locked is changed all the same, and that is told once'
   }
 })
 
-/** A run that has changed `host` and is killed while nothing of its connection arrives there: the host cannot know. */
+/** Leaves a stale lock on `host`: kills a run while its packets are dropped, so the host never sees the disconnect. */
 async function leaveLock(host: string, other: string): Promise<void> {
   const path = folder.write(
     `left-${host}.yaml`,
@@ -125,7 +125,7 @@ const changeOf = (host: string) =>
 const inventory = ['-i', `${lab.dir}/inventory.yaml`]
 const tsplay = (...args: readonly string[]) => run(process.execPath, [program, ...args], bound)
 
-// Each waits for most of a minute, on hosts of its own.
+// Each test waits for almost a minute, so they run concurrently on separate hosts.
 describe.concurrent('the lock of a dead run', () => {
   it('is released by the next run on the same machine', async () => {
     await leaveLock('server-1', 'agent-1')
@@ -136,7 +136,7 @@ describe.concurrent('the lock of a dead run', () => {
   it('of another machine is released by tsplay unlock, once its connection is silent', async () => {
     const host = 'server-2'
     await leaveLock(host, 'agent-2')
-    // In place: sed -i would make a new file, which nobody has locked.
+    // Rewrite the file in place: sed -i would create a new file, which is not locked.
     const elsewhere =
       'line=$(sed "2s/^[0-9a-f]*/0123456789abcdef/" /run/.tsplay.lock) && echo "$line" >/run/.tsplay.lock'
     expect(await lab.exec(host, elsewhere, 'root')).toMatchObject({ code: 0 })

@@ -13,9 +13,9 @@ import { randomFrom } from './faults/random.js'
 import { type Running, start } from './faults/runs.js'
 
 /**
- * One run each with a fault at a random moment. `npm run test:faults` does 200; the nightly run has each kind once, and CI has
- * Ctrl-C, a cut connection and SIGKILL. A seed always gives the same fault at the same share of a run: TSPLAY_FAULT_SEED repeats some
- * of them (`17,21-60`).
+ * The number of runs, each with one fault at a random moment. `npm run test:faults` does 200, the nightly job runs each kind
+ * once, and CI runs Ctrl-C, a cut connection and SIGKILL. A seed determines the fault and its relative time within the run.
+ * Set TSPLAY_FAULT_SEED to repeat specific seeds (`17,21-60`).
  */
 const count = Number(process.env.TSPLAY_FAULTS) || (isNightly ? Object.keys(faults).length : 0)
 const seeds = (process.env.TSPLAY_FAULT_SEED ?? (count ? `1-${count}` : '1,5,14'))
@@ -33,7 +33,7 @@ const path = folder.write('faults.yaml', playbook)
 const source = join(path, '..', 'faults-source')
 const onHit = async (command: string): Promise<string> => (await lab.exec(hit, command, 'root')).stdout.trim()
 
-/** What the hosts are to have. */
+/** Writes the files that the playbook uploads. */
 function writeSource(version: string): void {
   mkdirSync(join(source, 'tree/deep'), { recursive: true })
   const large = Buffer.alloc(8 * 1024 * 1024, version)
@@ -49,7 +49,7 @@ const run = (version: string, vars: Readonly<Record<string, string>> = {}): Runn
     ...Object.entries({ ...vars, version, source }).flatMap(([name, value]) => ['-e', `${name}=${value}`]),
   ])
 
-/** Fails if the run does not end in time, with what it printed. */
+/** Returns the exit code of a run. On timeout, kills the run and throws an error with its output. */
 async function within(seconds: number, running: Running): Promise<number | null> {
   const code = await Promise.race([running.ended, sleep(seconds * 1000).then(() => 'hangs' as const)])
   if (code !== 'hangs') return code
@@ -82,7 +82,7 @@ describe('a run of a playbook that stops a service and replaces its files', () =
       await sleep(randomFrom(seed)() * durationMs)
       await fault.inject({ lab, host: hit, running, again: () => run(version) })
       const code = await within(30, running)
-      // A signal ends a program that has not begun its work.
+      // The code is null if the signal arrives during startup.
       expect([0, 2, 4, 130, null], running.output()).toContain(code)
 
       const poll = { timeout: 20_000, interval: 500 }

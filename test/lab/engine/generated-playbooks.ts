@@ -88,7 +88,7 @@ const step = fc.oneof(
   fc.constant({ meta: 'flush_handlers' }),
 )
 
-/** One play, once or twice: the second time, most tasks change nothing, which is when shortcuts apply. */
+/** Generates a play that may run twice. The second pass changes little, which is when the prefetch shortcuts apply. */
 export const playbooks: fc.Arbitrary<object[]> = fc
   .tuple(fc.array(step, { minLength: 2, maxLength: 9 }), action(path), fc.constantFrom(1, 2), fc.boolean())
   .map(([tasks, handler, serial, isRepeated]) => {

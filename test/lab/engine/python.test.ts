@@ -61,7 +61,7 @@ it.skipIf(!hasAnsible)(
     expect(results.map(({ user, mode }) => `${user} ${mode}`)).toEqual(
       ['root', 'root', 'nobody', 'debian', 'root'].map((user) => `${user} 0o100600`),
     )
-    // One archive for each user, and a new one in place of the one that another user owns.
+    // Each user gets one archive. An archive whose owner has changed is replaced.
     const archives = results.map(({ archive }) => archive)
     expect(archives.map((archive) => archives.indexOf(archive))).toEqual([0, 0, 2, 3, 4])
     const left = () => lab.exec(host, "sudo find /tmp -name '*.lasting' -o -name 'ansible*'; pgrep python")

@@ -10,9 +10,9 @@ import { randomFrom } from './faults/random.js'
 import { type Running, start } from './faults/runs.js'
 
 /**
- * Runs that are killed at a random moment, on the controller or on the host, and resumed once. TSPLAY_RESUMES=100 does so many;
- * without it there is one of each kind. A seed always gives the same kind at the same share of a run: TSPLAY_RESUME_SEED repeats
- * one alone, or a range of them (`21-60`). Each host has its own seeds, all at the same time.
+ * Each run is killed at a random moment, on the controller or on the host, and resumed once. TSPLAY_RESUMES sets the number of
+ * runs; the default is one per entry of this list. A seed determines the kind and its relative time within the run. Set
+ * TSPLAY_RESUME_SEED to repeat one seed or a range (`21-60`). The seeds are split among the hosts, which run concurrently.
  */
 const kinds = ['tsplay', 'sessions', 'tsplay', 'sessions', 'power'] as const
 const count = Number(process.env.TSPLAY_RESUMES) || kinds.length
@@ -20,7 +20,7 @@ const [from = 1, to = from] = process.env.TSPLAY_RESUME_SEED?.split('-').map(Num
 const seeds = Array.from({ length: to - from + 1 }, (_, index) => from + index)
 const hosts = ['server-1', 'server-2', 'server-3', 'agent-1', 'agent-2'] as const
 
-/** All of it depends on what was changed before: a step that is left out, or a handler that is lost, shows in a file. */
+/** Each task depends on earlier changes, so a skipped task or a lost handler leaves a wrong file. */
 const playbook = `- hosts: server,agent
   gather_facts: false
   vars: { dir: /srv/resume }
@@ -77,14 +77,14 @@ async function within(seconds: number, running: Running): Promise<number | null>
   throw new Error(`it still runs after ${seconds} s:\n${running.output()}`)
 }
 
-/** Ends all that logins have started on a host, the script that is at work with it. */
+/** Kills every process in a host's login sessions, including the running script. */
 function killSessions(host: string): void {
   for (const pid of processesOf(hostOf(lab.dir, host).machine)) {
     try {
       if (/session-\S+\.scope|^sshd: (?!\/)/.test(read(pid, 'cgroup') + read(pid, 'cmdline')))
         process.kill(pid, 'SIGKILL')
     } catch {
-      // it ended meanwhile
+      // The process has already exited.
     }
   }
 }
@@ -95,7 +95,7 @@ async function kill(kind: (typeof kinds)[number], host: string, running: Running
   if (kind === 'sessions') killSessions(host)
   if (kind === 'power') {
     await lab.cut(host)
-    // The run may wait for the host, and find it again.
+    // The run may wait for the host and reconnect.
     await lab.boot(host)
   }
 }
@@ -136,7 +136,7 @@ it.concurrent.each(
       const code = await within(90, killed)
       const resumed = run(host, version, '--resume')
       const end = await within(90, resumed)
-      // It may have been over, or have found the host again.
+      // The run may have finished before the kill, or may have reconnected.
       const isOver = code === 0 && end === 1 && resumed.output().includes('nothing is left to do')
       const state = (await lab.exec(host, found, 'root')).stdout.trim()
       const last = run(host, version)

@@ -33,7 +33,7 @@ const inventory = {
 const prepare = `rm -rf ${root}; mkdir ${root}; cd ${root}; echo red >one; ln -s one link`
 const snapshot = `cd ${root}; find . -printf '%p %y %m %l\\n' | sort; grep -rn '' . | sort; rm -rf ${root}`
 
-/** Statuses, files on the hosts, and files that lookups have written on the controller. */
+/** Runs a playbook and returns its task statuses and the resulting files on the hosts and the controller. */
 async function observe(playbook: object[], prefetch: boolean, hosts: Connection[]) {
   const onHosts = (body: string) =>
     Promise.all(

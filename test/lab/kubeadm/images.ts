@@ -13,7 +13,7 @@ import { dirname, join } from 'node:path'
 import { parseLdd } from '../busybox.js'
 import { must } from '../run.js'
 
-/** Nothing listens there, so an image that is missing is never pulled. */
+/** No registry listens on this port, so a missing image can never be pulled. */
 export const repository = 'localhost:5999/k8s'
 export const arch = process.arch === 'x64' ? 'amd64' : process.arch
 
@@ -26,7 +26,7 @@ export interface Layer {
 export const sha256Of = (file: string): string =>
   createHash('sha256').update(readFileSync(file)).digest('hex')
 
-/** A layer of what `fill` writes into a directory. */
+/** Builds a layer from the files that `fill` writes into a directory. */
 export async function makeLayer(work: string, fill: (root: string) => void | Promise<void>): Promise<Layer> {
   const root = mkdtempSync(join(work, 'layer-'))
   await fill(root)
@@ -40,7 +40,7 @@ function copyInto(root: string, path: string, source: string): void {
   copyFileSync(source, join(root, path))
 }
 
-/** A layer with programs in /usr/local/bin: files of this machine, or scripts. */
+/** Builds a layer with programs in /usr/local/bin. Each value is a local path or the text of a script. */
 export const programLayer = (work: string, programs: Readonly<Record<string, string>>): Promise<Layer> =>
   makeLayer(work, (root) => {
     mkdirSync(join(root, 'usr/local/bin'), { recursive: true })
@@ -58,7 +58,7 @@ export async function addBusybox(root: string): Promise<void> {
     symlinkSync('busybox', join(root, 'bin', name))
 }
 
-/** The layer of all images: busybox, and glibc and iptables from the image of the hosts. */
+/** Builds the base layer of all images: busybox, plus glibc and iptables from the host image. */
 export const baseLayer = (work: string, debian: string): Promise<Layer> =>
   makeLayer(work, async (root) => {
     await addBusybox(root)
@@ -76,7 +76,7 @@ export const baseLayer = (work: string, debian: string): Promise<Layer> =>
     await must('install', ['-d', '-m', '1777', join(root, 'tmp')])
   })
 
-/** Writes an image as `docker save` would. @param name with its tag */
+/** Writes an image in the format of `docker save`. @param name the image name, including the tag */
 export async function writeImage(
   archive: string,
   name: string,

@@ -5,16 +5,16 @@ import { hashOf, imageOf, systemdImage } from '../image.js'
 import { must, run } from '../run.js'
 import { arch, baseLayer, programLayer, repository, sha256Of, writeImage } from './images.js'
 
-/** The release of a new cluster, and the one to upgrade to. */
+/** The release to install, and the release to upgrade to. */
 export const kubeadmReleases = ['v1.33.4', 'v1.34.3'] as const
 
-/** The tag of Debian's etcd. conda-forge has none that kubeadm supports. */
+/** The version of Debian's etcd. conda-forge has no etcd version that kubeadm supports. */
 export const etcdTag = '3.5.16-0'
 
 type Say = (line: string) => void
 const slow = { timeoutMs: 900_000 }
 
-/** `kubeadm upgrade` runs this image with `-v`, and waits for its end. */
+/** `kubeadm upgrade` runs this image with `-v` and waits for it to exit. */
 const pause = '#!/bin/sh\n[ "$1" != -v ] || exit 0\nexec sleep 2147483647\n'
 
 /** conda-forge's CoreDNS is older than kubeadm's Corefile, and must not forward queries out of the lab. */
@@ -23,7 +23,7 @@ sed -e '/disable /d' -e '/^ *loop$/d' -e '/forward .*{/,/}/d' /etc/coredns/Coref
 exec coredns -conf /dev/shm/Corefile
 `
 
-/** Where the programs come from; undefined if there is no source. */
+/** Returns the available source of Kubernetes binaries, or undefined if there is none. */
 export async function kubeadmSource(): Promise<'download' | 'conda-forge' | undefined> {
   const url = `https://dl.k8s.io/release/${kubeadmReleases[0]}/bin/linux/${arch}/kubeadm.sha256`
   if ((await run('micromamba', ['--version'])).code === 0) return 'conda-forge'
@@ -104,7 +104,7 @@ async function assemble(root: string, release: string, debian: string): Promise<
   rmSync(work, { recursive: true })
 }
 
-/** The `airgap_dir` of a release, with the programs of conda-forge and images that are made of them. It is kept for later labs. */
+/** Builds and caches the `airgap_dir` of a release: the conda-forge binaries, and container images built from them. */
 export async function kubeadmFolder(release: string, say: Say): Promise<string> {
   if ((await kubeadmSource()) !== 'conda-forge') throw new LabError(noKubeadm)
   const debian = await systemdImage(say, 13)

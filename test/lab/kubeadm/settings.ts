@@ -3,13 +3,13 @@ import type { LabState } from '../state.js'
 import { repository } from './images.js'
 import { etcdTag, kubeadmReleases } from './releases.js'
 
-/** No host of the lab has this address. */
+/** An address that no lab host uses. */
 const labVip = ({ subnet }: LabState): string => `${subnet}.5`
 
-/** All hosts share a few cores: with the usual leases, controllers lose them and restart. */
+/** The hosts share a few cores. With the default lease duration, controllers lose their leases and restart. */
 const leases = { extraArgs: { 'leader-elect-lease-duration': '40s', 'leader-elect-renew-deadline': '30s' } }
 
-/** The variables of the inventory of a kubeadm lab. */
+/** Returns the inventory variables of a kubeadm lab. */
 export function kubeadmVariables(state: LabState): Record<string, unknown> {
   const { folder } = state.kubeadm!
   const offline = {
@@ -28,7 +28,7 @@ export function kubeadmVariables(state: LabState): Record<string, unknown> {
     kubeadm_pod_network: 'bridge',
     ...(folder ? offline : {}),
     kubeadm_cluster_config: { etcd: { local: etcd }, controllerManager: leases, scheduler: leases },
-    // The table of connections and the disk belong to the machine.
+    // The conntrack table and the disk are shared with the machine that runs the lab.
     kubeadm_proxy_config: { conntrack: { maxPerCore: 0 } },
     kubeadm_kubelet_config: {
       failSwapOn: false,

@@ -7,8 +7,8 @@ import { addBusybox, makeLayer, repository, writeImage } from './images.js'
 const checkout = resolve(import.meta.dirname, '../../..')
 
 /**
- * Writes the image of the Containerfile without a container tool. Its WORKDIR, COPY, USER and ENTRYPOINT are followed. The Node.js and
- * busybox of this machine stand for FROM, and the checkout's esbuild for `npm install`: the bundle needs no other package.
+ * Builds the Containerfile's image without a container tool, by interpreting WORKDIR, COPY, USER and ENTRYPOINT. The local
+ * Node.js and busybox replace FROM. The checkout's esbuild replaces `npm install`, since the bundle needs no other package.
  * @returns the name of the image
  */
 export async function writeTsplayImage(archive: string, work: string): Promise<string> {

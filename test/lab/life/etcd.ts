@@ -5,16 +5,15 @@ import { parse } from 'yaml'
 import { type Reply, request } from '../k3s/src/core/http.js'
 import type { Lab } from '../lab.js'
 
-/** Keeps an eye on etcd while playbooks run and fail. */
+/** Monitors etcd while playbooks run and fail. */
 export interface EtcdWatch {
   /**
-   * That etcd has its quorum and lost nothing: some server tells what was written before, and takes another write, which a majority
-   * has to keep; and who voted still does. Until the first server takes a write, there is nothing that could be lost.
-   * `round` must be new, and questions are asked one after another. It may take `timeout` ms: an election and the start of a server
-   * take seconds at most, and a quorum that is lost does not come back.
+   * Asserts that etcd has quorum and has lost no data: some server returns the previous write and accepts a new one, and all
+   * known voters still vote. Nothing is asserted until the first write succeeds. `round` must be unique, and calls are serialized.
+   * Polls for up to `timeout` ms: an election or a server start takes seconds, whereas a lost quorum never recovers.
    */
   holds(round: string, timeout?: number): Promise<void>
-  /** A server was taken out of the cluster on purpose. */
+  /** Stops expecting a deliberately removed server to be a voter. */
   forget(server: string): void
 }
 
@@ -31,15 +30,15 @@ interface Kubeconfig {
 const namespaces = '/api/v1/namespaces'
 
 /**
- * Asks the API itself: connections over ssh are cut meanwhile, and a question costs milliseconds, so that it can be asked after
- * each cut. What it writes is a label of the namespace `precious`.
+ * Calls the Kubernetes API directly, because the tests cut SSH connections, and because a request is fast enough to run after
+ * every cut. The test data is a label on the namespace `precious`.
  */
 export const watchEtcd = (lab: Lab, servers: readonly string[]): EtcdWatch => {
-  /** What the last write said that a server acknowledged, and later ones of which none did: one of them is what there is. */
+  /** The values that etcd may contain: the last acknowledged write and any later unacknowledged ones. */
   let written: string[] = []
   const voters = new Set<string>()
 
-  /** @throws when the server does not answer, or has no administrator yet */
+  /** @throws if the server does not answer or has no admin kubeconfig yet */
   const call = async (name: string, method: string, path: string, body?: unknown): Promise<Reply> => {
     const { root, address } = lab.hosts.find((host) => host.name === name)!
     const { users } = parse(readFileSync(join(root, 'etc/rancher/k3s/k3s.yaml'), 'utf8')) as Kubeconfig
@@ -50,7 +49,7 @@ export const watchEtcd = (lab: Lab, servers: readonly string[]): EtcdWatch => {
     return request(url, { method, body, ca: null, cert, key, timeoutMs: 5000 })
   }
 
-  /** What a server says was written before, once it has taken a write of its own; undefined when it cannot. */
+  /** Writes `round` through a server and returns the previous value, or undefined on failure. */
   const rewrite = async (name: string, round: string): Promise<string | undefined> => {
     const metadata = { name: 'precious', labels: { round } }
     try {

@@ -18,7 +18,7 @@ import {
 import { sleep } from '../run.js'
 import { type EtcdWatch, watchEtcd } from './etcd.js'
 
-// A cut ends many a run: a test is as many runs as it takes to come through all tasks.
+// A cut connection often ends the run, so a test needs many runs to get through all tasks.
 vi.setConfig({ testTimeout: 900_000 })
 
 const [from, to, beyond] = ['v1.33.10+k3s1', 'v1.34.2+k3s1', 'v1.35.0+k3s1'] as const
@@ -26,14 +26,14 @@ const servers = ['server-1', 'server-2', 'server-3']
 const hosts = [...servers, 'agent-1']
 const none = Object.fromEntries(hosts.map((name) => [name, 0]))
 const faultFile = '/etc/tsplay-lab/k3s-faults.json'
-/** How long a run waits for a k3s that does not come: long for the stand-in, short for a test. */
+/** The timeouts for k3s to start: ample for the stand-in, yet short enough for a test. */
 const quick = { k3s_start_timeout: 25, k3s_ready_timeout: 15 }
 const knobs = { nodeGraceMs: 3000, heartbeatMs: 500, manifestsMs: 300 }
 let lab: Lab
 let k3s: K3sHosts
 let etcd: EtcdWatch
 
-/** Three servers with etcd and one agent, which are to run a release. */
+/** Writes an inventory of three etcd servers and one agent at the given version. */
 const wanting = (version: string): string => {
   const data = readInventory(lab)
   const { agent } = data.k3s_cluster.children
@@ -42,13 +42,13 @@ const wanting = (version: string): string => {
     ...quick,
     k3s_version: version,
     airgap_dir: join(lab.dir, 'k3s', version),
-    // The lab's hosts have cgroup v1, which kubelet takes from v1.35 on only when it is told to.
+    // The lab hosts may use cgroup v1, which the kubelet rejects by default since v1.35.
     server_config_yaml: 'kubelet-arg: [fail-cgroupv1=false]',
     agent_config_yaml: 'kubelet-arg: [fail-cgroupv1=false]',
   })
   return writeInventory(lab, 'faults', data)
 }
-/** Puts a fault on a host, or takes it away. */
+/** Sets or clears the injected faults of a host. */
 const fault = (name: string, faults: Record<string, unknown> = {}): void =>
   k3s.write(name, faultFile, JSON.stringify({ faults, knobs }))
 const fresh = async (): Promise<void> => {
@@ -57,7 +57,7 @@ const fresh = async (): Promise<void> => {
     fault(name)
   }
 }
-/** What every node runs, by the API; what is not well stands before it. */
+/** Returns each node's version from the API, prefixed with its status if it is not Ready. */
 const nodes = async (): Promise<Record<string, string>> => {
   const lines = (await k3s.kubectl('server-1', 'get nodes --no-headers')).trim().split('\n')
   return Object.fromEntries(
@@ -69,21 +69,21 @@ const nodes = async (): Promise<Record<string, string>> => {
 }
 const every = (version: string) => Object.fromEntries(hosts.map((name) => [name, version]))
 
-/** Ends the processes of sshd that hold a host's connections, at once and without a word, as a failing network does. */
+/** Simulates a network failure by killing the sshd processes that serve a host's connections. */
 const cutConnections = (name: string): void => {
   for (const pid of processesOf(hostOf(lab.dir, name).machine)) {
     try {
       if (/^sshd: (?!\/)/.test(readFileSync(`/proc/${pid}/cmdline`, 'utf8'))) process.kill(pid, 'SIGKILL')
     } catch {
-      // it ended meanwhile
+      // The process has already exited.
     }
   }
 }
 
 /**
- * Runs a playbook until it has come through all of its tasks, with connections cut at each of them, once: in turn those of all
- * hosts, of delegates too, before a script is sent or a moment after, and that of one host alone. Every run must end by itself,
- * and the cluster must have its quorum and its data after each cut. The last one is not disturbed.
+ * Reruns a playbook until connections have been cut once at every task. The cuts rotate among three kinds: all hosts (including
+ * delegates) before the script is sent, all hosts just after, and a single host. Every run must exit on its own, and etcd must
+ * keep its quorum and data after each cut. The last run has no cuts.
  */
 const cutAtEveryTask = async (
   inventory: string,
@@ -103,7 +103,7 @@ const cutAtEveryTask = async (
     const onEvent = (event: RunEvent): void => {
       if (event.type !== 'task_started' || cut.has(placeOf(event.task))) return
       const check = cutAt(placeOf(event.task), event.hosts)
-      check.catch(() => undefined) // it is awaited when the run has ended
+      check.catch(() => undefined) // awaited after the run
       checks.push(check)
     }
     const ran = await playWatched(inventory, playbook, [], { onEvent })
@@ -115,7 +115,7 @@ const cutAtEveryTask = async (
 }
 const placeOf = ({ at, name }: TaskInfo): string => `${at} ${name}`
 
-/** No file that a writer was cut off from is left; a script that lost its connection may still be at its end. */
+/** Asserts that no temporary files remain. It polls because a disconnected script may still be cleaning up. */
 const noHalfFiles = async (): Promise<void> => {
   for (const name of hosts)
     await expect

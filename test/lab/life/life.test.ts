@@ -6,18 +6,18 @@ import { type Lab, labDown, labUp, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { changes, failures, type Played, play, readInventory, writeInventory } from '../roles/play.js'
 
-// A step is several runs of playbooks, each of which `play` bounds.
+// Each test runs several playbooks, and `play` applies a timeout to each.
 vi.setConfig({ testTimeout: 400_000 })
 
 const [from, to] = ['v1.33.10+k3s1', 'v1.34.2+k3s1'] as const
 const servers = ['server-1', 'server-2', 'server-3']
 const absent = 'k3s is not installed'
-/** A dead node is noticed after three seconds, not forty; heartbeats and manifests come sooner. */
+/** Detects a dead node after 3 seconds instead of 40, and speeds up heartbeats and manifests. */
 const knobs = { nodeGraceMs: 3000, heartbeatMs: 500, manifestsMs: 300 }
 
 let lab: Lab
 let k3s: K3sHosts
-/** What the inventory says now: steps change it, as an operator would. */
+/** The current contents of the inventory. The tests edit it as an operator would. */
 const says = {
   servers: ['server-1'],
   workers: [] as string[],
@@ -27,10 +27,10 @@ const says = {
   >,
 }
 
-/** Servers without power. Each run would wait 20 s for them. */
+/** The powered-off servers. They get a short timeout, because each run would otherwise wait 20 s for them. */
 const dead = new Set<string>()
 
-/** The inventory, with the agents in a pool that is called workers. */
+/** Writes the inventory, with the agents in a pool named `workers`. */
 const inventory = (): string => {
   const data = readInventory(lab)
   const { server, agent } = data.k3s_cluster.children
@@ -48,18 +48,18 @@ const inventory = (): string => {
   return writeInventory(lab, 'life', data)
 }
 
-/** Runs a playbook that must end well. A host that is dead is unreachable, and no failure where the run goes on. */
+/** Runs a playbook and expects exit code 0. A powered-off host is fine if the playbook tolerates it. */
 const well = async (playbook: string, ...args: string[]): Promise<Played> => {
   const ran = await play(inventory(), playbook, ...args)
   expect(ran.code === 0 ? '' : failures(ran), `${playbook}.yaml ${args.join(' ')}`).toBe('')
   return ran
 }
-/** Runs a playbook that must find nothing to do on any host. */
+/** Runs a playbook and expects no changes on any host. */
 const idle = async (playbook: string, ...args: string[]): Promise<void> => {
   const changed = Object.entries(changes(await well(playbook, ...args))).filter(([, count]) => count > 0)
   expect(changed, `${playbook}.yaml ${args.join(' ')} once more`).toEqual([])
 }
-/** A run that brings hosts to a state, and the same run again, which finds it. */
+/** Runs a playbook twice and expects no changes the second time. */
 const brings = async (playbook: string, ...args: string[]): Promise<Played> => {
   const ran = await well(playbook, ...args)
   await idle(playbook, ...args)
@@ -78,7 +78,7 @@ interface Status {
   nodes_not_in_inventory: string[]
   pods_not_running: unknown[]
 }
-/** What status.yaml says: every host Ready with the release of the inventory, every server a voter, but for the hosts of `troubled`. */
+/** Expects status.yaml to report every host as Ready at the inventory's version and every server as a voter, except `troubled`. */
 const is = async (troubled: Record<string, string[]> = {}): Promise<void> => {
   const file = join(lab.dir, 'life-status.json')
   rmSync(file, { force: true })
@@ -94,7 +94,7 @@ const is = async (troubled: Record<string, string[]> = {}): Promise<void> => {
       troubled[host] ?? expect.objectContaining({ version, ready: true, problems: [], drift: [] }),
     ]),
   )
-  // One server keeps its data in SQLite, until it has company.
+  // A single server uses SQLite instead of etcd.
   const members = says.servers.length === 1 ? 0 : says.servers.filter((host) => !troubled[host]).length
   expect(status.etcd).toEqual(
     members === 0 ? null : { members, voting: members, quorum: Math.floor(members / 2) + 1 },
@@ -104,7 +104,7 @@ const is = async (troubled: Record<string, string[]> = {}): Promise<void> => {
 
 const quicken = (name: string, faults = {}): void =>
   k3s.write(name, '/etc/tsplay-lab/k3s-faults.json', JSON.stringify({ knobs, faults }))
-/** A host as it comes from the shop, but with clocks that suit a test. */
+/** Resets a host to its initial state, with short stand-in timers. */
 const fresh = async (name: string): Promise<void> => {
   await lab.fresh(name)
   dead.delete(name)
@@ -114,7 +114,7 @@ const powerOff = (name: string): Promise<void> => {
   dead.add(name)
   return lab.cut(name)
 }
-/** Cuts the power of a server, and waits until the others know. */
+/** Powers off a server and waits until its node is NotReady. */
 const cut = async (name: string): Promise<void> => {
   await powerOff(name)
   await expect
@@ -129,7 +129,7 @@ const make = async (namespace: string): Promise<void> => {
   expect(await k3s.kubectl('server-1', `create namespace ${namespace}`)).toContain('created')
 }
 
-/** The lab that the tests share has five hosts, and tests that count on that: six are a lab of its own, if need be. */
+/** Whether this file started its own lab. It needs six hosts, and other tests rely on the shared lab having five. */
 let isOwn = false
 
 beforeAll(async () => {
@@ -242,7 +242,7 @@ describe.sequential('the life of a cluster', () => {
     quicken('server-2')
     await well('certificates', '-e', 'rotate=true')
     const after = await serials()
-    // Who had new ones keeps them.
+    // A host that was already rotated keeps its certificates.
     expect([after[0] === between[0], after[1] === between[1]]).toEqual([true, false])
     await idle('certificates')
     await brings('cluster')

@@ -4,40 +4,40 @@ import { processesOf } from '../../process.js'
 import { sleep } from '../../run.js'
 import type { Running } from './runs.js'
 
-/** What a fault is injected into. */
+/** The target of a fault injection. */
 export interface Situation {
   readonly lab: Lab
-  /** The host that is hit. */
+  /** The affected host. */
   readonly host: string
-  /** The run that is under way. */
+  /** The run in progress. */
   readonly running: Running
-  /** Starts the same run once more, as another operator would. */
+  /** Starts a second, identical run, as another operator would. */
   readonly again: () => Running
 }
 
 export interface Fault {
-  /** Resolves when the fault is over: from then on the run has half a minute to end. */
+  /** Resolves when the fault has ended. The run then has 30 seconds to exit. */
   inject(situation: Situation): Promise<void>
-  /** The run cannot keep its promise to run `always` sections: it was killed. The next one repairs that. */
+  /** True if the fault kills the run, so that `always` sections are skipped. The next run repairs the host. */
   readonly kills?: true
-  /** Nothing can be removed while it lasts: the next run does it, whatever else that does. */
+  /** True if temporary files cannot be removed during the fault. The next run of any kind removes them. */
   readonly keepsParts?: true
-  /** More variables for the run. */
+  /** Extra variables for the run. */
   readonly vars?: Readonly<Record<string, string>>
 }
 
-/** Ends the processes of sshd that hold a host's connections, at once and without a word, as a failing network does. */
+/** Simulates a network failure by killing the sshd processes that serve a host's connections. */
 function cutConnections(lab: Lab, name: string): void {
   for (const pid of processesOf(hostOf(lab.dir, name).machine)) {
     try {
       if (/^sshd: (?!\/)/.test(readFileSync(`/proc/${pid}/cmdline`, 'utf8'))) process.kill(pid, 'SIGKILL')
     } catch {
-      // it ended meanwhile
+      // The process has already exited.
     }
   }
 }
 
-/** Runs on the host by itself, whatever becomes of the connection that started it. */
+/** Starts a command on the host, detached from the SSH connection, then waits for `seconds`. */
 async function onHost({ lab, host }: Situation, command: string, seconds: number): Promise<void> {
   await lab.exec(host, `systemd-run --quiet --collect sh -c '${command}'`, 'root')
   await sleep(seconds * 1000)
@@ -51,7 +51,7 @@ const silent = (seconds: number) =>
     ...rules.map((rule) => `iptables -D ${rule} -j DROP`),
   ].join('; ')
 
-/** The faults that a run survives, each with what it does to it. docs/faults.md describes them. */
+/** The faults that a run must survive, by name. See docs/faults.md. */
 export const faults: Readonly<Record<string, Fault>> = {
   'killed with SIGKILL': { kills: true, inject: async ({ running }) => running.kill('SIGKILL') },
   'Ctrl-C': { inject: async ({ running }) => running.kill('SIGINT') },
@@ -99,7 +99,7 @@ export const faults: Readonly<Record<string, Fault>> = {
   'read-only file system': {
     keepsParts: true,
     inject: async ({ lab, host, running }) => {
-      // It is busy while a file is open for writing, or has just been.
+      // The remount fails with EBUSY while a file is open for writing, and briefly afterwards.
       const set = (mode: string) =>
         `for i in $(seq 100); do mount -o remount,${mode} /srv/faults 2>/dev/null && break; sleep 0.05; done`
       await lab.exec(host, set('ro'), 'root')

@@ -1,6 +1,6 @@
 /**
- * Stops a service, replaces what it works with, and starts it again: as users do with databases. It finds out by itself whether
- * that is necessary, so that a second run changes nothing.
+ * Stops a service, replaces its data and starts it again, as in a database update. It checks the installed version
+ * first, so a second run changes nothing.
  */
 export const playbook = `- hosts: server-1,agent-1
   gather_facts: false
@@ -42,7 +42,7 @@ const unit = `[Service]
 ExecStart=/bin/sleep infinity
 `
 
-/** Brings the service, and a small disk for its data. */
+/** Installs the service and mounts a small tmpfs for its data. */
 export const prepareHost = `mkdir -p /srv/faults
 mountpoint -q /srv/faults || mount -t tmpfs -o size=96m tmpfs /srv/faults
 printf '%s' '${unit}' >/etc/systemd/system/tsplay-faults.service

@@ -4,12 +4,12 @@ import { program } from '../../program.js'
 
 export interface Running {
   kill(signal: NodeJS.Signals): void
-  /** Its exit code; null if a signal ended it. */
+  /** The exit code, or null if a signal killed the process. */
   readonly ended: Promise<number | null>
   output(): string
 }
 
-/** A run as a process of its own. */
+/** Starts tsplay in a child process. */
 export function start(args: readonly string[]): Running {
   const child = spawn(process.execPath, [program, ...args], { stdio: ['ignore', 'pipe', 'pipe'] })
   let text = ''
