@@ -33,7 +33,7 @@ const opening = [
 const commands = [...opening, ...fc.sample(command, runs(5))]
 
 it.each([[[]], [['--keep-connections', '60']]])(
-  `runs ${commands.length} ad hoc commands as they were typed: %j`,
+  `runs ${commands.length} ad hoc commands exactly as given: %j`,
   { timeout: commands.length * 30_000 },
   async (options) => {
     const runtime = temporaryFolder()

@@ -21,8 +21,8 @@ function play(name: string, tasks: string) {
 
 const nameOf = (isSmall: boolean) => lab.hosts.find(({ kind }) => (kind === 'busybox') === isSmall)!.name
 
-describe('a job on a real host', () => {
-  it('outlives the connection that started it, and is waited for over another', async () => {
+describe('an async job on a real host', () => {
+  it('survives the loss of its connection and is polled over a new one', async () => {
     const ran = await play(
       nameOf(false),
       `    - { shell: 'mkdir -p ~/.tsplay_async; ls ~/.tsplay_async', register: before, changed_when: false }
@@ -41,7 +41,7 @@ describe('a job on a real host', () => {
     expect(ran.code).toBe(0)
   })
 
-  it('runs as the user that was become, and is asked for as that user', async () => {
+  it('runs as the become user and is visible only to that user', async () => {
     const ran = await play(
       nameOf(false),
       `    - { shell: id -un, async: 30, poll: 0, vars: { ansible_become: true }, register: job }
@@ -61,7 +61,7 @@ describe('a job on a real host', () => {
     expect(ran.code).toBe(0)
   })
 
-  it('is stopped at its limit, with all that it started, where there is only busybox', async () => {
+  it('is killed with its child processes on timeout on a busybox host', async () => {
     const ran = await play(
       nameOf(true),
       `    - shell: (sleep 40; true) & sleep 40

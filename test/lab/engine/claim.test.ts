@@ -34,7 +34,7 @@ const bound = { timeoutMs: 240_000 }
 const play = (who: string, ...args: readonly string[]) => run(process.execPath, argv(who, ...args), bound)
 const marks = async (name: string) => (await lab.exec(name, 'sudo cat /run/claim-test')).stdout
 
-it('two runs do not change the same hosts at once, and one that was killed holds none', async () => {
+it('locks hosts against a second run, and releases them when the first is killed', async () => {
   const first = spawn(process.execPath, argv('first'), { stdio: 'ignore' })
   const ended = once(first, 'exit')
   const hosts = ['server-1', 'agent-1']
@@ -58,7 +58,7 @@ it('two runs do not change the same hosts at once, and one that was killed holds
   await Promise.all(hosts.map((name) => lab.exec(name, 'sudo rm /run/claim-go /run/claim-test')))
 })
 
-it('a host that cannot be locked is changed all the same, and that is told once', async () => {
+it('warns once about a host that cannot be locked, and still changes it', async () => {
   const unlocked = folder.write(
     'unlocked.yaml',
     `- hosts: server-1,agent-1
@@ -126,14 +126,14 @@ const inventory = ['-i', `${lab.dir}/inventory.yaml`]
 const tsplay = (...args: readonly string[]) => run(process.execPath, [program, ...args], bound)
 
 // Each test waits for almost a minute, so they run concurrently on separate hosts.
-describe.concurrent('the lock of a dead run', () => {
+describe.concurrent('a stale host lock', () => {
   it('is released by the next run on the same machine', async () => {
     await leaveLock('server-1', 'agent-1')
     const next = await tsplay(...inventory, '--lock-wait', '90', changeOf('server-1'))
     expect(next.code, next.stdout).toBe(0)
   })
 
-  it('of another machine is released by tsplay unlock, once its connection is silent', async () => {
+  it('is released by tsplay unlock if it came from another machine and its connection is idle', async () => {
     const host = 'server-2'
     await leaveLock(host, 'agent-2')
     // Rewrite the file in place: sed -i would create a new file, which is not locked.

@@ -71,7 +71,7 @@ afterAll(async () => {
   folder.remove()
 })
 
-describe('a run of a playbook that stops a service and replaces its files', () => {
+describe('a playbook that stops a service and replaces its files, with an injected fault', () => {
   it.each(seeds.map((seed) => ({ seed, kind: Object.keys(faults)[seed % Object.keys(faults).length]! })))(
     'seed $seed: $kind',
     async ({ seed, kind }) => {

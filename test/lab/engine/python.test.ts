@@ -26,7 +26,7 @@ const playbook = `- hosts: ${host}
 `
 
 it.skipIf(!hasAnsible)(
-  'runs a Python module as each user, sends it once, and leaves nothing behind',
+  'runs a Python module as several users, uploads it once per user, and cleans up',
   async () => {
     const ansible = `TSPLAY_ANSIBLE_PLAYBOOK=${ansibleBin}/ansible-playbook`
     onTestFinished(async () => void (await lab.fresh(host)))

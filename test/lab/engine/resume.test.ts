@@ -123,7 +123,7 @@ afterAll(async () => {
 it.concurrent.each(
   hosts.map((host, index) => ({ host, own: seeds.filter((seed) => seed % hosts.length === index) })),
 )(
-  'a run on $host that was killed ends in the wanted state after one --resume, and the next changes nothing',
+  'one --resume completes a killed run on $host, and the next run changes nothing',
   async ({ host, own }) => {
     const failures: string[] = []
     for (const seed of own) {

@@ -133,8 +133,8 @@ beforeAll(async () => {
 })
 afterAll(fresh)
 
-describe('a connection that is cut', () => {
-  it('at any task of cluster.yaml costs a repetition, and nothing else', async () => {
+describe('a cut connection', () => {
+  it('at any task of cluster.yaml is repaired by a rerun', async () => {
     const inventory = wanting(from)
     const { last, cuts } = await cutAtEveryTask(inventory, 'cluster')
     expect(failures(last)).toBe('')
@@ -144,7 +144,7 @@ describe('a connection that is cut', () => {
     expect(changes(await play(inventory, 'cluster'))).toEqual(none)
   })
 
-  it('at any task of upgrade.yaml, too, and the data stays', async () => {
+  it('at any task of upgrade.yaml is repaired by a rerun, without data loss', async () => {
     const inventory = wanting(to)
     const { last, cuts } = await cutAtEveryTask(inventory, 'upgrade')
     expect(failures(last)).toBe('')
@@ -157,7 +157,7 @@ describe('a connection that is cut', () => {
 })
 
 describe('an upgrade', () => {
-  it('ends at a server that comes up but is not well', async () => {
+  it('stops at a server that starts but does not become ready', async () => {
     fault('server-1', { 'node-ready': { mode: 'fail', message: 'the runtime is down', version: beyond } })
     const ran = await play(wanting(beyond), 'upgrade', '-e', 'k3s_ready_timeout=8')
     expect(await nodes()).toEqual({ ...every(to), 'server-1': `NotReady ${beyond}` })
@@ -166,7 +166,7 @@ describe('an upgrade', () => {
     expect(failures(ran)).toMatch(/Report the failure on server-1: .*waited/)
   })
 
-  it('keeps the new minor release there, also if a rollback is wished: the data may have changed', async () => {
+  it('does not roll back a minor upgrade even on request, because the data may have changed', async () => {
     const options = ['-e', 'k3s_upgrade_rollback=true', '-e', 'k3s_ready_timeout=8']
     const ran = await play(wanting(beyond), 'upgrade', ...options)
     expect(ran.code).toBe(2)
@@ -177,7 +177,7 @@ describe('an upgrade', () => {
     await etcd.holds('not-rolled-back')
   })
 
-  it('that two interrupts kill goes on when it is run again', async () => {
+  it('continues on a rerun after two interrupts aborted it', async () => {
     const [stop, abort] = [new AbortController(), new AbortController()]
     const killed = await playWatched(wanting(beyond), 'upgrade', [], {
       stop: stop.signal,
@@ -200,7 +200,7 @@ describe('an upgrade', () => {
 })
 
 describe('a node that cannot join', () => {
-  it('ends the run in time, says why, and joins when it can', async () => {
+  it('fails the run with the reason after the timeout, and joins once repaired', async () => {
     const short = ['-e', 'k3s_start_timeout=12']
     for (const name of ['agent-1', 'server-3']) {
       const removed = await play(wanting(beyond), 'remove-node', '-e', `node=${name}`)
@@ -236,8 +236,8 @@ describe('a node that cannot join', () => {
   })
 })
 
-describe('what these tests watch for', () => {
-  it('is seen: data that is lost, and a majority that is gone', async () => {
+describe('the etcd monitor', () => {
+  it('detects lost data and a lost quorum', async () => {
     await etcd.holds('before-the-loss')
     await k3s.kubectl('server-1', 'delete namespace precious')
     await expect(etcd.holds('lost', 1000)).rejects.toThrow('nothing: it is lost')

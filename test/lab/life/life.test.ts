@@ -156,50 +156,50 @@ beforeEach((context) => {
   })
 })
 
-describe.sequential('the life of a cluster', () => {
-  it('begins with one server', async () => {
+describe.sequential('the life cycle of a cluster', () => {
+  it('installs a single server', async () => {
     await brings('cluster')
     await is()
     await make('before-backup')
   })
 
-  it('goes on with three servers and two agents', async () => {
+  it('expands to three servers and two agents', async () => {
     says.servers = servers
     says.workers = ['agent-1', 'agent-2']
     await brings('cluster')
     await is()
   })
 
-  it('grows a pool to three', async () => {
+  it('scales a pool up to three nodes', async () => {
     says.workers = ['agent-1', 'agent-2', 'agent-3']
     await brings('scale', '-e', 'pool=workers', '-e', 'replicas=3')
     await is()
   })
 
-  it('shrinks it to one', async () => {
+  it('scales the pool down to one node', async () => {
     await brings('scale', '-e', 'pool=workers', '-e', 'replicas=1')
     await is({ 'agent-2': [absent, 'not in the cluster'], 'agent-3': [absent, 'not in the cluster'] })
     says.workers = ['agent-1']
   })
 
-  it('is upgraded by a minor', async () => {
+  it('upgrades to the next minor version', async () => {
     says.vars.k3s_version = to
     await brings('upgrade')
     await is()
   })
 
-  it('loses its first server, on purpose', async () => {
+  it('removes the first server', async () => {
     await brings('remove-node', '-e', 'node=server-1')
     await is({ 'server-1': [absent, 'not in the cluster'] })
   })
 
-  it('takes it in again', async () => {
+  it('adds the first server back', async () => {
     await brings('scale')
     await is()
     await idle('cluster')
   })
 
-  it('replaces a server whose power is gone', async () => {
+  it('replaces a powered-off server', async () => {
     await cut('server-2')
     await brings('remove-node', '-e', 'node=server-2')
     await fresh('server-2')
@@ -209,7 +209,7 @@ describe.sequential('the life of a cluster', () => {
     expect(await namespaces()).toEqual(['before-backup'])
   })
 
-  it('comes back from a backup when a majority of its servers is lost', async () => {
+  it('restores a backup after losing a majority of the servers', async () => {
     const folder = join(lab.dir, 'life-backups')
     rmSync(folder, { recursive: true, force: true })
     await well('backup', '-e', `backup_dir=${folder}`)
@@ -225,7 +225,7 @@ describe.sequential('the life of a cluster', () => {
     await brings('cluster')
   })
 
-  it('has new certificates', async () => {
+  it('rotates the certificates', async () => {
     const serials = () =>
       Promise.all(
         ['server-1', 'agent-1'].map(async (name) => {
@@ -249,7 +249,7 @@ describe.sequential('the life of a cluster', () => {
     await is()
   })
 
-  it('has a new token', async () => {
+  it('rotates the token', async () => {
     const file = join(lab.dir, 'life-token')
     const token = 'the-token-of-its-second-half'
     writeFileSync(file, `${token}\n`, { mode: 0o600 })
@@ -260,7 +260,7 @@ describe.sequential('the life of a cluster', () => {
     await is()
   })
 
-  it('has a new key for its Secrets', async () => {
+  it('rotates the secrets encryption key', async () => {
     await well('secrets-encryption', '-e', 'rotate=true')
     await idle('secrets-encryption')
     await brings('cluster')
@@ -268,7 +268,7 @@ describe.sequential('the life of a cluster', () => {
     expect(await namespaces()).toEqual(['before-backup'])
   })
 
-  it('ends', async () => {
+  it('resets the cluster', async () => {
     await brings('reset', '-e', 'confirm=yes')
     await is(Object.fromEntries([...says.servers, ...says.workers].map((host) => [host, [absent]])))
   })
