@@ -1,8 +1,8 @@
-# Hosts without a way to the internet. Everything comes from a folder of the machine that you work at. It has a folder for each
-# release of k3s (https://github.com/k3s-io/k3s/releases), such as /srv/k3s/v1.34.2+k3s1, with its files under their own names.
-#   k3s, k3s-arm64, …                                 the binary, of each architecture that your hosts have
-#   k3s-airgap-images-amd64.tar.zst, …                the images, of each architecture; .tar and .tar.gz do as well
-#   sha256sum-amd64.txt, …                            the list that both are checked against
+# Hosts without internet access. All files come from a directory on the controller, with one subdirectory per k3s release
+# (https://github.com/k3s-io/k3s/releases), such as /srv/k3s/v1.34.2+k3s1. Keep the original file names:
+#   k3s, k3s-arm64, …                                 the binary for each architecture of your hosts
+#   k3s-airgap-images-amd64.tar.zst, …                the images for each architecture; .tar and .tar.gz also work
+#   sha256sum-amd64.txt, …                            the checksums of both
 #   tsplay -i inventories/airgap.yaml playbooks/cluster.yaml
 # yaml-language-server: $schema=.schemas/inventory.schema.json
 k3s_cluster:
@@ -20,8 +20,8 @@ k3s_cluster:
     k3s_version: v1.34.2+k3s1
     cluster_context: k3s-airgap
 
-    # A relative path begins at the playbook's folder, as with k3s-ansible.
+    # A relative path is resolved against the playbook directory, as in k3s-ansible.
     airgap_dir: /srv/k3s
 
-    # Half-way: hosts that reach a mirror of the releases, and no folder. <mirror>/<version>/<file>
+    # If the hosts can reach a release mirror, use it instead of airgap_dir. Its layout is <mirror>/<version>/<file>.
     # k3s_mirror: https://mirror.example.com/k3s

@@ -1,4 +1,4 @@
-# Two servers whose data is in a database of yours: PostgreSQL, MySQL or etcd. They can be added and removed freely.
+# Two servers that store their data in an external PostgreSQL, MySQL or etcd. Servers can be added and removed freely.
 #   tsplay -i inventories/database.yaml playbooks/cluster.yaml -e @secrets.yaml
 # yaml-language-server: $schema=.schemas/inventory.schema.json
 k3s_cluster:
@@ -17,7 +17,7 @@ k3s_cluster:
     cluster_context: k3s-database
     api_endpoint: 192.0.2.10
 
-    # All servers need the same token: it locks what they keep in the database. Better in a file of its own, encrypted:
+    # All servers need the same token: it encrypts their bootstrap data in the database. Keep both in an encrypted file:
     # token: a-long-random-string
     # k3s_datastore_endpoint: postgres://k3s:password@192.0.2.5:5432/k3s
     use_external_database: true

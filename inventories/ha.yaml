@@ -3,7 +3,7 @@
 # yaml-language-server: $schema=.schemas/inventory.schema.json
 k3s_cluster:
   children:
-    # An odd number: 3 survive one failure, 5 survive two, and 4 no more than 3.
+    # Use an odd number: 3 or 4 servers tolerate one failure, 5 tolerate two.
     server:
       hosts:
         "192.0.2.[11:13]":
@@ -17,7 +17,7 @@ k3s_cluster:
           hosts:
             "192.0.2.[31:32]":
           vars:
-            # A node registers with these, and a later run brings changes through the API.
+            # A node registers with these. Later runs apply changes through the API.
             cluster_node_labels: { pool: gpu }
             cluster_node_taints: ["gpu=true:NoSchedule"]
 
@@ -28,15 +28,15 @@ k3s_cluster:
     k3s_version: v1.34.2+k3s1
     cluster_context: k3s-ha
 
-    # Where the nodes and you reach the API: an address that outlives any one server, such as a load balancer or a
-    # virtual address. Without it, the first server.
+    # The API address for nodes and users. It should survive the loss of a server, so use a load balancer or a
+    # virtual address. Defaults to the first server.
     api_endpoint: 192.0.2.10
     # api_port: 6443
 
-    # Where the nodes reach each other, if not at the address that you log in to. A host variable:
+    # Host variable for the address that other nodes use, if it differs from the SSH address:
     # cluster_node_ip: 10.0.0.11
 
-    # Anything that k3s knows, as in its own config.yaml. It wins over what tsplay would write.
+    # Any k3s option, in the format of its config.yaml. These override the settings that tsplay generates.
     server_config_yaml: |
       secrets-encryption: true
       etcd-snapshot-retention: 10
@@ -44,29 +44,29 @@ k3s_cluster:
       kubelet-arg:
         - max-pods=200
 
-    # Private registries, as in k3s's own registries.yaml. The file is readable by root only.
+    # Private registries, in the format of k3s's registries.yaml. The file is readable by root only.
     # registries_config_yaml: |
     #   mirrors:
     #     docker.io:
     #       endpoint: ["https://registry.example.com"]
 
-    # Where ufw is active, the nodes' ports are opened to the nodes. Who else may reach the API?
+    # If ufw is active, the cluster ports are open to the nodes only. Allow other clients of the API here:
     # firewall_api_from: [198.51.100.0/24]
     # manage_firewall: false
 
-    # k3s (its own containerd), docker or containerd (the distribution's). Of one host, a group or all.
+    # k3s (the embedded containerd), docker or containerd (the OS package). Can be set per host or group.
     # container_runtime: k3s
 
-    # What k3s shall not bring along, and what it shall not do.
+    # Disable bundled components and features of k3s.
     # k3s_disable: [traefik, servicelb]
     # k3s_network_policy: false
 
-    # A secret of its own for agents; and tokens for their joins that expire.
+    # A separate token for agents, and short-lived tokens for joining them.
     # agent_token: another-long-random-string
     # k3s_join_token_ttl: 1h
 
-    # An upgrade: whether pods leave a node (auto: when the minor changes), how many agents at once, and whether a node
-    # that does not come up gets its old release back.
+    # Upgrade settings: whether to drain nodes (auto: if the minor version changes), how many agents to upgrade at once,
+    # and whether to roll back a node that fails to start.
     # cluster_upgrade_drain: auto
     # cluster_agents_at_once: 25%
     # k3s_upgrade_rollback: false

@@ -18,7 +18,7 @@ kubernetes:
     kubeadm_version: v1.34.3
     cluster_context: kubeadm-ha
 
-    # A free address in the subnet of the servers. The API is at its port 8443. It cannot change later.
+    # A free address in the subnet of the servers. The API listens on port 8443. The address cannot be changed later.
     api_vip: 192.0.2.10
 
     # flannel, calico, bridge (routes, for nodes in one subnet), or none with your own manifests or charts.

@@ -1,4 +1,4 @@
-# One server that also runs the pods, and keeps its data in SQLite. The smallest cluster there is.
+# The smallest cluster: one server that also runs the pods and stores its data in SQLite.
 #   tsplay -i inventories/single.yaml playbooks/cluster.yaml
 # yaml-language-server: $schema=.schemas/inventory.schema.json
 k3s_cluster:
@@ -17,15 +17,15 @@ k3s_cluster:
 
     # https://github.com/k3s-io/k3s/releases
     k3s_version: v1.34.2+k3s1
-    # Or the newest of a channel: stable, latest, or a minor. It is looked up at each run.
+    # Or use the newest release of a channel: stable, latest, or a minor version. Every run resolves it again.
     # k3s_channel: v1.34
 
-    # Left out, the first server makes a random one and the others read it from there. Keep a copy of it with your
-    # backups: without it a snapshot cannot be restored. It is the cluster's admin password: do not commit it in clear.
+    # By default, the first server generates a random token for all nodes. Keep a copy with your backups, because
+    # snapshots cannot be restored without it. It grants admin access to the cluster: do not commit it unencrypted.
     # token: a-long-random-string
 
-    # The name of the cluster: `reset.yaml` asks for it, kubectl knows it as a context.
+    # The name of the cluster. It is the kubectl context, and `reset.yaml` asks for it as confirmation.
     cluster_context: k3s-single
 
-    # Add the cluster to the kubeconfig of the machine that you work at; other clusters in it stay as they are.
+    # Add the cluster to the kubeconfig on the controller. Other clusters in the file are kept.
     # kubeconfig: ~/.kube/config

@@ -1,4 +1,4 @@
-# Servers of two kinds: three keep the data, two serve the API, none runs pods. Agents stand in three zones.
+# Split server roles: three servers run etcd, two serve the API, and none runs pods. The agents are in three zones.
 #   tsplay -i inventories/split.yaml playbooks/cluster.yaml
 # yaml-language-server: $schema=.schemas/inventory.schema.json
 k3s_cluster:
@@ -16,7 +16,7 @@ k3s_cluster:
           vars:
             k3s_server_role: control-plane
       vars:
-        # No pods, and no nodes: kubectl shows agents only.
+        # These servers run no pods and do not register as nodes, so kubectl shows only the agents.
         k3s_agentless: true
 
     agent:
@@ -31,8 +31,8 @@ k3s_cluster:
     k3s_version: v1.34.2+k3s1
     cluster_context: k3s-split
 
-    # In front of the servers that serve the API.
+    # A load balancer in front of the control-plane servers.
     api_endpoint: 192.0.2.10
 
-    # No two zones are worked on at once, and no more than this many agents.
+    # Rolling changes handle one zone at a time, and at most this many agents at once.
     cluster_agents_at_once: 5

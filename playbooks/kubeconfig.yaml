@@ -21,7 +21,7 @@
   hosts: <%= kube_servers %>
   gather_facts: false
   any_errors_fatal: true
-  # Only -e overrides these: inventories use such names for other purposes.
+  # Only -e can override these, because inventories use the same names for other purposes.
   vars: { user: null, user_groups: null, lifetime: null, role: null, namespace: null, all_namespaces: null, revoke: null, kubeconfig: null }
   roles: [kube_distribution]
   tasks:

@@ -11,7 +11,7 @@
   gather_facts: true
   roles: [kube_distribution]
   tasks:
-    # Shards that look up a channel could get different releases.
+    # Each shard would resolve a channel separately, and could get a different release.
     - name: Check that the inventory names the release
       assert:
         that: kube_requested_release !== null

@@ -37,7 +37,7 @@
       run_once: true
       when: kube_removal.leave.some(node => node.ready && node.host !== null && !ansible_play_hosts_all.includes(node.host))
 
-    # The hosts of the plays below: kube_leave and kube_stay.
+    # Creates the groups kube_leave and kube_stay for the plays below.
     - import_role: { name: kube_remove, tasks_from: group-hosts }
 
     - import_role: { name: kube_ownership, tasks_from: require }

@@ -39,7 +39,7 @@
     - import_role: { name: kube_remove, tasks_from: check-host }
       when: kube_leaving_node !== null
 
-# With the plan above, it joins the successors and removes no node of the pool.
+# Given the plan above, scale.yaml joins the new nodes and removes no node of the pool.
 - import_playbook: scale.yaml
 
 - name: Remove the old nodes from the cluster

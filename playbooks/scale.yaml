@@ -44,7 +44,7 @@
     - import_role: { name: kube_remove, tasks_from: plan }
       vars: { cluster_remove_names: <%= kube_scale_removals %> }
 
-# From here on, a play is for the hosts of some groups: kube_join, kube_leave, kube_stay or kube_idle.
+# The plays below select their hosts from the groups kube_join, kube_leave, kube_stay and kube_idle.
 - name: Gather facts of the joining hosts and of the nodes beside them
   hosts: <%= kube_checked_nodes %>
   become: true
@@ -60,7 +60,7 @@
     - meta: end_host
       when: "!kube_joining.includes(inventory_hostname)"
   roles:
-    # Beside each other and the nodes that answered; of the others, their names are known.
+    # Compares the joining hosts with each other and with the reachable nodes. Other nodes are compared by name only.
     - role: preflight
       vars:
         k3s_nodes: <%= kube_future_nodes %>
@@ -121,7 +121,7 @@
 
 - import_playbook: parts/<%= kube_distribution %>/scale-join.yaml
 
-# Also for nodes that stay: an interrupted run may have joined them.
+# Includes existing nodes, because an interrupted run may have joined them without setting their labels.
 - name: Set the labels that need the API
   hosts: <%= kube_future_nodes %>
   become: true

@@ -24,7 +24,7 @@
   any_errors_fatal: true
   roles: [k3s_secrets_encryption]
 
-# One to three steps. After each of them, every server loads its result.
+# A change has up to three steps. After each step, all servers restart to load the result.
 - import_playbook: parts/k3s/secrets-encryption-step.yaml
   vars: { k3s_encryption_pass: 1 }
 

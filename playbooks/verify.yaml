@@ -17,7 +17,7 @@
   hosts: <%= kube_hosts %>
   become: true
   gather_facts: false
-  # The API tells whether such a node works.
+  # The status of an unreachable node is still checked through the API.
   ignore_unreachable: true
   roles: [kube_distribution]
   tasks:

@@ -16,7 +16,7 @@
   hosts: <%= groups.k3s_found_nodes ?? [] %>
   become: true
   gather_facts: false
-  # The cluster knows most settings of a node that cannot be read.
+  # If a node cannot be read, most of its settings are still available from the API.
   ignore_errors: true
   tasks:
     - import_role: { name: kube_ownership, tasks_from: read }

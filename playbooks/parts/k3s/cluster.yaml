@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Starts the nodes, and restarts those whose configuration or binary has changed.
 
-# The nodes of a new cluster need only the first server, and etcd admits one member at a time. Later plays wait for each node.
+# A new cluster starts in parallel once its first server is up; etcd admits one member at a time. Later plays wait for each node.
 - name: Start the servers of a new cluster
   hosts: <%= k3s_early_servers %>
   become: true

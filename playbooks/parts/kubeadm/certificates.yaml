@@ -25,7 +25,7 @@
     - include_role: { name: kubeadm_certificates, tasks_from: table }
       when: "!toBool(vars.rotate ?? false)"
 
-# Members with expired certificates can only form a quorum together.
+# Renew all servers at once: etcd members with expired certificates cannot regain quorum one at a time.
 - name: Renew expired certificates
   hosts: "<%= toBool(vars.rotate ?? false) ? kubeadm_servers : [] %>"
   become: true

@@ -7,7 +7,7 @@
   gather_facts: false
   roles: [kubeadm_cluster]
   vars:
-    # Without api_endpoint, the certificate of a server that tsplay has not configured may lack the address of the inventory.
+    # If tsplay did not configure the server, its certificate may lack the inventory address. Default to the endpoint it uses.
     k3s_url: "<%= kubeadm_found && api_endpoint === kubeadm_default_endpoint ? 'https://' + kubeadm_found.endpoint : kubeadm_url %>"
   tasks:
     - include_role: { name: kubeadm_cluster, tasks_from: require-answer }

@@ -35,7 +35,7 @@
     - include_role: { name: container_runtime }
       when: kubeadm_mode === 'cluster' && !kubeadm_state.adopted
 
-    # A running node gets another driver in its turn. The runtime of an adopted node is left alone.
+    # A running node switches its driver later, during the rollout. The runtime of an adopted node is not changed.
     - include_role: { name: cgroup_driver }
       when: "!kubeadm_state.adopted && (!kubeadm_state.joined || kubeadm_state.driver === kube_cgroup_driver)"
 

@@ -2,7 +2,7 @@
 - part: Puts the hosts that cluster_pool_sizes does not need into the group kube_spare.
 
 - name: Find the spare hosts
-  # A missing group of servers is an error here. For later plays, this one might still create it.
+  # Fail here if the server group is missing. Later plays cannot detect that early, because this play might add groups.
   hosts: "<%= kube_declared_sizes.length > 0 || !groups[server_group] ? kube_hosts : [] %>"
   become: true
   gather_facts: false

@@ -9,7 +9,7 @@ interface Facts {
 
 type Addresses = Readonly<Record<string, string>>
 
-/** The interface and the address of a host in the network of the virtual address; null if it has none. */
+/** Returns the host's interface and address in the network of the virtual address, or null if it has none. */
 export const apiVipLink = pure(({ api_vip: vip, facts }: { api_vip: string; facts: Facts | null }) => {
   const links = (facts?.network?.interfaces ?? []).flatMap(({ name, networks }) =>
     networks.map((network) => ({ name, network, address: network.split('/')[0]! })),
@@ -21,7 +21,7 @@ export const apiVipLink = pure(({ api_vip: vip, facts }: { api_vip: string; fact
   )
 })
 
-/** For a server without facts, the address in the inventory counts. */
+/** Returns the address of each server. Falls back to the inventory address if the server has no facts. */
 export const apiVipAddresses = pure(
   (input: {
     api_vip: string
@@ -38,7 +38,7 @@ export const apiVipAddresses = pure(
     ),
 )
 
-/** Why this server cannot hold the address; null if it can. */
+/** Returns the reason why this server cannot use the virtual address, or null. */
 export const apiVipProblem = pure(
   (input: {
     api_vip: string

@@ -1,7 +1,7 @@
 - name: Check that the server can hold api_vip
   assert: { that: api_vip_problem === null, fail_msg: "<%= api_vip_problem ?? '' %>", quiet: true }
 
-# A server that gets no advertisements from the others would take the address, too.
+# All servers must list each other as peers: a server that receives no VRRP advertisements would also claim the address.
 - name: Check that all servers will know this one
   assert:
     that: facts.api_vip || api_vip_servers.every(host => ansible_play_hosts_all.includes(host))

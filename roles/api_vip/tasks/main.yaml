@@ -10,7 +10,7 @@
   loop_control: { label: <%= item.package %> }
   register: api_vip_packages
 
-# The role has units of its own, so that it never changes a configuration of yours.
+# The role installs separate units, so it never changes an existing HAProxy or keepalived configuration.
 - name: Disable the services of the new packages
   service: { name: <%= item.item.package %>, state: stopped, enabled: false }
   loop: <%= api_vip_packages.results.filter(result => result.changed) %>
@@ -37,7 +37,7 @@
   loop_control: { label: <%= item.name %> }
   register: api_vip_loaded
 
-# Before new servers start: they must get the advertisements of the one that has the address.
+# Reload before new servers start, so that they receive advertisements from the current owner of the address.
 - name: Reload the services
   systemd: { name: <%= item.item.name %>, state: reloaded }
   loop: <%= api_vip_loaded.results.filter(result => result.stdout === 'outdated') %>

@@ -1,4 +1,4 @@
-# Playbooks that change the cluster set this: the hosts of the cluster after the change.
+# The hosts of the cluster. Playbooks that add or remove nodes override this with the list after the change.
 api_vip_nodes: <%= kube_members %>
 api_vip_servers: <%= kube_api_servers.filter(host => api_vip_nodes.includes(host)) %>
 # The address of each server in the network of api_vip; null if it is unknown.

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Brings firewalld that runs to what it would load at its start.
-# firewalld.sh reload... | "POLICY add|remove RULE"...
+# Updates the running firewalld to match its permanent configuration.
+# Usage: firewalld.sh reload... | "POLICY add|remove RULE"...
 PATH=$PATH:/usr/sbin:/sbin
 for change; do
   case $change in

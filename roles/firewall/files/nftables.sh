@@ -1,15 +1,15 @@
 #!/bin/sh
-# Tables of others may drop what nodes need, and no other table can overrule that. So each base chain of theirs for what comes
-# in or passes through jumps first to a chain of ours beside it, whose rules only accept.
-# nftables.sh look|set|remove COMMENT FILE RULES; a line of RULES is "input RULE" or "forward RULE".
-# `look` says what `set` would change; nothing where nothing is to do.
+# Other nftables tables may drop cluster traffic, and an accept in a separate table cannot override that. So this script adds an
+# accept-only chain to those tables, and inserts a jump to it at the top of each input and forward base chain.
+# Usage: nftables.sh look|set|remove COMMENT FILE RULES. Each line of RULES is "input RULE" or "forward RULE".
+# `look` prints the file and the chains that `set` would change.
 doing=$1 comment=$2 file=$3 rules=$4
 PATH=$PATH:/usr/sbin:/sbin
 LC_ALL=C
 export LC_ALL
 ours=tsplay-k3s
 
-# "FAMILY TABLE CHAIN HOOK" of each filter. What ufw, firewalld, Docker and kube-proxy make themselves is theirs to open.
+# Prints "FAMILY TABLE CHAIN HOOK" for each filter chain, except those managed by ufw, firewalld, Docker or kube-proxy.
 chains() {
   nft list chains | sed -n '
     s/^table \([a-z0-9]*\) \([^ ]*\) {$/\1 \2/;t keep
@@ -33,7 +33,7 @@ chains() {
   done
 }
 
-# The rules for a hook that a family can have.
+# Prints the rules for hook $2 that are valid in address family $1.
 rules_of() {
   printf '%s\n' "$rules" | sed -n "s/^$2 //p" | case $1 in
     ip) grep -v '^ip6 ' ;;
@@ -42,7 +42,7 @@ rules_of() {
   esac
 }
 
-# What is loaded at boot: it must stand even where the table of the others has gone.
+# Prints the file that is loaded at boot. It declares each table and chain, so it still loads if they have been removed.
 text() {
   echo '# Kept by tsplay from the inventory: what other tables let through for k3s.'
   chains | while read -r family table chain hook; do
@@ -56,7 +56,7 @@ text() {
   done
 }
 
-# The kernel's rules are printed in a way of its own: their number tells whether something was lost, the file what they are.
+# Prints the chains with a missing jump or rule. nft reformats rules, so they are only counted here; the file has their text.
 is_loaded() {
   chains | while read -r family table chain hook; do
     mine=$ours-$hook
@@ -69,7 +69,7 @@ is_loaded() {
   done
 }
 
-# Jumps of ours, as commands that delete them.
+# Prints the commands that delete the jumps added by this script.
 old_jumps() {
   chains | while read -r family table chain hook; do
     nft -a list chain "$family" "$table" "$chain" |

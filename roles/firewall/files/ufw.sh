@@ -1,6 +1,6 @@
 #!/bin/sh
-# Sets and deletes rules of ufw in one start of it: ufw is a program in Python, and starting that costs more than ten rules.
-# ufw.sh COMMENT RULE...; a RULE is what `ufw` takes, without a comment: "allow in proto tcp from 192.0.2.1 to any port 6443".
+# Adds and deletes ufw rules in a single process, because starting ufw's Python takes longer than applying ten rules.
+# Usage: ufw.sh COMMENT RULE... A RULE is a ufw command without comment: "allow in proto tcp from 192.0.2.1 to any port 6443".
 PATH=$PATH:/usr/sbin:/sbin
 LC_ALL=C
 export PATH LC_ALL
@@ -9,7 +9,7 @@ ufw=$(command -v ufw) || {
   exit 1
 }
 
-# What /usr/sbin/ufw does itself, for each rule; 97: this ufw is another program.
+# Applies all rules through the Python API that /usr/sbin/ufw uses. Returns 97 if that API is not available.
 in_one_go() {
   python=$(sed -n '1s/^#! *//p' "$ufw")
   case $python in */python*) ;; *) return 97 ;; esac

@@ -14,7 +14,7 @@ import type {
 import { compact, maxSingleSources } from '../lib/blocks.js'
 import { addressesOf, type GivenPeer, readPeer } from '../lib/sources.js'
 
-/** The nodes, without `inventory_hostname` if it is given. */
+/** Returns the nodes as firewall peers, excluding `inventory_hostname` if it is given. */
 export const kubeFirewallPeers = pure(
   (input: {
     firewall_nodes: Hosts
@@ -43,7 +43,7 @@ export const kubeFirewallPeers = pure(
       }),
 )
 
-/** The same for all hosts: many agents become one peer with their networks, so that no host goes through all of them. */
+/** Merges a large number of agents into one peer with CIDR blocks, so that each host need not iterate over all agents. */
 export const kubeGroupedPeers = pure(
   (input: {
     firewall_all_peers: readonly GivenPeer[]
@@ -55,16 +55,16 @@ export const kubeGroupedPeers = pure(
     if (agents.length <= maxSingleSources) return peers
     const dualStack = input.firewall_networks.some((cidr) => cidr.includes(':'))
     const addresses = agents.flatMap((peer) => addressesOf(readPeer(peer), dualStack))
-    // The module refuses what is no network.
+    // Invalid networks are skipped here; kube_firewall_plan reports them.
     const blocks = compact([...addresses, ...input.firewall_node_networks.filter(isCidr)])
     const all = { host: '', server: false, node_ips: blocks, external_ips: [], address: '', facts: null }
-    // One agent without facts is enough to keep the present rules. Two, because a host is no peer of itself.
+    // One agent without facts is enough to preserve the current rules. Keep two, because each host filters itself out.
     const unseen = agents.filter(({ facts, node_ips: own }) => facts === null && own.length === 0).slice(0, 2)
     return [...peers.filter(({ server }) => server), all, ...unseen]
   },
 )
 
-/** Addresses of load balancers. A removed server does not count, although api_endpoint may still be its address. */
+/** Returns the load balancer addresses. Excludes removed servers, which api_endpoint may still point to. */
 export const kubeLoadBalancers = pure(
   (input: {
     firewall_balancer: string
@@ -86,7 +86,7 @@ export const kubeLoadBalancers = pure(
   },
 )
 
-/** Nodes without any address that a rule could name. */
+/** Returns the nodes that have no known IP address. */
 export const kubeUnknownPeers = pure(
   ({ firewall_peers: peers }: { firewall_peers: readonly FirewallPeer[] }) =>
     peers
@@ -96,7 +96,7 @@ export const kubeUnknownPeers = pure(
       .map(({ host }) => host),
 )
 
-/** The rules of nftables to write. The first is always written: that checks that the kernel has loaded the file. */
+/** Returns the missing nftables rules. Always includes the first rule, to verify that the kernel has loaded the file. */
 export const kubeMissingRules = pure(
   ({
     firewall_plan: plan,
@@ -112,7 +112,7 @@ export const kubeMissingRules = pure(
     ),
 )
 
-/** Comments of the rules that no longer apply. */
+/** Returns the comments that identify obsolete rules. */
 export const kubeOutdatedRules = pure(
   ({
     firewall_plan: plan,
@@ -126,7 +126,7 @@ export const kubeOutdatedRules = pure(
       .filter((comment) => !plan.nftables.close.some((wanted) => wanted.comment === comment)),
 )
 
-/** Whether ufw allows SSH: by its port, or by the name of the application. */
+/** Whether ufw allows SSH, by port or by application name. */
 export const kubeAllowsSsh = pure(
   ({
     firewall_now: present,

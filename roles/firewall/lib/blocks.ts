@@ -1,21 +1,21 @@
 import { readAddress, writeAddress } from 'tsplay/kit'
 
-/** Consecutive addresses, from `first` to before `end`. */
+/** A range of addresses from `first` (inclusive) to `end` (exclusive). */
 interface Range {
   readonly version: 4 | 6
   readonly first: bigint
   readonly end: bigint
 }
 
-/** Up to this number, each address has a rule of its own. */
+/** The maximum number of addresses that get individual rules. */
 export const maxSingleSources = 32
 
 const widthOf = (version: 4 | 6): number => (version === 4 ? 32 : 128)
 
-/** Whether a text is an address or a network. */
+/** Whether the string is an IP address or a network. */
 export const isSource = (source: string): boolean => readAddress(source.split('/')[0]!) !== undefined
 
-/** Few addresses stay as they are. Many become the fewest networks that hold exactly these addresses. */
+/** Merges the sources into the fewest CIDR blocks that cover them exactly. A short list of plain addresses is unchanged. */
 export function compact(sources: readonly string[]): readonly string[] {
   const ranges = merged(sources.map(rangeOf))
   const count = ranges.reduce((sum, { first, end }) => sum + end - first, 0n)
@@ -24,7 +24,7 @@ export function compact(sources: readonly string[]): readonly string[] {
     : ranges.flatMap(blocksOf)
 }
 
-/** The addresses of a source that are not among `removed`. */
+/** Subtracts the `removed` addresses from a source, and returns the remaining blocks. */
 export function without(source: string, removed: readonly string[]): readonly string[] {
   const cut = (ranges: readonly Range[], gap: Range): Range[] =>
     ranges.flatMap((range) =>

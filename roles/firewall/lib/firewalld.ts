@@ -2,9 +2,9 @@ import { ipVersion } from 'tsplay/kit'
 import { type FirewallLine, vrrp } from './open-ports.js'
 import type { AllowedSource } from './sources.js'
 
-/** A rich rule of firewalld that accepts. */
+/** A firewalld rich rule with the action `accept`. */
 export interface RichRule {
-  /** `ipv4`, `ipv6`; null: both. */
+  /** `ipv4`, `ipv6`, or null for both. */
   readonly family: string | null
   readonly source: string | null
   readonly destination: string | null
@@ -21,7 +21,7 @@ export type Policies = Readonly<Record<string, readonly RichRule[]>>
 const none: RichRule = { family: null, source: null, destination: null, port: null, protocol: null }
 const familyOf = (source: string): string => `ipv${ipVersion(source.split('/')[0])}`
 
-/** The rules of both policies. */
+/** Builds the rules of both policies. */
 export function richRules(table: readonly FirewallLine[], networks: readonly string[]): Policies {
   const rules = table.flatMap((line) =>
     line.from.flatMap((from) =>
@@ -45,7 +45,7 @@ export function richRules(table: readonly FirewallLine[], networks: readonly str
   }
 }
 
-/** A rule as firewall-cmd prints it. */
+/** Formats a rule the way firewall-cmd prints it. */
 const richText = (rule: RichRule): string =>
   [
     'rule',
@@ -57,14 +57,14 @@ const richText = (rule: RichRule): string =>
     'accept',
   ].join(' ')
 
-/** The rules of a policy in the output of `firewall-cmd --list-all-policies`; null: it is not loaded. */
+/** Parses a policy's rules from the output of `firewall-cmd --list-all-policies`. Returns null if it is not loaded. */
 function runningRules(output: string, policy: string): readonly string[] | null {
   const part = output.split(/^(?=\S)/m).find((each) => each.split(/\s/)[0] === policy)
   const lines = part?.split('\n').map((line) => line.trim())
   return lines?.filter((line) => line.startsWith('rule ')) ?? null
 }
 
-/** The sources that the runtime policy of tsplay allows. */
+/** Returns the sources that tsplay's runtime policy allows. */
 export function allowedByFirewalld(output: string): readonly AllowedSource[] {
   return (runningRules(output, incoming) ?? []).flatMap((rule) => {
     const [, from, port] = /source address="([^"]*)" port port="([^"]*)"/.exec(rule) ?? []
@@ -72,7 +72,7 @@ export function allowedByFirewalld(output: string): readonly AllowedSource[] {
   })
 }
 
-/** How the running firewalld gets there: `reload` for a new policy, else `POLICY add RULE`, `POLICY remove RULE`. */
+/** Returns the changes for the running firewalld: `reload` for a new policy, or `POLICY add|remove RULE`. */
 export function firewalldChanges(policies: Policies, output: string): readonly string[] {
   return Object.entries(policies).flatMap(([policy, rules]) => {
     const running = runningRules(output, policy)

@@ -7,7 +7,7 @@ export interface NftRule {
   readonly rule: string
 }
 
-/** The sources that tsplay's table currently allows. */
+/** Returns the sources that tsplay's table currently allows. */
 export function allowedByNftables(rules: readonly NftRule[]): readonly AllowedSource[] {
   return rules.flatMap(({ rule }) => {
     const [, from, ports] = /^ip6? saddr != [{] (.*?) [}] ... dport [{] (.*?) [}] drop$/.exec(rule) ?? []
@@ -17,8 +17,8 @@ export function allowedByNftables(rules: readonly NftRule[]): readonly AllowedSo
 }
 
 /**
- * The rules of tsplay's own table. They only close the node-only ports: an accept in one table of nftables does not
- * overrule a drop in another.
+ * Builds the rules of tsplay's table. They can only restrict the cluster ports, because in nftables an accept in one table
+ * does not override a drop in another.
  */
 export function closingRules(
   table: readonly FirewallLine[],
@@ -45,7 +45,7 @@ export function closingRules(
   ]
 }
 
-/** The traffic that other tables must accept, as `input RULE` and `forward RULE`. */
+/** Builds the accept rules to add to other tables, as `input RULE` and `forward RULE`. */
 export function openingRules(table: readonly FirewallLine[], networks: readonly string[]): readonly string[] {
   const input = table.flatMap((line) =>
     portSets(line).flatMap((ports) => {
@@ -72,7 +72,7 @@ const families = [
   { version: 6, word: 'ip6' },
 ] as const
 
-/** The sources of a family. A set allows no overlaps, so contained sources are omitted. */
+/** Formats the sources of one IP version as set elements. Sets cannot overlap, so sources inside another one are omitted. */
 function sourceSet(from: readonly string[], version: 4 | 6): string {
   const own = [...new Set(from)].filter((one) => one !== 'any' && ipVersion(one.split('/')[0]) === version)
   const contained = (one: string) =>

@@ -5,11 +5,11 @@ import { type AllowedSource, addressesOf, type FirewallPeer, keptSources } from 
 export interface FirewallRequest {
   readonly ports: NodePorts
   readonly peers: readonly FirewallPeer[]
-  /** Networks whose hosts all count as nodes. */
+  /** Networks in which every host is trusted as a node. */
   readonly nodeNetworks?: readonly string[]
   /** The networks of pods and services. */
   readonly clusterNetworks: readonly string[]
-  /** The port of `api_endpoint`: a virtual address on the servers may have one of its own. */
+  /** The port of `api_endpoint`. With a virtual address, it differs from the port of the API server. */
   readonly endpointPort: number
   /** Addresses of a load balancer in front of the servers. */
   readonly loadBalancers: readonly string[]
@@ -20,30 +20,30 @@ export interface FirewallRequest {
   /** `service-node-port-range` */
   readonly nodePortRange: string
   readonly webFrom: readonly string[]
-  /** Further ports between nodes, such as 179/tcp. */
+  /** Additional ports to open between nodes, such as 179/tcp. */
   readonly betweenNodes: readonly string[]
   /** The sources that the current rules of tsplay allow. */
   readonly allowed: readonly AllowedSource[]
-  /** Addresses of nodes that have left. */
+  /** Addresses of removed nodes. */
   readonly gone: readonly string[]
 }
 
-/** The allowed sources for ports of a host. */
+/** A group of ports and the sources that may connect to them. */
 export interface FirewallLine {
   readonly name: string
   readonly ports: readonly string[]
   readonly from: readonly string[]
-  /** Other sources are blocked, even if the host has no other filter. */
+  /** Whether all other sources are blocked, even if the host has no other filter. */
   readonly exclusive: boolean
 }
 
-/** In the ports of a line: the IP protocol of keepalived, which has no ports. */
+/** The entry in `FirewallLine.ports` for keepalived's IP protocol, which has no port numbers. */
 export const vrrp = 'vrrp'
 
-/** The ports of etcd, which only servers are allowed to. */
+/** The etcd ports. Only servers may connect to them. */
 const etcd = '2379-2380'
 
-/** Opens the ports of a host to the nodes, and the ports of the inventory to other sources. */
+/** Builds a host's firewall table: cluster ports are open to the nodes, other ports to the sources in the inventory. */
 export function firewallTable(request: FirewallRequest): readonly FirewallLine[] {
   const { ports: node, peers, gone } = request
   const dualStack = request.clusterNetworks.some((cidr) => cidr.includes(':'))

@@ -4,16 +4,16 @@ import { isSource, without } from './blocks.js'
 export interface FirewallPeer {
   readonly host: string
   readonly server: boolean
-  /** `node-ip`; if there is one, it is the only address within the cluster. */
+  /** The `node-ip` addresses. If set, the node uses no other internal address. */
   readonly nodeIps: readonly string[]
   readonly externalIps: readonly string[]
   /** The address in the inventory. */
   readonly address: string
-  /** The addresses of its default routes; null: this run has no facts of it. */
+  /** The addresses of the node's default routes, or null if its facts were not gathered. */
   readonly defaults: { readonly ipv4: string | null; readonly ipv6: string | null } | null
 }
 
-/** The same as the module kube_firewall_plan takes it. */
+/** A peer in the argument format of the module kube_firewall_plan. */
 export interface GivenPeer extends Pick<FirewallPeer, 'host' | 'server' | 'address'> {
   readonly node_ips: readonly string[]
   readonly external_ips: readonly string[]
@@ -42,7 +42,7 @@ export interface AllowedSource {
   readonly ports: readonly string[]
 }
 
-/** The addresses that a node may use towards the others. */
+/** Returns the source addresses that a node may use to reach other nodes. */
 export function addressesOf(peer: FirewallPeer, dualStack: boolean): readonly string[] {
   const { nodeIps, externalIps, address, defaults } = peer
   const found = nodeIps.length > 0 ? nodeIps : [address, defaults?.ipv4, dualStack ? defaults?.ipv6 : null]
@@ -51,8 +51,8 @@ export function addressesOf(peer: FirewallPeer, dualStack: boolean): readonly st
 }
 
 /**
- * Sources that stay allowed although no peer has their address. A node without facts may have more addresses than the
- * inventory lists, so while there is one, every node that is allowed now stays so.
+ * Returns the currently allowed sources that must be preserved. A node without facts may have more addresses than the
+ * inventory lists, so all allowed node addresses are kept as long as any peer lacks facts.
  */
 export function keptSources(
   peers: readonly FirewallPeer[],
@@ -61,7 +61,7 @@ export function keptSources(
   nodePort: string,
   /** Addresses of nodes that have left the cluster. */
   gone: readonly string[],
-  /** Sources that are no nodes. */
+  /** Allowed sources that are not nodes. */
   strangers: readonly string[],
 ): readonly string[] {
   if (peers.every((peer) => peer.nodeIps.length > 0 || peer.defaults !== null)) return []

@@ -1,7 +1,7 @@
 import { type FirewallLine, vrrp } from './open-ports.js'
 import type { AllowedSource } from './sources.js'
 
-/** A rule as module `ufw` reports it. */
+/** A rule in the result of the `ufw` module. */
 export interface UfwRule {
   readonly action: string
   readonly direction: string
@@ -13,14 +13,14 @@ export interface UfwRule {
 }
 type Allow = Pick<UfwRule, 'from' | 'port' | 'proto'>
 
-/** The sources that the current rules of ufw allow. */
+/** Returns the sources that tsplay's current ufw rules allow. */
 export function allowedByUfw(rules: readonly UfwRule[], comment: string): readonly AllowedSource[] {
   return rules
     .filter((rule) => rule.comment === comment)
     .map(({ from, port }) => ({ from, ports: port.replaceAll(':', '-').split(',') }))
 }
 
-/** The commands, without `ufw`, that bring its rules to the table; SSH's rule stays. */
+/** Returns the ufw commands (without `ufw`) that make the rules match the table. The SSH rule is never deleted. */
 export function ufwChanges(
   table: readonly FirewallLine[],
   networks: readonly string[],
@@ -47,13 +47,13 @@ export function ufwChanges(
   ]
 }
 
-/** A rule for each source and protocol, with all its ports. */
+/** Groups the ports into one rule per source and protocol. */
 function grouped(table: readonly FirewallLine[]): readonly Allow[] {
   const rules = new Map<string, { from: string; proto: string; ports: string[] }>()
   for (const line of table)
     for (const from of line.from)
       for (const each of line.ports) {
-        // ufw before 0.36.2 has no name for VRRP, so the servers allow each other everything.
+        // ufw before 0.36.2 does not support VRRP, so all traffic between servers is allowed instead.
         const [port = '', proto = ''] = each === vrrp ? ['any', 'any'] : each.split('/')
         const key = `${from} ${proto}`
         const rule = rules.get(key) ?? { from, proto, ports: [] }

@@ -9,7 +9,7 @@ import { allowedByUfw, ufwChanges } from '../lib/ufw.js'
 
 const texts = z.array(text)
 const isSource = (value: string) => value === 'any' || ipVersion(value) !== null || isCidr(value)
-/** The access that the variables of the role `firewall` allow. */
+/** The schema of the role's `firewall_*_from` variables. */
 const sources = z
   .array(text.refine(isSource, "must be an address, a network such as 192.0.2.0/24, or 'any'"))
   .default([])

@@ -1,4 +1,4 @@
-# For the machine that gets the kubeconfig: a firewall may be between it and the API.
+# Warns if a firewall blocks the API for the machine that receives the kubeconfig.
 - name: Connect to the API from this machine
   wait_for: { host: <%= api_endpoint %>, port: <%= api_port %>, timeout: 3, connect_timeout: 3 }
   delegate_to: localhost

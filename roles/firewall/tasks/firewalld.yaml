@@ -20,13 +20,13 @@
     firewalld: <%= firewall_policies.stdout %>
   register: firewall_plan
 
-# Policies of their own apply before all zones and only accept: the zones stay as they are.
+# These separate policies apply before all zones and only accept traffic, so the zones need no changes.
 - name: Write the policies of firewalld
   template: { src: policy.xml.ejs, dest: '/etc/firewalld/policies/<%= item %>.xml', mode: '0644' }
   loop: <%= Object.keys(firewall_plan.firewalld.policies) %>
   vars: { firewall_policy: <%= item %> }
 
-# A new policy needs a reload; later changes are applied rule by rule, which no connection notices.
+# A new policy needs a reload. Later changes are applied rule by rule, which does not disturb open connections.
 - name: Apply the policies to the running firewalld
   script: firewalld.sh <%= firewall_plan.firewalld.changes.map(word => quote(word)).join(' ') %>
   when: firewall_plan.firewalld.changes.length > 0

@@ -1,4 +1,4 @@
-# Removes the rules of this role from every firewall of the host; all others stay, and so does the rule for SSH.
+# Removes this role's rules from every firewall on the host. The SSH rule and unrelated rules are kept.
 - name: Read the rules of ufw
   ufw: { state: "<%= facts.firewall.ufw === 'active' ? 'enabled' : 'disabled' %>" }
   check_mode: true

@@ -1,4 +1,4 @@
-# Asks for the present state, so that the module only reports the rules.
+# Requests the current state, so the module changes nothing and only reports the rules.
 - name: Read the rules of ufw
   ufw: { state: "<%= firewall_starts === 'ufw' ? 'disabled' : 'enabled' %>" }
   check_mode: true

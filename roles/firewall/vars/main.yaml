@@ -1,12 +1,12 @@
-# Derived: not meant to be set. Which rules a node needs is decided by the module kube_firewall_plan.
-# Existing hosts have these names, so they are the same for every distribution.
+# Internal variables: do not set them. The module kube_firewall_plan computes the rules of a node.
+# All distributions use these k3s names, because existing hosts already have rules under them.
 firewall_comment: tsplay k3s
 firewall_ssh_port: <%= Number(vars.ansible_port ?? 22) %>
 firewall_nft_table: tsplay-k3s
 firewall_nft_file: /etc/nftables.d/tsplay-k3s.nft
 firewall_open_file: /etc/nftables.d/tsplay-open.nft
 
-# The firewall to switch on, and those to configure.
+# firewall_starts is the firewall to enable; firewall_kinds lists the firewalls to configure.
 firewall_active: <%= ['ufw', 'firewalld', 'nftables'].filter(kind => facts.firewall[kind] === 'active') %>
 firewall_installed: <%= ['ufw', 'firewalld', 'nftables'].find(kind => facts.firewall[kind] !== 'absent') %>
 firewall_usual: "<%= { debian: 'ufw', redhat: 'firewalld', suse: 'firewalld' }[facts.os.family] ?? 'nftables' %>"
@@ -14,11 +14,11 @@ firewall_starts: >-
   <%= !firewall_enable || firewall_active.length > 0 ? null : firewall_kind ?? firewall_installed ?? firewall_usual %>
 firewall_kinds: "<%= firewall_starts === null ? firewall_active : [firewall_starts] %>"
 
-# The addresses of this host that the inventory and the configuration of the kubelet name.
+# This host's addresses, from the inventory or the kubelet configuration.
 firewall_node_ips: <%= [cluster_node_ip ?? kube_kubelet.node_ip ?? []].flat().flatMap(each => each.split(',')) %>
 firewall_external_ips: <%= [kube_kubelet.external_ip ?? []].flat().flatMap(each => each.split(',')) %>
 
-# Playbooks that change the cluster set these: its nodes, those whose facts this run has, and the addresses of nodes that have left.
+# The nodes, the hosts with facts, and the addresses of removed nodes. Playbooks that add or remove nodes override these.
 firewall_nodes: <%= kube_members %>
 firewall_seen: <%= ansible_play_hosts %>
 firewall_gone: []
@@ -28,7 +28,7 @@ firewall_grouped_peers: <%= kubeGroupedPeers({ firewall_all_peers, firewall_node
 firewall_peers: <%= firewall_grouped_peers.filter(peer => peer.host !== inventory_hostname) %>
 firewall_networks: <%= [...kube_networks.pods, ...kube_networks.services].map(cidr => cidr.trim()) %>
 
-# An api_endpoint that is no server: a load balancer, whose packets come from an address of its own.
+# An api_endpoint that is not a server is a load balancer, and its source address must be allowed.
 firewall_balancer: "<%= kube_is_server && kube_endpoint_server === null ? api_endpoint : '' %>"
 firewall_balancer_name: "<%= ipVersion(firewall_balancer) === null ? firewall_balancer : '' %>"
 firewall_balancers: >-

@@ -3,7 +3,7 @@ import { combine, fromYaml, readFile, sha256, toYaml } from 'tsplay/kit'
 import type { AddonObject, ManifestSource } from 'tsplay/roles/k3s_cluster/lib/types.js'
 import type { Chart, LoopResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** Every manifest as a mapping of `file`, `url` or `objects`. */
+/** Normalizes each item of cluster_manifests to a mapping with `file`, `url` or `objects`. */
 export const k3sManifestSources = pure(
   ({
     cluster_manifests: given,
@@ -18,7 +18,7 @@ export const k3sManifestSources = pure(
 
 const keys = ['file', 'url', 'sha256', 'objects', 'namespace', 'state']
 
-/** Invalid items of cluster_manifests. */
+/** Returns the invalid items of cluster_manifests. */
 export const k3sUnclearManifests = pure(
   ({ k3s_addons_sources: sources }: { k3s_addons_sources: readonly ManifestSource[] }) =>
     sources
@@ -30,7 +30,7 @@ export const k3sUnclearManifests = pure(
       .map((item) => JSON.stringify(item)),
 )
 
-/** The manifests with their objects: a file may have several documents, and lists of objects. */
+/** Parses the manifests into objects. A file may contain several documents and `List` objects. */
 export const k3sManifests = pure(
   ({
     k3s_addons_sources: sources,
@@ -60,7 +60,7 @@ const documentsOf = (text: string): AddonObject[] =>
 
 const valuesText = (values: unknown): string => (typeof values === 'string' ? values : toYaml(values))
 
-/** An object of k3s's Helm controller, as an argument of k3s_addons_plan. */
+/** Wraps an object for k3s's Helm controller as a source for k3s_addons_plan. */
 const helmObject = (label: string, kind: string, name: string, spec: unknown) => ({
   label,
   namespace: 'kube-system',
@@ -87,7 +87,7 @@ export const k3sTraefikValues = pure(({ k3s_traefik_values: values }: { k3s_trae
     : [helmObject('values of Traefik', 'HelmChartConfig', 'traefik', { valuesContent: valuesText(values) })],
 )
 
-/** Why the requested objects cannot be applied. */
+/** Returns the error message for invalid addon settings. */
 export const k3sAddonsProblem = pure(
   ({
     k3s_addons_unclear: unclear,
@@ -106,7 +106,7 @@ export const k3sAddonsProblem = pure(
   },
 )
 
-/** The texts of the manifests that are local files or downloads. */
+/** Returns the content of each manifest that is a local file or a download. */
 export const k3sManifestTexts = ({
   k3s_addons_sources: sources,
   playbook_dir: dir,
@@ -121,7 +121,7 @@ export const k3sManifestTexts = ({
     return (fetched?.results ?? []).find(({ item }) => item.url === url)?.content ?? ''
   })
 
-/** Downloads whose checksum is another one. */
+/** Returns the URLs of downloads with a checksum mismatch. */
 export const k3sAlteredManifests = pure(
   ({ k3s_addons_fetched: fetched }: { k3s_addons_fetched?: LoopResult<{ url: string; sha256?: string }> }) =>
     (fetched?.results ?? [])
@@ -131,7 +131,7 @@ export const k3sAlteredManifests = pure(
       .map(({ item }) => item.url),
 )
 
-/** Whether a list of sha256sum has this checksum for a file. */
+/** Whether the etcd archive matches its checksum in SHA256SUMS. */
 export const k3sEtcdctlIsGood = ({
   k3s_etcdctl_offered: { stat },
   k3s_etcdctl_folder: folder,

@@ -16,7 +16,7 @@ export interface NamespaceRequest {
 const modes = ['enforce', 'audit', 'warn'] as const
 const standards = ['privileged', 'baseline', 'restricted']
 
-/** Why `pod_security` cannot be used, if so. */
+/** Validates `pod_security`. Returns an error message, or undefined if it is valid. */
 export function podSecurityProblem({ pod_security: wish }: NamespaceRequest): string | undefined {
   const given = typeof wish === 'string' ? { enforce: wish } : (wish ?? {})
   const wrong = Object.entries(given).find(([mode, value]) =>
@@ -42,14 +42,14 @@ function podSecurityLabels(wish: NamespaceRequest['pod_security']): Record<strin
 
 const itemFields = ['type', 'default', 'defaultRequest', 'max', 'min', 'maxLimitRequestRatio']
 
-/** `{ cpu: 500m }` is the default limit of containers; a mapping of LimitRange's own fields is one item, also of containers. */
+/** Converts `limits` to LimitRange items. A mapping is one container item, or just its defaults, as in `{ cpu: 500m }`. */
 export function limitItems(limits: NonNullable<NamespaceRequest['limits']>): readonly unknown[] {
   if (Array.isArray(limits)) return limits
   const isItem = Object.keys(limits).some((key) => itemFields.includes(key))
   return [isItem ? { type: 'Container', ...limits } : { type: 'Container', default: limits }]
 }
 
-/** The namespace, with its quota and its limits. */
+/** Builds the Namespace with its ResourceQuota and LimitRange. */
 export function namespaceSource(name: string, request: NamespaceRequest | null): AddonSource {
   const { pod_security, quota, limits, labels, annotations } = request ?? {}
   const metadata = {

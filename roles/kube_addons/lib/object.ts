@@ -1,4 +1,4 @@
-/** An object of Kubernetes. */
+/** A Kubernetes object. */
 export interface ClusterObject {
   readonly apiVersion: string
   readonly kind: string
@@ -10,11 +10,11 @@ export interface ClusterObject {
   readonly [field: string]: unknown
 }
 
-/** Objects that are requested together: of a manifest, a chart or a namespace. */
+/** The objects of one manifest, chart or namespace. */
 export interface AddonSource {
   /** The display name. */
   readonly label: string
-  /** Of objects that name none. */
+  /** The default namespace for objects that do not set one. */
   readonly namespace: string
   readonly state: 'present' | 'absent'
   readonly objects: readonly ClusterObject[]

@@ -1,24 +1,24 @@
 import type { AddonSource, ClusterObject } from './object.js'
 
 export interface AddonPlan {
-  /** Namespaces and kinds of objects: others need them. */
+  /** Namespaces and custom resource definitions. They are applied first, because other objects depend on them. */
   readonly bases: readonly AddonSource[]
   readonly others: readonly AddonSource[]
-  /** The objects of `bases` and of `others`, each with its namespace, for one kubectl. */
+  /** The objects of `bases` and `others` with explicit namespaces, so that one kubectl call can apply each batch. */
   readonly batches: Readonly<Record<'bases' | 'others', readonly ClusterObject[]>>
   readonly deleted: readonly ClusterObject[]
-  /** No longer requested, and not deleted. */
+  /** Objects that are no longer requested, but are not deleted. */
   readonly kept: readonly string[]
-  /** Requested more than once. */
+  /** Objects that are requested more than once. */
   readonly duplicates: readonly string[]
   /** One line for each requested object: `apps/v1 Deployment shop/web`. */
   readonly requested: readonly string[]
-  /** Recorded before, and no longer requested. */
+  /** Objects from earlier runs that are no longer requested. */
   readonly dropped: readonly string[]
 }
 
 const baseKinds = ['Namespace', 'CustomResourceDefinition']
-/** They hold data, or much else depends on them. */
+/** These kinds are never deleted implicitly, because they contain data or other objects depend on them. */
 const keptKinds = [...baseKinds, 'PersistentVolume', 'PersistentVolumeClaim']
 
 const isBase = ({ kind }: ClusterObject): boolean => baseKinds.includes(kind)

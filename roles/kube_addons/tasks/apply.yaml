@@ -1,4 +1,4 @@
-# The record is extended first and reduced last, so an interrupted run forgets no object that it has applied.
+# The record gains new objects first and loses old ones last, so an interrupted run never loses track of an applied object.
 - name: Record the objects to apply
   k8s_manifest: { definition: <%= k3s_addons_note %>, kubectl: <%= kube_kubectl %>, timeout: <%= cluster_addons_timeout %> }
   vars: { k3s_addons_lines: "<%= [...k3s_addons.requested, ...k3s_addons.dropped] %>" }
@@ -12,7 +12,7 @@
   delegate_to: <%= k3s_addons_speaker %>
   run_once: true
 
-# The API needs a moment to know a new kind, and k3s to create its own. An object that it calls invalid stays so.
+# Retry, because new CRDs, including those of k3s, take a moment to become available. Invalid objects are not retried.
 - name: Apply objects
   k8s_manifest: { definition: <%= k3s_addons.batches.others %>, kubectl: <%= kube_kubectl %>, timeout: <%= cluster_addons_timeout %> }
   when: k3s_addons.others.length > 0

@@ -1,4 +1,4 @@
-# For playbooks with other tasks: the cluster is only queried if the inventory requests something.
+# Entry point for playbooks such as cluster.yaml: it queries the cluster only if the inventory requests addons.
 - include_tasks: objects.yaml
   when: k3s_addons_asked
 

@@ -1,19 +1,19 @@
-# Derived: nothing here is meant to be set by people.
+# Internal variables: do not set them.
 k3s_addons_asked: <%= [cluster_manifests, cluster_charts, k3s_traefik_values, cluster_namespaces].some(given => given !== null) %>
-# A server whose API answers, if k3s_health has run.
+# The server to run kubectl on. Prefers one whose API responded to k3s_health.
 k3s_addons_speaker: <%= kube_api_servers.find(host => hostvars[host].k3s_health_nodes?.rc === 0) ?? kube_api_servers[0] %>
 
-# Every manifest as a mapping of file, url, or objects.
+# The manifests, normalized to mappings with file, url or objects.
 k3s_addons_sources: <%= k3sManifestSources({ cluster_manifests }) %>
 k3s_addons_unclear: <%= k3sUnclearManifests({ k3s_addons_sources }) %>
 k3s_addons_remote: <%= k3s_addons_sources.filter(item => item.url !== undefined) %>
 k3s_addons_altered: >-
   <%= k3sAlteredManifests({ k3s_addons_fetched: vars.k3s_addons_fetched }) %>
-# Where relative paths of manifests start.
+# The base directory for relative manifest paths.
 k3s_addons_dir: <%= playbook_dir %>
 k3s_addons_texts: >-
   <%= k3sManifestTexts({ k3s_addons_sources, playbook_dir: k3s_addons_dir, k3s_addons_fetched: vars.k3s_addons_fetched }) %>
-# A file may have many documents, and lists of objects.
+# The parsed objects of each manifest.
 k3s_addons_manifests: <%= k3sManifests({ k3s_addons_sources, k3s_addons_texts }) %>
 
 k3s_addons_charts: <%= k3sCharts({ cluster_charts }) %>
@@ -26,7 +26,7 @@ k3s_addons_note:
   metadata: { name: tsplay-addons, namespace: kube-system }
   data: { objects: "<%= vars.k3s_addons_lines.toSorted().join('\\n') + '\\n' %>" }
 
-# Names in the releases of etcd.
+# The archive name follows the etcd releases.
 k3s_etcdctl_name: etcd-<%= k3s_etcdctl_version %>-linux-<%= facts.arch %>
 k3s_etcdctl_path: <%= kube_paths.bin %>/etcdctl
 k3s_etcdctl_folder: <%= kubeControllerPath(k3s_etcdctl_dir ?? '.', playbook_dir) %>

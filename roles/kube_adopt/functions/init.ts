@@ -5,7 +5,7 @@ import type { Installations } from 'tsplay/roles/kube_ownership/lib/installation
 import type { Description } from '../lib/description.js'
 import { inventoryText, oneLine } from '../lib/inventory.js'
 
-/** Why a cluster cannot be read through this host; null if it can. */
+/** Returns the reason why the cluster cannot be read from this host, or null. */
 export const kubeServerProblem = pure((host: string, { k3s, kubeadm, other }: Installations): Text => {
   const isAgent = k3s.role === null ? kubeadm.present && !kubeadm.control_plane : k3s.role === 'agent'
   if (isAgent) return `${host} is an agent: name a server of the cluster`
@@ -20,7 +20,7 @@ interface OwnFacts {
   readonly network: { readonly interfaces: readonly { ipv4: readonly string[]; ipv6: readonly string[] }[] }
 }
 
-/** The inventory. The server that was read keeps the name or address that reached it. */
+/** Renders the inventory. The server that was queried keeps the name or address that was used to connect to it. */
 export const kubeInventoryText = pure(
   (input: {
     kube_description: Description
@@ -31,7 +31,7 @@ export const kubeInventoryText = pure(
     const { kube_description: description, facts } = input
     const addresses = facts.network.interfaces.flatMap(({ ipv4, ipv6 }) => [...ipv4, ...ipv6])
     const own = description.nodes.find(({ server, address }) => server && addresses.includes(address))
-    // Any other address of the server may be a virtual one.
+    // Do not use api_endpoint or another local address for the server: it may be a virtual address.
     const isOwnName =
       !addresses.includes(input.inventory_hostname) &&
       description.variables.api_endpoint !== input.inventory_hostname

@@ -1,11 +1,11 @@
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** A running cluster in the variables of an inventory. It holds no secret. */
+/** A running cluster, described as inventory variables. Contains no secrets. */
 export interface Description {
   /** The variables of the whole cluster. */
   readonly variables: Settings
   readonly nodes: readonly NodeDescription[]
-  /** One sentence for each thing that the inventory does not express. */
+  /** One sentence for each setting that the inventory cannot express. */
   readonly notes: readonly string[]
 }
 

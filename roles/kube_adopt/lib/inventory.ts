@@ -3,7 +3,7 @@ import { toYaml } from 'tsplay/kit'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Description, NodeDescription } from './description.js'
 
-/** These stay with their host, also in a group of one: a host that is added later must not inherit them. */
+/** Variables that always stay on the host, even in a group of one, so that hosts added later do not inherit them. */
 const ofHost = /^(cluster_node_ip|kubeadm_hostname|kubeadm_advertise_address|extra_(server|agent)_args)$/
 
 const shared = ([first, ...others]: readonly NodeDescription[]): Settings =>
@@ -19,7 +19,7 @@ const without = (variables: Settings, inherited: Settings): Settings =>
 
 /** Sets each variable on the largest group in which all hosts have its value. */
 function inventoryOf({ variables, nodes }: Description, login: Settings): Settings {
-  // A setting of servers stays in their group, also if there is no agent yet.
+  // Server settings stay in the server group, even if there are no agents yet.
   const ofAll = nodes.every(({ server }) => server) ? {} : shared(nodes)
   const group = (isServer: boolean) => {
     const members = nodes.filter(({ server }) => server === isServer)
@@ -39,7 +39,7 @@ function inventoryOf({ variables, nodes }: Description, login: Settings): Settin
   }
 }
 
-/** YAML in which text that looks like a template is marked `!unsafe`: it comes from hosts, and must never run. */
+/** Serializes to YAML, tagging template-like strings as `!unsafe`: they come from hosts and must never be evaluated. */
 function yamlOf(data: unknown): string {
   const unsafe: string[] = []
   const marker = 'tsplay-unsafe-text-'

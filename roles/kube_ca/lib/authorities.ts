@@ -2,21 +2,21 @@ import { createPublicKey, type KeyObject, type X509Certificate } from 'node:cryp
 import { isIssuedBy } from 'tsplay/roles/kube_cluster/lib/certificates.js'
 import { CaFileError, certificatesIn, keysIn, keyText, pathLength } from './pem.js'
 
-/** Where a distribution has its CAs: `kube_authorities` of its record. */
+/** The CA files of a distribution, as defined by its variable `kube_authorities`. */
 export interface Layout {
   readonly dir: string
-  /** Each has the files NAME.crt and NAME.key. The first one signs the certificate of the API. */
+  /** The CA names. Each CA has the files NAME.crt and NAME.key. The first one signs the API server certificate. */
   readonly names: readonly string[]
   /** Whether NAME.crt may have more than one certificate. */
   readonly chains: boolean
   /** The optional key that signs the tokens of service accounts, and the file for its public key. */
   readonly service_key: string
   readonly service_public_key: string | null
-  /** How a running cluster gets other CAs. */
+  /** A hint for error messages on how to replace the CAs of a running cluster. */
   readonly advice: string
 }
 
-/** The texts of the files that exist, by name. */
+/** The contents of the user's CA files, keyed by file name. */
 export type Given = ReadonlyMap<string, string>
 
 export interface HostFile {
@@ -28,7 +28,7 @@ export interface HostFile {
 const rootFiles = ['root-ca.crt', 'root-ca.pem']
 const intermediateFiles = ['intermediate-ca.crt', 'intermediate-ca.pem']
 
-/** All files that are read. The keys of the root and of the intermediate are not among them. */
+/** Returns the names of the files to read. The root and intermediate keys are never read. */
 export const fileNames = ({ names, service_key }: Layout): string[] => [
   ...rootFiles,
   ...intermediateFiles,
@@ -36,7 +36,7 @@ export const fileNames = ({ names, service_key }: Layout): string[] => [
   service_key,
 ]
 
-/** The certificates from this one up to the root; undefined if there is no such chain. */
+/** Returns the chain from this certificate to the root, or undefined if there is none. */
 function chainOf(
   certificate: X509Certificate,
   root: X509Certificate,
@@ -73,7 +73,7 @@ function checkChain(file: string, chain: readonly X509Certificate[], now: number
 
 interface Authority {
   readonly name: string
-  /** The certificates that the server gets. */
+  /** The certificates to install on the server. */
   readonly certificates: readonly [X509Certificate, ...X509Certificate[]]
   readonly key: KeyObject
 }
@@ -130,7 +130,7 @@ export function readAuthorities(given: Given, layout: Layout, now: number) {
 
 export type Authorities = ReturnType<typeof readAuthorities>
 
-/** The files for the server. They are written from the parsed data, so nothing else in the given files reaches a host. */
+/** Returns the files to install on the server. They are rebuilt from parsed data, so no other content reaches a host. */
 export function hostFiles({ authorities, serviceKeys }: Authorities, layout: Layout): HostFile[] {
   const file = (name: string | null, parts: readonly unknown[], mode: string): HostFile[] =>
     name === null || parts.length === 0
@@ -138,7 +138,7 @@ export function hostFiles({ authorities, serviceKeys }: Authorities, layout: Lay
       : [{ dest: `${layout.dir}/${name}`, content: parts.join(''), mode }]
   const publicKeys = serviceKeys.map((key) => createPublicKey(key).export({ type: 'spki', format: 'pem' }))
   return [
-    // The certificate comes first: after an interruption, it tells whose key is there.
+    // Write the certificate first, so that a run after an interruption can identify which CA the key belongs to.
     ...authorities.flatMap(({ name, certificates, key }) => [
       ...file(`${name}.crt`, certificates, '0644'),
       ...file(`${name}.key`, [keyText(key)], '0600'),
@@ -148,7 +148,7 @@ export function hostFiles({ authorities, serviceKeys }: Authorities, layout: Lay
   ]
 }
 
-/** Every certificate in the file of a CA for clients is a trust anchor. */
+/** Warns about client CA files that contain a chain, because every certificate in such a file is a trust anchor. */
 export function trustWarnings({ authorities }: Authorities): string[] {
   const wide = authorities.slice(1).filter(({ certificates }) => certificates.length > 1)
   if (wide.length === 0) return []
@@ -158,7 +158,7 @@ export function trustWarnings({ authorities }: Authorities): string[] {
   ]
 }
 
-/** The CAs of a server that differ from the given ones. `present` has each after a line `== NAME`. */
+/** Returns the server's CA files that differ from the user's. In `present`, each file follows a line `== NAME`. */
 export function otherAuthorities({ authorities }: Authorities, present: string): string[] {
   return present
     .split(/^== /m)

@@ -1,12 +1,12 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto'
 
-/** A file of the CAs cannot be used. The message begins with its name. */
+/** An invalid CA file. The message starts with the file name. */
 export class CaFileError extends Error {}
 
 const blocks = (text: string, label: string): string[] =>
   text.match(new RegExp(`-----BEGIN ${label}-----[\\s\\S]*?-----END ${label}-----`, 'g')) ?? []
 
-/** The text of a file, also in UTF-16, as PowerShell writes it. */
+/** Decodes a file as UTF-8, or as the UTF-16 that PowerShell writes. */
 export const textOf = (bytes: Buffer): string =>
   bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8')
 
@@ -28,7 +28,7 @@ function parseAll<T>(
 export const certificatesIn = (name: string, text: string) =>
   parseAll(name, blocks(text, 'CERTIFICATE'), 'certificate', (pem) => new X509Certificate(pem))
 
-/** The keys of a file, which must be of a kind that Kubernetes signs with. @throws CaFileError */
+/** Parses the private keys in a file, and checks that Kubernetes supports their type. @throws CaFileError */
 export function keysIn(name: string, text: string): [KeyObject, ...KeyObject[]] {
   if (/BEGIN ENCRYPTED|Proc-Type: 4,ENCRYPTED/.test(text))
     throw new CaFileError(
@@ -46,11 +46,11 @@ const isSupported = ({ asymmetricKeyType: type, asymmetricKeyDetails: details }:
     ? details!.modulusLength! >= 2048
     : ['prime256v1', 'secp384r1', 'secp521r1'].includes(details?.namedCurve ?? '')
 
-/** A key in the format that both distributions write themselves. */
+/** Exports a key in the PEM format that k3s and kubeadm write. */
 export const keyText = (key: KeyObject): string =>
   key.export({ type: key.asymmetricKeyType === 'rsa' ? 'pkcs1' : 'sec1', format: 'pem' }).toString()
 
-/** How many CAs may be below a certificate. Node.js does not read basicConstraints, so this matches its DER. */
+/** Returns the certificate's path length constraint. Node.js does not expose basicConstraints, so this searches the DER. */
 export function pathLength({ raw }: X509Certificate): number {
   const limit = /^(?:..)*?0603551d13(?:0101ff)?040830060101ff0201(..)/.exec(raw.toString('hex'))?.[1]
   return limit === undefined ? Number.POSITIVE_INFINITY : Number.parseInt(limit, 16)

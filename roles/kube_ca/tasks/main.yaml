@@ -1,4 +1,4 @@
-# On the server that creates the cluster, before its first start. The others get the CAs from the cluster.
+# Runs on the server that creates the cluster, before its first start. The other servers get the CAs from the cluster.
 - import_tasks: compare.yaml
 
 - name: Read the CAs and their keys

@@ -1,4 +1,4 @@
-# The arguments of the module kube_ca_files. The first server decides.
+# The `source` argument of the module kube_ca_files. It uses the first server's cluster_ca_dir.
 kube_ca_request:
   dir: <%= hostvars[kube_servers[0]].cluster_ca_dir %>
   base: <%= vars.inventory_dir ?? '.' %>

@@ -1,4 +1,4 @@
-# Settings of every distribution. The names that begin with k3s_ are older than this role.
+# Settings shared by all distributions.
 server_group: server
 agent_group: agent
 api_vip: null

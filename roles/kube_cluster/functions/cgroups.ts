@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { Text } from '../lib/types.js'
 
-/** The cgroup driver that the user sets for kubelet. Of several, the last counts. */
+/** Returns the cgroup driver in the user's kubelet arguments, or null. The last occurrence wins. */
 export const kubeKubeletDriver = pure(
   ({ kube_kubelet: kubelet }: { kube_kubelet: { args: readonly string[] } }) =>
     kubelet.args
@@ -9,7 +9,7 @@ export const kubeKubeletDriver = pure(
       .findLast((found) => found !== undefined) ?? null,
 )
 
-/** The driver that kubelet and runtime must agree on. A distribution's own runtime follows the init. */
+/** Returns the cgroup driver for kubelet and the runtime. With an embedded runtime, `auto` depends only on the init system. */
 export const kubeCgroupDriver = pure(
   (input: {
     cgroup_driver: string

@@ -8,7 +8,7 @@ interface Inventory {
 
 const both = ['k3s', 'kubeadm']
 
-/** The values that `kube_distribution` can have in a run. Without servers, a play may still add them. */
+/** Returns the possible values of `kube_distribution`. Both are possible without servers, since a play may add them. */
 export const kubeDistributions = pure(({ groups, hostvars }: Inventory): readonly string[] => {
   const names = new Set((groups.all ?? []).map((host) => hostvars[host]!.server_group ?? 'server'))
   const [group = 'server'] = names

@@ -2,7 +2,7 @@ import { pure } from 'tsplay'
 import { serverUrl } from '../lib/address.js'
 import type { Hosts, HostVars, Installed } from '../lib/types.js'
 
-/** Other servers that this run has seen running. */
+/** Returns the other servers in the play whose service is active. */
 export const kubeRunningServers = pure(
   (input: {
     kube_distribution: string

@@ -2,9 +2,9 @@ import { pure } from 'tsplay'
 import { combine } from 'tsplay/kit'
 import type { Hosts, HostVars, NodeObject, Taint, Text } from '../lib/types.js'
 
-// The key k3s_node_taints keeps its former name, because copies of earlier roles call these functions.
+// The input key k3s_node_taints keeps its old name, because users' copies of older roles call these functions.
 
-/** All labels of a node; `null` removes one. `cluster_node_labels` wins over the variables for single labels. */
+/** Returns a node's desired labels; `null` removes one. `cluster_node_labels` overrides the zone and region variables. */
 export const kubeWantedLabels = pure(
   (input: {
     cluster_node_zone: Text
@@ -23,7 +23,7 @@ export const kubeWantedLabels = pure(
     ),
 )
 
-/** The zone that the inventory gives each of these hosts, or null. */
+/** Returns the inventory zone of each host, or null for a host without one. */
 export const kubeZones = pure(
   (
     hosts: Hosts,
@@ -45,13 +45,13 @@ const allowed =
 
 const needsApi = (key: string): boolean => reserved.test(key) && !allowed.test(key)
 
-/** The labels that only the API can set. */
+/** Returns the labels that can only be set through the API. */
 export const kubeApiLabels = pure(
   ({ kube_wanted_labels: labels }: { kube_wanted_labels: Readonly<Record<string, unknown>> }) =>
     Object.fromEntries(Object.entries(labels).filter(([key]) => needsApi(key))),
 )
 
-/** The labels that a node may register with. With a reserved label, kubelet would not start. */
+/** Returns the labels that a node may register with. kubelet does not start with a reserved label. */
 export const kubeKubeletLabels = pure(
   ({ kube_wanted_labels: labels }: { kube_wanted_labels: Readonly<Record<string, unknown>> }) =>
     Object.entries(labels)
@@ -67,7 +67,7 @@ const isCondition = ({ key }: Taint): boolean => /^node(\.cloudprovider)?\.kuber
 
 const asText = ({ key, value, effect }: Taint): string => `${key}${value ? `=${value}` : ''}:${effect}`
 
-/** All taints of a node, with those of its distribution; null if they are not managed. */
+/** Returns a node's desired taints, including those of the distribution, or null if taints are not managed. */
 export const kubeWantedTaints = pure(
   (input: {
     k3s_node_taints: readonly string[] | null
@@ -84,7 +84,7 @@ export const kubeWantedTaints = pure(
   },
 )
 
-/** How a node differs from the inventory. One that an interrupted upgrade or removal has left cordoned becomes schedulable. */
+/** Compares a node with the inventory. A node left cordoned by an interrupted upgrade or removal is marked to be uncordoned. */
 export const kubeNodeChanges = pure(
   (input: {
     kube_listed_nodes: readonly Pick<NodeObject, 'metadata' | 'spec'>[]
@@ -110,7 +110,7 @@ export const kubeNodeChanges = pure(
   },
 )
 
-/** The result of kubeNodeChanges as settings of the plan. */
+/** Converts the result of kubeNodeChanges to the changed settings shown in the plan. */
 export const kubeNodeSettings = pure(
   (input: {
     kube_listed_nodes: readonly Pick<NodeObject, 'metadata' | 'spec'>[]

@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { Hosts, HostVars } from '../lib/types.js'
 
-/** The declared sizes. `cluster_pool_sizes` may be set for the cluster, or in the pools themselves. */
+/** Collects the pool sizes. `cluster_pool_sizes` may be set for the whole cluster or on individual pools. */
 export const kubePoolSizes = pure(
   (input: {
     groups: Readonly<Record<string, Hosts>>
@@ -16,7 +16,7 @@ export const kubePoolSizes = pure(
   },
 )
 
-/** An old node stays while its successors join, and leaves later in the same run. */
+/** Returns the nodes that remain. A replaced node is in both groups: it stays while its successors join, then leaves. */
 export const kubeStaying = pure(({ groups }: { groups: Readonly<Record<string, Hosts>> }) => {
   const leaving = new Set(groups.kube_leave)
   return (groups.kube_stay ?? []).filter((host) => !leaving.has(host))

@@ -1,14 +1,14 @@
 /** The backups of a cluster on the controller. */
 export interface BackupFolder {
-  /** The names of the directories in it. */
+  /** The names of the backup directories. */
   readonly names: readonly string[]
-  /** The one that was just made: it stays, even if the clock of its server is behind. */
+  /** The backup that was just created. It is always kept, even if the server's clock is behind. */
   readonly newest: string
-  /** How many stay; 0 is all. */
+  /** The number of backups to keep; 0 keeps all. */
   readonly keep: number
 }
 
-/** The backups to delete. Only directories that `backup.yaml` has named by their time are ever deleted. */
+/** Returns the backups to delete. Only directories with the timestamp names of `backup.yaml` are considered. */
 export function expiredBackups({ names, newest, keep }: BackupFolder): string[] {
   if (keep === 0) return []
   return names

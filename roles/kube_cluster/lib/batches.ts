@@ -1,20 +1,20 @@
-/** An agent, as a rolling change sees it. */
+/** An agent in a rolling change. */
 export interface BatchedAgent {
   readonly zone: string
-  /** One that does not run yet can join with any batch: nothing stops for it. */
+  /** Whether the agent is running. A new agent causes no downtime, so it can be part of any batch. */
   readonly runs: boolean
 }
 
-/** More joins at once are too much for the servers. */
+/** The maximum batch size. More simultaneous joins would overload the servers. */
 export const largestBatch = 50
 
-/** How many of `total` agents may be restarted at once: a number, or a percentage such as 25%, which is one at least. */
+/** Returns how many agents may restart at once. `limit` is a number, or a percentage of `total` that yields at least 1. */
 export function agentsAtOnce(limit: string | number, total: number): number {
   const text = String(limit)
   return text.endsWith('%') ? Math.max(1, Math.floor((Number.parseFloat(text) / 100) * total)) : Number(text)
 }
 
-/** The sizes of batches, in order: none has more than `atOnce` agents that run, nor such agents of two zones. */
+/** Returns the batch sizes in order. Each batch has at most `atOnce` running agents, all in the same zone. */
 export function batchSizes(agents: readonly BatchedAgent[], atOnce: number): number[] {
   const batches: BatchedAgent[][] = []
   for (const agent of agents) {

@@ -3,7 +3,7 @@ import { X509Certificate } from 'node:crypto'
 export const isIssuedBy = (certificate: X509Certificate, issuer: X509Certificate): boolean =>
   certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey)
 
-/** The certificate files of a node, one after another: a line `== PATH`, then the text of the file. */
+/** The concatenated certificate files of a node. Each file follows a line `== PATH`. */
 export interface CertificateFiles {
   readonly host: string
   readonly text: string
@@ -12,14 +12,14 @@ export interface CertificateFiles {
 export interface Expiry {
   readonly host: string
   readonly path: string
-  /** The date, as 2026-12-18. */
+  /** The expiry date, such as 2026-12-18. */
   readonly expires: string
   /** Whole days from now; negative if it has expired. */
   readonly days: number
   readonly isCa: boolean
 }
 
-/** When the certificates of the nodes expire. Of a file with a chain, the first one counts. */
+/** Returns the expiry of each certificate file. For a chain, only the first certificate is checked. */
 export function certificateExpiry(nodes: readonly CertificateFiles[], now: number): Expiry[] {
   return nodes.flatMap(({ host, text }) =>
     text
@@ -38,7 +38,7 @@ export function certificateExpiry(nodes: readonly CertificateFiles[], now: numbe
   )
 }
 
-/** Of each host, the certificate and the CA that expire first. */
+/** Returns the certificate and the CA that expire first on each host. */
 export const firstToExpire = <Row extends Expiry>(all: readonly Row[]): Row[] =>
   all.filter(
     (row) =>

@@ -1,6 +1,6 @@
 import { minorOf, type Release } from './releases.js'
 
-/** How Go writes false. */
+/** Matches the values that Go parses as false. */
 const isFalse = (value: string): boolean => /^(0|f|false)$/i.test(value)
 
 /**
@@ -14,7 +14,7 @@ export function refusesCgroupV1(release: Release, kubeletArgs: readonly string[]
   return !isFalse(setting.split('=')[1] ?? 'true')
 }
 
-/** Why kubelet would not start with the cgroup version of a host; null: it does. */
+/** Returns the reason why kubelet would not start with the host's cgroup version, or null. */
 export function cgroupProblem(
   release: Release | null,
   version: number | null,

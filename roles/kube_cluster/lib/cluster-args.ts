@@ -34,7 +34,7 @@ export const errorsArgument = z
   .default({})
   .describe('The errors of servers that did not answer, by host.')
 
-/** The cluster as the arguments of a module describe it. */
+/** Builds the cluster view from module arguments. */
 export const viewOf = (
   answers: readonly (ServerAnswer & { readonly host: string })[],
   hosts: readonly InventoryHost[],

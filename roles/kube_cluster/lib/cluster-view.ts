@@ -3,11 +3,11 @@ export interface KnownNode {
   readonly name: string
   readonly cordoned: boolean
   readonly ready: boolean
-  /** Its etcd votes. */
+  /** Whether it is a voting etcd member. */
   readonly voter: boolean
-  /** It serves the API, stores data, or both. */
+  /** Whether it runs the API server, etcd, or both. */
   readonly server: boolean
-  /** It stores data of etcd. */
+  /** Whether it is an etcd member. */
   readonly etcd: boolean
   readonly version: string | null
   readonly addresses: readonly string[]
@@ -15,31 +15,31 @@ export interface KnownNode {
 
 /** A member of etcd. */
 export interface EtcdMember {
-  /** The name of its node, a dash and eight hexadecimal digits; empty until it has started. */
+  /** The node name, a dash and eight hexadecimal digits. Empty until the member has started. */
   readonly name: string
   readonly address: string
   readonly learner: boolean
 }
 
-/** A host of the inventory that is, or is to be, a node. */
+/** An inventory host that is a node or will become one. */
 export interface InventoryHost {
   readonly name: string
   readonly server: boolean
-  /** It runs pods, so the cluster has a node for it. */
+  /** Whether it runs pods, and therefore has a Node object. */
   readonly agent: boolean
   readonly addresses: readonly string[]
 }
 
-/** The answer of a server in the step `nodes` of a distribution. */
+/** A server's result from the distribution's `nodes` step. */
 export interface ServerAnswer {
   readonly nodes: readonly KnownNode[]
-  /** Members of etcd whose server runs no agent, and whether that server answers. */
+  /** The etcd members on agentless servers, and whether each one responds. */
   readonly agentless: readonly (EtcdMember & { readonly healthy: boolean })[]
 }
 
 /** A node or an agentless server, with its host. */
 export interface ClusterNode extends KnownNode {
-  /** null: no host of the inventory. */
+  /** The inventory host, or null if none matches. */
   readonly host: string | null
   /** The etcd member of an agentless server. */
   readonly member: EtcdMember | null
@@ -51,7 +51,7 @@ export interface ClusterView {
   readonly nodes: readonly ClusterNode[]
 }
 
-/** Matches the nodes of the first answer to the hosts of the inventory. */
+/** Matches the nodes reported by the first responding server to the inventory hosts. */
 export function viewCluster(
   answers: ReadonlyMap<string, ServerAnswer>,
   hosts: readonly InventoryHost[],
@@ -62,7 +62,7 @@ export function viewCluster(
     ...first.nodes.map((node) => ({ ...node, host: hostOf(node, hosts), member: null })),
     ...first.agentless.map((member) => agentlessNode(member, hosts)),
   ]
-  // With another database there are no members: a server without an agent is only known by its answer.
+  // With an external database there are no etcd members, so an agentless server is only detected by its own response.
   const silent = hosts.filter(
     ({ name, agent }) => !agent && answers.has(name) && !nodes.some(({ host }) => host === name),
   )
@@ -96,7 +96,7 @@ function agentlessNode(
   return { ...withoutNode, name, host, addresses, ready: healthy, voter, etcd: true, member }
 }
 
-/** By name, else by address. */
+/** Finds the inventory host of a node by name, falling back to its addresses. */
 export const hostOf = (
   { name, addresses }: Pick<KnownNode, 'name' | 'addresses'>,
   hosts: readonly InventoryHost[],

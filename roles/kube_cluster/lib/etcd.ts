@@ -1,7 +1,7 @@
 import { versionCompare } from 'tsplay/kit'
 
 /**
- * The oldest etcd from which each minor can be reached.
+ * The minimum etcd version from which an upgrade to each minor version is safe.
  * https://etcd.io/blog/2025/zombie_members_upgrade/ and https://etcd.io/docs/v3.7/upgrades/upgrade_3_7/
  */
 const steps = [
@@ -15,6 +15,6 @@ const steps = [
 
 export const minorOfEtcd = (version: string): string => version.split('.').slice(0, 2).join('.')
 
-/** The step that an upgrade of etcd would skip. */
+/** Returns the required intermediate step that an etcd upgrade would skip, if any. */
 export const missedEtcdStep = (old: string, next: string): (typeof steps)[number] | undefined =>
   steps.find((step) => versionCompare(old, step.from) < 0 && versionCompare(next, `${step.to}.0`) >= 0)

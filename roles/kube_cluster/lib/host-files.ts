@@ -10,7 +10,7 @@ export const printFile = `print_file() {
 export interface HostFiles {
   /** The text of each file, by its path. */
   readonly files: ReadonlyMap<string, string>
-  /** The values of the other lines, which have the form `KEY VALUE`. */
+  /** Returns the values of the `KEY VALUE` lines with this key. */
   values(key: string): string[]
 }
 

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto'
 
-/** The identity of a cluster, as one of its hosts knows it. All values are SHA-256 digests. */
+/** The identity of a cluster, read from one of its hosts. All values are SHA-256 digests. */
 export interface Identity {
   /** The CA that signs the certificate of the API. */
   readonly ca: string
-  /** The rest of its chain, its file as a whole, and the CAs that tsplay has replaced in this cluster. */
+  /** The rest of the CA's chain, the whole CA file, and the earlier CAs that tsplay has replaced in this cluster. */
   readonly related: readonly string[]
 }
 
@@ -14,7 +14,7 @@ export const formerCasFile = '.tsplay-former-cas'
 const digest = (data: string | Buffer): string => createHash('sha256').update(data).digest('hex')
 
 /**
- * @param pem the file of the CA. It is missing during a restore: the last replaced CA then counts.
+ * @param pem the CA file. It is missing during a restore; the most recently replaced CA is then used.
  * @param formerCas the text of `formerCasFile`
  */
 export function readIdentity(pem: string | undefined, formerCas: string | undefined): Identity | null {
@@ -26,6 +26,6 @@ export function readIdentity(pem: string | undefined, formerCas: string | undefi
   return ca === undefined ? null : { ca, related }
 }
 
-/** A common root is not enough: two clusters may get their CAs from one. */
+/** Whether two identities match. A shared root is not enough, because one root may issue the CAs of several clusters. */
 export const isSameCluster = (a: Identity, b: Identity): boolean =>
   a.ca === b.ca || a.related.includes(b.ca) || b.related.includes(a.ca)

@@ -1,7 +1,7 @@
 import { z } from 'tsplay'
 import { bool, port, text } from 'tsplay/kit'
 
-/** A port or a range of ports, as `6443/tcp` and `2379-2380/tcp`. */
+/** A port or a port range, such as `6443/tcp` or `2379-2380/tcp`. */
 export type Port = `${number}/${'tcp' | 'udp'}` | `${number}-${number}/${'tcp' | 'udp'}`
 
 const range = z.string().regex(/^\d+(-\d+)?\/(tcp|udp)$/) as unknown as z.ZodType<Port>
@@ -12,7 +12,7 @@ const listener = z.strictObject({
   from: z.enum(['servers', 'nodes', 'host']).describe('The clients; `host`: local ones only.'),
 })
 
-/** The variable `kube_ports`, as an argument of a module. */
+/** The schema of `kube_ports` as a module argument. */
 export const portsArgument = z.strictObject({
   server: bool.describe('Whether the host runs the API server or etcd.'),
   etcd: bool.describe('Whether the host is an etcd member.'),
@@ -29,7 +29,7 @@ export const portsText = 'The ports of the host: the variable `kube_ports`.'
 export type Listener = z.output<typeof listener>
 export type NodePorts = z.output<typeof portsArgument>
 
-/** Each port of a range: `2379-2380/tcp` is `2379/tcp` and `2380/tcp`. */
+/** Expands a range: `2379-2380/tcp` becomes `2379/tcp` and `2380/tcp`. */
 export function singlePorts(port: Port): readonly Port[] {
   const [range = '', protocol] = port.split('/') as [string, 'tcp' | 'udp']
   const [first = 0, last = first] = range.split('-').map(Number)

@@ -1,11 +1,11 @@
 import type { ClusterNode } from './cluster-view.js'
 
-/** How many members of etcd must work so that the cluster does. */
+/** Returns the number of healthy members that etcd needs for a quorum. */
 export const quorumOf = (members: number): number => Math.floor(members / 2) + 1
 
 type Member = Pick<ClusterNode, 'name' | 'etcd' | 'ready' | 'voter'>
 
-/** The members of etcd: those that work, and those that do not. */
+/** Returns the etcd members, split into healthy and unhealthy ones. */
 export function membersOf<M extends Member>(nodes: readonly M[]): { all: M[]; healthy: M[]; unhealthy: M[] } {
   const all = nodes.filter(({ etcd }) => etcd)
   return {
@@ -15,7 +15,7 @@ export function membersOf<M extends Member>(nodes: readonly M[]): { all: M[]; he
   }
 }
 
-/** Why a server cannot be stopped for a moment: another member of etcd does not work. undefined: it can be. */
+/** Returns an error message if restarting this server is unsafe because another etcd member is unhealthy. */
 export function restartProblem(name: string, nodes: readonly Member[]): string | undefined {
   const others = nodes.filter((node) => node.name !== name)
   if (others.length === nodes.length || !nodes.some((node) => node.name === name && node.etcd))
@@ -26,7 +26,7 @@ export function restartProblem(name: string, nodes: readonly Member[]): string |
     : `etcd also needs ${down.join(', ')}, which is not Ready or does not vote yet`
 }
 
-/** Warns of each zone without which etcd has no quorum. `zones` has one entry for each member; null if its zone is not known. */
+/** Warns about each zone whose failure would break the etcd quorum. `zones` has each member's zone, or null if unknown. */
 export function zoneWarnings(zones: readonly (string | null)[]): string[] {
   const { length: members } = zones
   if (members < 2) return []

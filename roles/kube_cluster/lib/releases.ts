@@ -5,10 +5,10 @@ export type Release = string
 
 export const isOlder = (a: Release, b: Release): boolean => versionCompare(a, b) < 0
 
-/** The 34 of v1.34.3+k3s1. */
+/** Returns the minor version: 34 for v1.34.3+k3s1. */
 export const minorOf = (release: Release): number => Number(release.split('.')[1])
 
-/** The first release of each minor that has a change; later minors have it from their beginning. */
+/** Whether a release includes a change. `first` lists the first such release of each minor; newer minors always include it. */
 export function hasChange(release: Release, first: readonly Release[]): boolean {
   const same = first.find((each) => minorOf(each) === minorOf(release))
   return same === undefined ? first.every((each) => isOlder(each, release)) : !isOlder(release, same)

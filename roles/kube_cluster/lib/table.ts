@@ -1,4 +1,4 @@
-/** Lines of text with aligned columns; the first row is the heading. */
+/** Formats rows as lines with aligned columns. The first row is the heading. */
 export function alignColumns(rows: readonly (readonly string[])[]): string[] {
   const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => row[column]!.length)))
   return rows.map((row) =>

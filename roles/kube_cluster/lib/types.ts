@@ -1,4 +1,4 @@
-/** A host's facts, as far as the shipped roles decide by them. */
+/** The host facts that the shipped roles use. */
 export interface SystemFacts {
   readonly init: string
   readonly arch: string
@@ -40,7 +40,7 @@ export interface TaskResult {
   readonly content?: string
 }
 
-/** Of a loop. */
+/** The registered result of a loop. */
 export interface LoopResult<Item = unknown> {
   readonly results?: readonly (TaskResult & { readonly item: Item })[]
 }
@@ -111,7 +111,7 @@ export interface Removal {
   readonly leave: readonly LeavingNode[]
 }
 
-/** The answer of a server in the step `nodes` of a distribution. */
+/** A server's result from the distribution's `nodes` step. */
 export interface ClusterInfo {
   readonly answered?: boolean
   readonly error?: string

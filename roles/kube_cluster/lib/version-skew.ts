@@ -3,12 +3,12 @@ import { isOlder, minorOf, type Release } from './releases.js'
 /** A node, with its releases before and after the change. */
 export interface NodeRelease {
   readonly name: string
-  /** null: it is not a node yet. */
+  /** The current release, or null if the host is not a node yet. */
   readonly from: Release | null
   readonly to: Release
 }
 
-/** Why a node cannot run a release beside the servers: https://docs.k3s.io/upgrades#version-skew-policy */
+/** Returns a node's violations of the version skew policy: https://docs.k3s.io/upgrades#version-skew-policy */
 export function skewProblems(
   node: NodeRelease & { readonly server: boolean },
   servers: readonly NodeRelease[],

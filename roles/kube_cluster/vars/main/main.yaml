@@ -1,24 +1,24 @@
-# Derived from the settings and the record: not meant to be set.
-# The pattern of plays for the whole cluster. A missing group of servers is an error.
+# Internal variables, derived from the settings and the distribution's variables: do not set them.
+# The host pattern for plays on the whole cluster. It names the server group, so a missing group is an error.
 kube_hosts: <%= [server_group, ...kube_agents] %>
 kube_members: <%= [...kube_servers, ...kube_agents] %>
 kube_is_server: <%= kube_servers.includes(inventory_hostname) %>
-# Other servers that this run has seen running.
+# The other servers in the play whose service is active.
 kube_running_servers: <%= kubeRunningServers({ kube_distribution, kube_servers, inventory_hostname, ansible_play_hosts, hostvars }) %>
-# Null where this run has not gathered them.
+# This host's facts, or null if they were not gathered.
 kube_own_facts: >-
   <%= 'facts' in hostvars[inventory_hostname] ? hostvars[inventory_hostname].facts : null %>
 # Another distribution that is installed on this host, or null.
 kube_other_distribution: <%= ['k3s', 'kubeadm'].find(name => name !== kube_distribution && facts[name]?.role) ?? null %>
-# Whether the cluster has CAs of the user.
+# Whether the cluster uses custom CAs.
 kube_has_own_cas: <%= (hostvars[kube_servers[0] ?? '']?.cluster_ca_dir ?? null) !== null %>
 # The servers that share api_vip.
 kube_balancers: "<%= hostvars[kube_servers[0] ?? '']?.api_vip ? kube_api_servers : [] %>"
 
-# The sizes of all pools, from cluster_pool_sizes of any host, and the hosts that playbooks/pools.yaml has found spare.
+# The pool sizes from cluster_pool_sizes of all hosts, and the spare hosts found by playbooks/parts/shared/pools.yaml.
 kube_declared_sizes: <%= kubePoolSizes({ groups, hostvars, server_group, agent_group }) %>
 kube_spare: <%= groups.kube_spare ?? [] %>
-# The hosts by what scale.yaml and remove-node.yaml do with them. Idle hosts are not nodes, and do not join.
+# The hosts, grouped by their action in scale.yaml and remove-node.yaml. Idle hosts are not nodes, and do not join.
 kube_joining: <%= groups.kube_join ?? [] %>
 kube_joining_servers: <%= kube_joining.filter(host => groups[server_group].includes(host)) %>
 kube_joining_agents: <%= kube_joining.filter(host => !groups[server_group].includes(host)) %>
@@ -35,12 +35,12 @@ kube_addresses: >-
 # All names and addresses of each server in the inventory.
 kube_server_names: >-
   <%= Object.fromEntries(kube_servers.map(host => [host, unique([kube_addresses[host], hostvars[host].ansible_host ?? host, host])])) %>
-# The server that api_endpoint names; null for a load balancer or a virtual address.
+# The server that api_endpoint points to, or null for a load balancer or a virtual address.
 kube_endpoint_server: <%= kube_servers.find(host => kube_server_names[host].includes(api_endpoint)) ?? null %>
 
-# Whether the node uses the runtime that its distribution includes.
+# Whether the node uses the distribution's embedded runtime.
 kube_own_runtime: <%= container_runtime === kube_distribution %>
-# The cgroup driver that the user sets for kubelet, and the one that kubelet and runtime must agree on.
+# The cgroup driver in the user's kubelet arguments, and the effective driver for kubelet and the runtime.
 kube_kubelet_driver: <%= kubeKubeletDriver({ kube_kubelet }) %>
 kube_cgroup_driver: <%= kubeCgroupDriver({ cgroup_driver, kube_own_runtime, kube_kubelet_driver, kube_own_facts }) %>
 
