@@ -1,8 +1,8 @@
-# The same task for tsplay and for Ansible, each on a host of its own: they must leave the same files and say the same.
-# $DIR is the case's folder, $URL the web server on the controller; `src` names lie in files/ beside the playbook.
-#   setup, state   sh on the host; what `state` prints must be the same too
-#   returns        keys of the registered result (with dots) that must be the same
-#   differs        what is not the same (changed, failed, again, state or a key of `returns`), and why
+# Each task runs with tsplay and with Ansible, on separate hosts. Both must produce the same files and the same result.
+# $DIR is the case's directory and $URL is the web server on the controller. `src` is relative to the playbook's files/.
+#   setup, state   shell commands for the host; the output of `state` must also match
+#   returns        dotted keys of the registered result that must match
+#   differs        expected differences (changed, failed, again, state or a key of `returns`), each with its reason
 - { name: "command: words", task: { command: { cmd: "printf '%s|' a 'b c' $HOME" } }, returns: [rc, stdout, stderr, stdout_lines, cmd] }
 - { name: "command: argv", task: { command: { argv: [printf, "%s|", "a;b", "$(id)", "*"] } }, returns: [stdout, cmd] }
 - { name: "command: chdir", task: { command: { cmd: pwd, chdir: $DIR } }, returns: [stdout] }

@@ -24,16 +24,16 @@ interface TwinCase {
   readonly task: Readonly<Record<string, unknown>>
   readonly state?: string
   readonly returns?: readonly string[]
-  /** What is not the same, and why. docs/come-from-ansible.md tells people. */
+  /** The expected differences, each with its reason. docs/come-from-ansible.md documents them. */
   readonly differs?: Readonly<Record<string, string>>
 }
 
-/** What a tool said of a task: `changed` and `failed`, of a second run `again`, the fields that `returns` names, and the `state` it left. */
+/** A task's outcome: `changed`, `failed`, `again` (changed on a second run), the `returns` fields and the `state` output. */
 type Outcome = Readonly<Record<string, unknown>>
 type Result = Readonly<Record<string, unknown>> & { readonly changed?: boolean; readonly failed?: boolean }
 
 const cases: TwinCase[] = parse(readFileSync(join(import.meta.dirname, 'ansible-cases.yaml'), 'utf8'))
-/** Ansible's host is only there for `npm run record`. */
+/** Ansible's host is only used by `npm run record`. */
 const twins = { ansible: 'server-1', tsplay: 'server-2' } as const
 type Tool = keyof typeof twins
 const tools: readonly Tool[] = isRecording ? ['ansible', 'tsplay'] : ['tsplay']
@@ -67,7 +67,7 @@ const setups = cases.map(({ setup = ':' }, at) => {
   return `mkdir -p ${dir} && cd ${dir} && (\n${setup}\n) || echo "setup ${at} failed"`
 })
 
-/** Of every case's folder: names, kinds, modes, owners, content and where links lead; then what `state` prints. */
+/** Returns a script that prints the output of `state`, then the metadata, checksums and symlink targets of the case's files. */
 const fingerprint = ({ state = ':' }: TwinCase, at: number) => `cd ${home}/${at} || exit
 (
 ${state}
@@ -119,7 +119,7 @@ function writeController() {
   }
 }
 
-/** Two entries, a folder and a file in it, both of root. */
+/** A tarball with one directory and one file in it, both owned by root. */
 const archive = Buffer.from(
   'H4sIAAAAAAACA+3RTQqEMAxA4RwlN7CV1p5HBgfdqNTq+ZXZOfizsiC8b5NAsntjIY8zm+D9b27+58EegneiXjKYp1RHVYnDkK7+7u4vNRbfLP0r587722rf3xpbWlFD/8d1vaa20Tp+2m5pBAAAAAAAAAAAAAAAAMCLrJJaPrMAKAAA',
   'base64',
@@ -158,7 +158,7 @@ function playOf(tool: Tool, wanted: readonly number[]): unknown {
 const at = (value: unknown, key: string): unknown =>
   key.split('.').reduce<unknown>((part, name) => (part as Record<string, unknown> | undefined)?.[name], value)
 
-/** Once for all, then once more for those whose second run could find nothing to do. */
+/** Runs all cases, then reruns those that changed something and should be idempotent. */
 async function run(tool: Tool): Promise<Outcome[]> {
   const first = await play(
     tool,
@@ -208,7 +208,7 @@ async function play(tool: Tool, wanted: readonly number[]): Promise<ReadonlyMap<
   return new Map(wanted.map((at, place) => [at, results[place]!]))
 }
 
-/** Modules that ansible-core has, too, and that no case here compares: why, and what tests them. */
+/** The modules shared with ansible-core that no case compares, each with the reason and the test that covers it. */
 const alone: Readonly<Record<string, string>> = {
   apt_key: 'it keeps keys in a file of their own, without apt-key: test/cases/apt_key',
   pip: 'Debian’s pip brings a compiler along: pip.test.ts',
@@ -227,7 +227,7 @@ const alone: Readonly<Record<string, string>> = {
   setup: 'facts have other names on purpose: docs/come-from-ansible.md',
 }
 
-/** Ansible’s own arguments of each module that both have. */
+/** Returns Ansible's argument names for each module that both tools have. */
 function ansibleArguments(): Record<string, readonly string[]> {
   const own = [...Object.keys(modules), ...Object.keys(moduleAliases), ...Object.keys(controlModules)]
   const names = own.map((name) => `ansible.builtin.${name}`)
@@ -249,7 +249,7 @@ function ansibleArguments(): Record<string, readonly string[]> {
   )
 }
 
-/** What its documentation calls that which has no name. */
+/** The names that ansible-doc uses for free-form arguments. */
 const nameless = new Set(['free_form', 'free-form', 'key_value'])
 
 describe('what both have', () => {

@@ -10,7 +10,7 @@ import { convergesOn, runOn } from './converge.js'
 import { connectLabHost, type LabModuleHost } from './hosts.js'
 import { connectWithShell, shellNames } from './shells.js'
 
-/** Alpine's apk 3 on a host of the lab, with packages that it makes and signs itself and a server of its own. */
+/** Sets up Alpine's apk 3 on a lab host, with locally built and signed packages and a local repository server. */
 const build = `
 printf '#!/bin/sh\\nexec /opt/apk/ld-musl-x86_64.so.1 --library-path /opt/apk /opt/apk/apk "$@"\\n' >/usr/local/bin/apk
 chmod 755 /usr/local/bin/apk

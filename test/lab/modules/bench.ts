@@ -5,18 +5,18 @@ import type { Script } from '../../../runner/transport/transport.js'
 import { type Bench, type Case, localController, writeFiles } from '../../support/cases.js'
 import type { LabModuleHost } from './hosts.js'
 
-/** Where cases have their folders on a host: not /tmp, which is a file system that the controller does not see. */
+/** The parent of the case directories on a host. It is not /tmp, which is a separate mount that the controller cannot see. */
 const home = '/srv/cases'
 
 let count = 0
 
-/** A host of the lab, and its file system as the controller sees it. */
+/** A lab host and the path of its file system on the controller. */
 export interface LabBenchHost {
   readonly host: LabModuleHost
   readonly root: string
 }
 
-/** A folder on a host of the lab for one case. Its controller's files lie where the host's setup can put some too. */
+/** Creates a case's directory on a lab host. The controller's files are on the host too, so the setup script can add to them. */
 export async function labBench(one: Case, { host, root }: LabBenchHost): Promise<Bench> {
   const base = `${home}/${count++}`
   const dir = `${base}/host`

@@ -11,20 +11,20 @@ import { connectLabHost } from './hosts.js'
 
 interface Kind {
   readonly title: string
-  /** What is its /bin/sh. */
+  /** The shell behind /bin/sh. */
   readonly shell: 'dash' | 'bash' | 'busybox'
   readonly name: string
   readonly systemd: boolean
-  /** Its release of Debian, if it is not the lab's usual one. */
+  /** The Debian release, if it differs from the lab's default. */
   readonly debian?: Debian
-  /** More packages, and what else makes it a host as people have them; run by root. */
+  /** Extra packages and a setup script, run as root, that make the host more realistic. */
   readonly packages?: string
   readonly prepare?: string
-  /** Modules whose own tools cannot work there. */
+  /** The modules to skip because their tools cannot work on this host. */
   readonly without?: readonly string[]
 }
 
-/** test/unit/modules/cases.test.ts also runs the cases that need no root, under the shell of busybox. */
+/** test/unit/modules/cases.test.ts also runs the cases that do not need root, under the busybox shell. */
 const usual: Kind = { title: 'Debian 12', shell: 'dash', name: 'server-1', systemd: true }
 
 const nightly: readonly Kind[] = [
@@ -70,7 +70,7 @@ ln -sf /usr/lib/cargo/bin/sudo /usr/bin/sudo`,
   },
 ]
 
-/** What the cases use and not every host has. */
+/** The packages that the cases need and the base image lacks. */
 const packages = 'file unzip xz-utils zstd bzip2 cron busybox'
 const files = readCases(fileURLToPath(new URL('../../cases', import.meta.url)))
 

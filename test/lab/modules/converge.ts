@@ -6,7 +6,7 @@ import type { LabModuleHost } from './hosts.js'
 
 const nowhere = localController('/nowhere')
 
-/** Runs a module on a lab host. @param apply false foretells only */
+/** Runs a module on a lab host. @param apply false for check mode */
 export const runOn = (
   host: LabModuleHost,
   name: string,
@@ -15,7 +15,7 @@ export const runOn = (
   controller = nowhere,
 ) => runModule(findModule(name)!, args, { host, controller } as never, apply)
 
-/** check → apply → check → apply: would change, changed as foretold, nothing, ok. Gives what the first apply said. */
+/** Runs check, apply, check, apply. Expects the predicted change, then no more changes. Returns the result of the first apply. */
 export async function changeOn(
   host: LabModuleHost,
   name: string,
@@ -32,7 +32,7 @@ export async function changeOn(
   return done
 }
 
-/** The same; gives the fields of the result alone. */
+/** Like `changeOn`, but returns only the result fields. */
 export async function convergesOn(...asked: Parameters<typeof changeOn>): Promise<ResultFields> {
   return (await changeOn(...asked)).fields
 }

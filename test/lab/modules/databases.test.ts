@@ -6,7 +6,7 @@ import { connectLabHost, type LabModuleHost } from './hosts.js'
 import { connectWithShell, slowTestShells } from './shells.js'
 
 const name = 'agent-1'
-/** All that means something to a shell, to SQL, or to an option file. */
+/** A string with the special characters of the shell, SQL and option files. */
 const hostile = `a'b"c\\d $(id) \`id\` #x;--%s é`
 
 let lab: Lab
@@ -22,17 +22,17 @@ beforeAll(async () => {
   lab = openLab(ourLabDir())
   await lab.fresh(name)
   host = await connectLabHost(lab, name)
-  // Without a database, a change is foretold that needs one.
+  // Before the databases are installed, check mode predicts a change that requires their clients.
   const early = await play('postgresql_db', { name: 'shop' }, false)
   expect(early.change?.requires).toEqual(['command:psql'])
   expect((await play('mysql_db', { name: 'shop' }, false)).change?.requires).toEqual(['command:mysql'])
   const packages = ['mariadb-server', 'postgresql', 'busybox']
   await play('apt', { name: packages, update_cache: true, install_recommends: false })
-  // Whoever asks over the socket is let in, as the user postgres is.
+  // Trust all socket connections, not only those of the postgres user.
   await sh(
     "sed -i 's/peer/trust/' /etc/postgresql/*/main/pg_hba.conf; systemctl start mariadb; systemctl restart postgresql",
   )
-  // Two servers are installed.
+  // Installing two database servers is slow.
 }, 900_000)
 afterAll(async () => {
   await host?.close()
@@ -106,8 +106,8 @@ describe.each(slowTestShells)('under %s', (shell) => {
     expect(JSON.stringify(wrong)).not.toContain(secret)
     await converges('mysql_user', { name: 'slow', password: secret })
     const query = { query: ['SELECT SLEEP(2)', 'DO 0'], login_user: 'slow', login_password: secret }
-    // The host's shell does one thing after the other: this looks meanwhile, until it has seen the client. What it looks for
-    // stands in its own command line in another form.
+    // The host's shell runs commands sequentially, so poll ps in the background until the client appears. The brackets stop
+    // grep from matching the polling command itself.
     const look =
       'for i in $(seq 600); do ps -ef >/run/ps; ! grep -q "user=[s]low" /run/ps || break; sleep 0.1; done'
     await sh(`(${look}) >/dev/null 2>&1 &`)
@@ -303,7 +303,7 @@ test('postgresql_db restores SQL as session_role', async () => {
   expect((await play('postgresql_db', args)).fields.msg).toContain('pg_monitor')
 })
 
-// Last, because it stops the servers.
+// This test must be last, because it stops the servers.
 test('reports a stopped server', async () => {
   // Debian's postgresql unit only starts the instances, and does not wait until they stop.
   await sh("systemctl stop postgresql 'postgresql@*' mariadb")

@@ -6,11 +6,11 @@ import { runOn } from './converge.js'
 import type { LabModuleHost } from './hosts.js'
 import { connectWithShell, shellNames } from './shells.js'
 
-// The scripts of these modules under each shell. test/real/machines runs them with Docker.
+// Tests the scripts of these modules under each shell, with a fake docker. test/real/machines uses the real one.
 let lab: Lab
 let host: LabModuleHost
 
-/** The cluster `a` has a running server. A new agent never registers. */
+/** A fake docker in which cluster `a` has a running server and a new agent never registers. */
 const docker = `#!/bin/sh
 case $* in
   ps*) echo 'a-server-1|running|a|' ;;

@@ -19,7 +19,7 @@ import { dir, inEtc, writers } from './writers.js'
 const name = 'agent-2'
 const folder = mkdtempSync(join(tmpdir(), 'tsplay-faults-'))
 
-/** More than is left on the small disk: one that travels in a script, and one on a channel of its own. */
+/** Both exceed the free space on the small disk. `text` is sent inline in a script, `large` over a separate channel. */
 const text = `${'new line\n'.repeat(8000)}`
 const large = randomBytes(3_000_000)
 const old = `${'old line\n'.repeat(4500)}`
@@ -29,7 +29,7 @@ let host: LabModuleHost
 let watcher: LabModuleHost
 let web: Server
 let site: string
-/** What the server does between the two halves of what it sends. */
+/** The hook that the web server calls halfway through a response. */
 let midway: () => Promise<void> = async () => undefined
 
 beforeAll(async () => {
@@ -60,7 +60,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-/** Not over the connection that is under test; over a new one, where its own was cut. */
+/** Runs a command over a second connection, which reconnects if it was cut. */
 async function sh(program: string): Promise<string> {
   const script = { body: 'exec sh -c "$program"', vars: { program } }
   return (await watcher.query(script)).stdout.toString()
@@ -77,16 +77,16 @@ const failure = (module: string, args: object, controller?: Controller, on = hos
 const sumOf = (bytes: string | Buffer) => createHash('sha256').update(bytes).digest('hex')
 const sumOnHost = async (file = 'f') => (await sh(`sha256sum <${dir}/${file}`)).slice(0, 64)
 
-/** What goes on without its connection comes to an end, and leaves nothing beside the file. */
+/** Waits until the disconnected script has finished and removed its temporary files. */
 const settled = () => expect.poll(() => sh(`ls -A ${dir}`), { timeout: 10_000 }).toBe('f\n')
 
-/** Modules whose old file cannot be the lines that this test writes: a key, or a keyring. They write as the others do. */
+/** Exempt modules: their existing file must be a valid key or keyring. They use the same write code as the others. */
 const ofKeys = ['apt_key', 'openssh_keypair', 'openssl_dhparam']
 
 test('every module that writes a file, or renames one, is here', () => {
   const modules = fileURLToPath(new URL('../../../runner/modules/', import.meta.url))
   const uses = readdirSync(modules, { recursive: true, encoding: 'utf8' }).filter((one) => {
-    // A module is a file of its subject's folder; what several share is a folder deeper.
+    // Modules are directly in their category's directory; shared code is one level deeper.
     const source = /^[a-z]+\/[^/]+\.ts$/.test(one) ? readFileSync(join(modules, one), 'utf8') : ''
     return /defineModule/.test(source) && /(lib\/(apply|write)|edit\/text-file)\.js|mv -f/.test(source)
   })
@@ -98,7 +98,7 @@ test('every module that writes a file, or renames one, is here', () => {
 
 const named = writers.map((one) => [[one.module, one.title].join(' ').trim(), one] as const)
 
-/** Where the small disk stands, too, for modules that choose the folder themselves. */
+/** Extra mount points of the small disk, for modules that write to a fixed directory. */
 const folders = [...new Set(writers.flatMap(({ folder }) => folder ?? []))]
 
 describe('on a full disk', () => {
@@ -158,12 +158,12 @@ head -c 300000 /dev/zero >/etc/full 2>/dev/null || :`)
   }
 })
 
-/** Kills the sshd of every session, as a network that goes does: not the one that listens. */
+/** Simulates a network failure by killing every sshd process except the listener. */
 const cut = `for p in $(pgrep -x sshd); do
   [ "$(ps -o ppid= -p "$p" | tr -d ' ')" = 1 ] || echo "$p"
 done | xargs -r kill -9 2>/dev/null || :`
 
-/** The connection that says so goes, too. */
+/** Cuts all connections. Errors are ignored because this one is cut too. */
 const cutNow = () =>
   watcher.run({ body: cut }).then(
     () => undefined,
@@ -179,7 +179,7 @@ printf '%s\\n' '${cut.replaceAll("'", "'\\''")}' >/root/cut`)
     host = await connectLabHost(lab, name)
   })
 
-  /** The validator stands between the new content and its name. */
+  /** Cuts the connection from the validator, which runs between the write and the rename. */
   const validate = "sh -c 'sh /root/cut; sleep 0.3; test -s %s'"
   test.each([
     ['copy', { src: 'text', dest: `${dir}/f`, validate }],
@@ -211,7 +211,7 @@ cd /root && yes 'new line' | head -n 20000 >f && tar -cf x.tar f && mv f pieces`
     })
     afterAll(() => sh(`rm -f ${mv}; umount ${folders.join(' ')}; rm -rf /root/pieces`))
 
-    // Where the new swap file is in its place, a host of the lab may not swap to it.
+    // swap is excluded because a lab host may not enable the new swap file.
     const settling = named.filter(([, { module }]) => module !== 'swap')
     test.each(settling)(
       '%s: the old one or the new one, and the next run settles it',

@@ -8,7 +8,7 @@ import { ourLabDir } from '../ours.js'
 import { labBench } from './bench.js'
 import { connectLabHost, type LabModuleHost } from './hosts.js'
 
-/** These stay in the folder that they are given; all others are only asked what they would do. */
+/** The modules that only write to the given directory and are safe to apply. All others run in check mode. */
 const applied = new Set([
   ...[
     'assemble',
@@ -38,12 +38,12 @@ const applied = new Set([
   ...['unarchive', 'uri'],
 ])
 
-/** What a value must not touch: what stands beside it, and the places that a program would have left its mark in. */
+/** Prints the state that must not change: the neighbouring files, and any marker file left by an injected command. */
 const canaries = `ls -A / /root . .. | grep -c '^pwned' || :
 cat keep/a 'keep/*'; stat -c '%n %a %U %s' keep keep/a 'keep/*'; ls -A keep`
 const setup = `mkdir keep d; printf a >keep/a; printf star >'keep/*'; printf 'a=1\\nb\\n' >f; tar -cf x.tar keep`
 
-// The first value has both kinds of quote and of command substitution.
+// The first value contains both kinds of quotes and both forms of command substitution.
 const values = isNightly ? hostileValues : hostileValues.slice(0, 1)
 
 describe.each(isNightly ? ['server-1', 'box-1'] : ['server-1'])('on %s', (name) => {
@@ -73,7 +73,7 @@ describe.each(isNightly ? ['server-1', 'box-1'] : ['server-1'])('on %s', (name) 
   })
 })
 
-/** Most of them fail, as they should: what counts is what they leave alone. */
+/** Runs a module with a hostile argument. Failures are expected, but shell syntax errors are not. */
 async function suffer({ module, argument, args, value }: HostileArguments, on: Bench): Promise<void> {
   const applies = applied.has(module.name)
   await runModule(module, withPlaces(args, on), on, applies).catch((error: Error) => {

@@ -46,7 +46,7 @@ const failure = (promise: Promise<unknown>) =>
     (error: Error & { fields: Record<string, unknown> }) => error,
   )
 
-/** The kernel's lists of swaps and of disks that have a size, by their names. */
+/** These two helpers build matchers for the kernel's swap areas and non-empty disks. */
 const swapsHere = () =>
   readFileSync('/proc/swaps', 'utf8')
     .split('\n')
@@ -78,7 +78,7 @@ iptables -A INPUT -p tcp --dport 9 -j DROP`)
       iptables_rules: 1,
     },
     local: { place: { rack: 7 } },
-    // The machine's own: a host of the lab shares them.
+    // A lab host shares these with the machine that runs the lab.
     swaps: swapsHere(),
     disks: disksHere(),
     user: { name: 'root', uid: 0, home: '/root' },

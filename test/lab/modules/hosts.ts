@@ -6,7 +6,7 @@ import type { ApplyHost } from '../../../runner/modules/kit/module.js'
 import { createTransport } from '../../../runner/transport/index.js'
 import type { Lab } from '../lab.js'
 
-/** A host of the lab as modules see it, over SSH, as root. */
+/** The module interface to a lab host over SSH. */
 export interface LabModuleHost extends ApplyHost {
   close(): Promise<void>
 }
@@ -17,7 +17,7 @@ interface GroupVars {
   readonly ansible_ssh_common_args: string
 }
 
-/** Connects to a host of the lab; on systemd hosts becomes root with sudo, unless told not to. */
+/** Connects to a lab host. On systemd hosts it becomes root with sudo, unless `asRoot` is false. */
 export async function connectLabHost(lab: Lab, name: string, asRoot = true): Promise<LabModuleHost> {
   const found = lab.hosts.find((host) => host.name === name)
   if (!found) throw new Error(`no host ${name} in the lab`)

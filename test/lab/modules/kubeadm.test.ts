@@ -7,7 +7,7 @@ import { runOn } from './converge.js'
 import type { LabModuleHost } from './hosts.js'
 import { connectWithShell, shellNames } from './shells.js'
 
-// The scripts of these modules on a host without a cluster. test/real/kubeadm runs them with one.
+// Tests the scripts of these modules on a host without a cluster. test/real/kubeadm uses a real cluster.
 let lab: Lab
 let host: LabModuleHost
 

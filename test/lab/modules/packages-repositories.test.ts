@@ -14,7 +14,7 @@ const sh = async (command: string) =>
 const play = (name: string, args: unknown, apply: boolean) => runOn(host, name, args, apply)
 const converges = (name: string, args: unknown) => convergesOn(host, name, args)
 
-// A repository of one package, without a signature.
+// Creates an unsigned repository with one package.
 beforeAll(async () => {
   const lab = openLab(ourLabDir())
   await lab.fresh('server-1')

@@ -25,8 +25,8 @@ const settled = async (name: string, args: unknown) =>
   expect((await play(name, args, true)).change).toBeUndefined()
 
 /**
- * Two packages, tsplay-a and tsplay-b, in versions 1.0 and 2.0, for each kind of repository; nothing is published yet.
- * Debian's rpm keeps its database in the home of root; it goes where it is on a system of rpm.
+ * Builds tsplay-a and tsplay-b in versions 1.0 and 2.0 for each repository format, without publishing them.
+ * Debian's rpm keeps its database in root's home directory, so this moves it to the standard location.
  */
 const build = `
 mkdir -p /etc/rpm && echo '%_dbpath /var/lib/rpm' >/etc/rpm/macros
@@ -53,14 +53,14 @@ cd /root/build && cp rpm/noarch/*-${version}.0-1.noarch.rpm /srv/rpm/ && creater
 while [ "$(stat -L -c %Y /srv/pac/lab.db 2>&1)" = "$(date +%s)" ]; do sleep 0.1; done
 cp *-${version}.0-1-any.pkg.tar.gz /srv/pac/ && repo-add -q /srv/pac/lab.db.tar.gz *-${version}.0-1-any.pkg.tar.gz`
 
-// What libzypp of Debian has made of the database it may not read again after a change of rpm's own.
+// Debian's libzypp may fail to read its cache after rpm has changed the database directly.
 const cleanRpm = 'rpm -e tsplay-b; rpm -e tsplay-a; rm -rf /var/cache/zypp/solv'
 
 beforeAll(async () => {
   lab = openLab(ourLabDir())
   await lab.fresh('server-1')
   host = await connectLabHost(lab, 'server-1')
-  // The static busybox would run an rpm of its own in the place of rpm's.
+  // The static busybox would run its own rpm applet instead of the real rpm.
   const tools = 'dnf zypper pacman-package-manager makepkg createrepo-c rpm libarchive-tools busybox'.split(
     ' ',
   )
@@ -128,7 +128,7 @@ describe.each([
     const error = await play(tool, { name: 'tsplay-a' }, false).catch((e) => e)
     await sh(`rm ${where}; mv ${where}.away ${where}`)
     expect(error).toBeInstanceOf(Error)
-    // libzypp of Debian cannot read the database again after this.
+    // Debian's libzypp cannot read the database after this.
     if (tool === 'zypper') await sh(clean)
     else await converges(tool, { name: 'tsplay-a', state: 'absent' })
   })

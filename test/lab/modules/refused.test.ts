@@ -14,13 +14,13 @@ import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { connectLabHost, type LabModuleHost } from './hosts.js'
 
-/** What a run would refuse, check mode foretells as failed; where it cannot know, as unknown: never as changed, nor as ok. */
+/** If a task would fail, check mode must report it as failed, or as unknown if it cannot tell, but never as changed or ok. */
 const name = 'agent-1'
 const folder = mkdtempSync(join(tmpdir(), 'tsplay-refused-'))
 
 let host: LabModuleHost
 let web: Server
-/** The controller on the lab's bridge. */
+/** The URL of the controller on the lab's bridge. */
 let site: string
 
 beforeAll(async () => {
@@ -29,7 +29,7 @@ beforeAll(async () => {
   const { address } = lab.hosts.find((one) => one.name === name)!
   host = await connectLabHost(lab, name)
   for (const file of ['text', 'run.sh', 'x.tar', 'x.zip']) writeFileSync(join(folder, file), '')
-  // On the lab's own network: what a server says that has nothing.
+  // A server on the lab's network that answers every request with 404.
   web = createServer((_request, response) => response.writeHead(404).end()).listen(0, '0.0.0.0')
   await once(web, 'listening')
   site = `http://${address.replace(/\.\d+$/, '.1')}:${(web.address() as AddressInfo).port}`
@@ -132,7 +132,7 @@ const rows: readonly Row[] = [
   ['wait_for', { path: none, timeout: 1 }, 'check mode does not wait'],
 ]
 
-/** Modules that are in no row, and why. */
+/** The modules without a row, each with the reason. */
 const unlisted: Readonly<Record<string, string>> = {
   ...from('asks programs that this host does not have, and fails without them', [
     ...['apk', 'dnf', 'pacman', 'zypper', 'rpm_key', 'zypper_repository', 'seboolean', 'seport', 'selinux'],

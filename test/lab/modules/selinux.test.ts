@@ -12,9 +12,9 @@ import { changeOn, runOn } from './converge.js'
 import { connectLabHost, type LabModuleHost } from './hosts.js'
 
 /**
- * The machine's kernel has no SELinux. What is real here: matchpathcon, chcon and stat, and the attribute security.selinux of
- * the file system, which without SELinux keeps whatever it is told. What stands in: a short list of contexts for a policy (to
- * build Debian's takes minutes), and the file that says that the kernel has SELinux, in a mount namespace of each script's own.
+ * The machine's kernel has no SELinux. These tests use the real matchpathcon, chcon and stat, and the security.selinux xattr,
+ * which accepts any value without SELinux. Two things are faked: the policy is a short list of contexts (building Debian's
+ * takes minutes), and /sys/fs/selinux/enforce is created in a private mount namespace for each script.
  */
 const pretend = `mount -t tmpfs none /sys/fs && mkdir /sys/fs/selinux && echo 1 >/sys/fs/selinux/enforce && exec sh -c "$0"`
 

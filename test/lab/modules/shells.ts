@@ -4,13 +4,13 @@ import { isNightly } from '../../nightly.js'
 import type { Lab } from '../lab.js'
 import { connectLabHost, type LabModuleHost } from './hosts.js'
 
-/** What /bin/sh is on Debian, on systems of Red Hat, and where there is nothing but busybox. */
+/** The /bin/sh of Debian, Red Hat and busybox systems. */
 export const shellNames = ['dash', 'bash', 'busybox'] as const
 
 /** For slow tests: CI runs them under one shell. */
 export const slowTestShells = isNightly ? shellNames : shellNames.slice(0, 1)
 
-/** Makes a shell the /bin/sh of a host of the lab, and connects anew: what a connection keeps is what /bin/sh was. */
+/** Sets /bin/sh on a lab host and opens a new connection, since an existing one keeps running the old shell. */
 export async function connectWithShell(
   lab: Lab,
   name: string,

@@ -5,7 +5,7 @@ import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { connectLabHost, type LabModuleHost } from './hosts.js'
 
-// Swap is the kernel's, and the hosts of the lab share it: none is turned on here.
+// The lab hosts share the machine's kernel and its swap, so this test never enables swap.
 let host: LabModuleHost
 
 beforeAll(async () => {
