@@ -252,18 +252,18 @@ function ansibleArguments(): Record<string, readonly string[]> {
 /** The names that ansible-doc uses for free-form arguments. */
 const nameless = new Set(['free_form', 'free-form', 'key_value'])
 
-describe('what both have', () => {
+describe('modules shared with ansible-core', () => {
   const told = new Recording<Record<string, readonly string[]>>('module-arguments')
   if (isRecording) told.write([['all', '', ansibleArguments()]])
   const theirs = new Map(Object.entries(told.answer('all', '')))
 
-  test('every module is compared, or tested elsewhere for a reason', () => {
+  test('every module is compared or has a documented exemption', () => {
     expect(theirs.size).toBeGreaterThan(45)
     const compared = new Set(cases.flatMap(({ task }) => Object.keys(task)))
     expect([...theirs.keys()].filter((name) => compared.has(name) === name in alone)).toEqual([])
   })
 
-  test('every argument is taken, or refused by name with what to do instead', () => {
+  test('every argument is accepted or rejected with a suggested alternative', () => {
     const unknown = [...theirs].flatMap(([name, options]) => {
       const module = findModule(name) ?? controlModules[name]!
       const taken = new Set(argumentsOf(module as AnyModule).map((row) => row.name))
@@ -277,14 +277,14 @@ describe('what both have', () => {
   })
 })
 
-test('each runs them all, twice', { timeout: 900_000 }, async () => {
+test('runs all cases twice', { timeout: 900_000 }, async () => {
   const [mine, theirs] = await Promise.all(tools.toReversed().map(run))
   outcomes = mine!
   if (theirs) recording.write(cases.map((one, index) => [one.name, one, theirs[index]!]))
 })
 
 describe.each(cases.map((one, index) => ({ name: one.name, one, index })))('$name', ({ one, index }) => {
-  test('is the same', () => {
+  test('matches Ansible', () => {
     const [mine, theirs] = [{ ...outcomes[index] }, { ...recording.answer(one.name, one) }]
     for (const [key, why] of Object.entries(one.differs ?? {})) {
       expect(mine[key], `${key} is said to differ: ${why}`).not.toEqual(theirs[key])

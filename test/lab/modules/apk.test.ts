@@ -71,7 +71,7 @@ describe.skipIf(!apk)('apk 3', () => {
     })
     afterAll(() => lab.exec('agent-2', 'sudo ln -sf dash /bin/sh'))
 
-    test('install, find it installed, remove it', async () => {
+    test('installs and removes packages idempotently', async () => {
       await converges({ name: ['tsplay-a', 'tsplay-b'], update_cache: true, cache_valid_time: 0 })
       await settled({ name: 'tsplay-a,tsplay-b' })
       await settled({ name: 'tsplay-a-virtual' })
@@ -81,7 +81,7 @@ describe.skipIf(!apk)('apk 3', () => {
       await settled({ name: 'tsplay-b', state: 'absent' })
     })
 
-    test('the newest version, of one and of all', async () => {
+    test('upgrades one package or all to the latest version', async () => {
       await settled({ name: 'tsplay-a', state: 'latest' })
       await publish(2)
       await settled({ name: 'tsplay-a', state: 'latest' })
@@ -97,7 +97,7 @@ describe.skipIf(!apk)('apk 3', () => {
     })
   })
 
-  test('one that does not exist', async () => {
+  test('reports a package that does not exist', async () => {
     const error = await runOn(host, 'apk', { name: 'tsplay-none' }, true).catch((e) => e)
     expect(error.message).toContain('could not install tsplay-none (apk): ')
     const ask = (name: string) =>
@@ -111,7 +111,7 @@ describe.skipIf(!apk)('apk 3', () => {
     expect(await sh('cat /etc/apk/world')).not.toContain('tsplay-none')
   })
 
-  test('a database that cannot be read is not absence', async () => {
+  test('fails if the package database is unreadable', async () => {
     await sh('mv /lib/apk/db/installed /root/installed')
     const error = await runOn(host, 'apk', { name: 'tsplay-a' }, false).catch((e) => e)
     await sh('mv /root/installed /lib/apk/db/installed')

@@ -94,7 +94,7 @@ describe.each(slowTestShells)('under %s', (shell) => {
     expect((await play('mysql_variables', { variable: 'max_connections' })).fields.msg).toBe(`${value}`)
   })
 
-  test('a password of MySQL is in no message and no list of processes', async () => {
+  test('keeps a MySQL password out of error messages and the process list', async () => {
     const secret = 'very secret'
     const wrong = await play('mysql_db', {
       name: 'x',

@@ -56,7 +56,7 @@ describe.each(shellNames)('under %s', (shell) => {
   })
   afterAll(() => host.close())
 
-  test('k3s_docker_cluster passes the token in the environment, and bounds its wait', async () => {
+  test('k3s_docker_cluster passes the token in the environment and times out', async () => {
     const args = { cluster: { name: 'a', agents: 1 }, timeout: 1 }
     await expect(runOn(host, 'k3s_docker_cluster', args, true)).rejects.toThrow(
       /a-agent-1: .* within 1 s.*\nthe last line/,
@@ -70,7 +70,7 @@ describe.each(shellNames)('under %s', (shell) => {
     expect(await given()).toBe('rm --force --volumes a-server-1\n')
   })
 
-  test('node_conformance_host names what the host lacks', () =>
+  test('node_conformance_host lists the missing requirements', () =>
     expect(runOn(host, 'node_conformance_host', {}, true)).rejects.toThrow(
       /needs crictl, a running service kubelet/,
     ))

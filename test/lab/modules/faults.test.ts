@@ -83,7 +83,7 @@ const settled = () => expect.poll(() => sh(`ls -A ${dir}`), { timeout: 10_000 })
 /** Exempt modules: their existing file must be a valid key or keyring. They use the same write code as the others. */
 const ofKeys = ['apt_key', 'openssh_keypair', 'openssl_dhparam']
 
-test('every module that writes a file, or renames one, is here', () => {
+test('covers every module that writes or renames a file', () => {
   const modules = fileURLToPath(new URL('../../../runner/modules/', import.meta.url))
   const uses = readdirSync(modules, { recursive: true, encoding: 'utf8' }).filter((one) => {
     // Modules are directly in their category's directory; shared code is one level deeper.
@@ -111,7 +111,7 @@ mkdir -p /root/pieces && cd /root && yes 'new line' | head -n 20000 >f && tar -c
   })
   afterAll(() => sh(`umount ${folders.join(' ')} ${dir}; rm -rf /root/pieces`))
 
-  test.each(named)('%s leaves the old file, and nothing beside it', async (_name, writer) => {
+  test.each(named)('%s keeps the old file and leaves no temporary file', async (_name, writer) => {
     const { module, args, folder: place = dir, file = 'f', full, oldLine = 'old line' } = writer
     await sh(`cd ${dir} && rm -rf ./* ./.[!.]* && yes '${oldLine}' | head -n 4500 >${file}
 ${full ? 'head -c 65536 /dev/zero >full 2>/dev/null || :' : ''}`)
@@ -123,14 +123,14 @@ ${full ? 'head -c 65536 /dev/zero >full 2>/dev/null || :' : ''}`)
   })
 })
 
-describe('on a full disk that has /etc', () => {
+describe('with /etc on a full disk', () => {
   beforeAll(() =>
     sh(`mkdir -p ${dir} && mount -t tmpfs -o size=16m tmpfs ${dir} && cp -a /etc/. ${dir} && mount --bind ${dir} /etc
 head -c 17000000 /dev/zero >/etc/full 2>/dev/null || :`),
   )
   afterAll(() => sh(`umount -l /etc; umount -l ${dir}`))
 
-  test.each(inEtc)('$module leaves what was there', async ({ module, args, path, before }) => {
+  test.each(inEtc)('$module leaves the existing files unchanged', async ({ module, args, path, before }) => {
     const was = await sh(`${before}; ls -A /etc`)
     const error = await failure(module, args)
     expect(error.message).toContain('No space left on device')
@@ -139,7 +139,7 @@ head -c 17000000 /dev/zero >/etc/full 2>/dev/null || :`),
   })
 })
 
-test('on a full disk, accounts of a host without useradd: every file as it was', async () => {
+test('user and group leave the account files intact on a full disk without useradd', async () => {
   const box = await connectLabHost(lab, 'box-1')
   const ask = async (body: string) => (await box.query({ body })).stdout.toString()
   await ask(`mkdir -p ${dir} && mount -t tmpfs -o size=256k tmpfs ${dir} && cp -a /etc/. ${dir} && mount -o bind ${dir} /etc
@@ -170,7 +170,7 @@ const cutNow = () =>
     () => undefined,
   )
 
-describe('a connection that is cut in the middle of a write', () => {
+describe('a connection that is cut during a write', () => {
   beforeEach(async () => {
     await sh(`mkdir -p ${dir} ${dir}-pieces && echo new >${dir}-pieces/1
 cd ${dir} && rm -rf ./* ./.[!.]* && yes 'old line' | head -n 4500 >f
@@ -188,7 +188,7 @@ printf '%s\\n' '${cut.replaceAll("'", "'\\''")}' >/root/cut`)
     ['blockinfile', { path: `${dir}/f`, block: 'one more', validate }],
     ['replace', { path: `${dir}/f`, regexp: 'old', replace: 'young', validate }],
     ['assemble', { src: `${dir}-pieces`, dest: `${dir}/f`, validate }],
-  ])('%s: the old file or the new one, and the next run settles it', async (module, args) => {
+  ])('%s leaves the old or the new file, and the next run converges', async (module, args) => {
     const error = await failure(module, args)
     expect(error.message).toContain('the connection was lost while a command ran')
     await settled()
@@ -199,7 +199,7 @@ printf '%s\\n' '${cut.replaceAll("'", "'\\''")}' >/root/cut`)
     expect((await run(module, again)).change).toBeUndefined()
   })
 
-  describe('before the new file takes its name', () => {
+  describe('just before the rename', () => {
     const mv = '/usr/local/bin/mv'
     const cutAtRename = `printf '%s\\n' '#!/bin/sh' 'rm ${mv}' 'sh /root/cut; sleep 0.3' 'exec /bin/mv "$@"' >${mv} && chmod 755 ${mv}`
     beforeAll(async () => {
@@ -214,7 +214,7 @@ cd /root && yes 'new line' | head -n 20000 >f && tar -cf x.tar f && mv f pieces`
     // swap is excluded because a lab host may not enable the new swap file.
     const settling = named.filter(([, { module }]) => module !== 'swap')
     test.each(settling)(
-      '%s: the old one or the new one, and the next run settles it',
+      '%s leaves the old or the new file, and the next run converges',
       async (_name, writer) => {
         const { module, args, file = 'f' } = writer
         const order = args(site)
@@ -234,7 +234,7 @@ ${cutAtRename}`)
     )
 
     test.each(inEtc)(
-      '$module: the old one or the new one, and the next run settles it',
+      '$module leaves the old or the new file, and the next run converges',
       async ({ module, args, path, before }) => {
         const was = await sh(`${before}; ls -A /etc`)
         const old = await sh(`cat ${path}`)
@@ -256,7 +256,7 @@ ${cutAtRename}`)
   test.each([
     ['copy', { src: 'large', dest: `${dir}/f` }],
     ['synchronize', { src: 'sync/', dest: dir }],
-  ])('%s of a large file: the old one, and no part of the new one', async (module, args) => {
+  ])('%s of a large file keeps the old file and leaves no partial upload', async (module, args) => {
     const halves = async function* () {
       yield large.subarray(0, 1_000_000)
       await cutNow()
@@ -274,7 +274,7 @@ ${cutAtRename}`)
     expect(await sumOnHost()).toBe(sumOf(large))
   })
 
-  test('get_url: the old file or the new one', async () => {
+  test('get_url leaves the old or the new file', async () => {
     midway = cutNow
     const args = { url: `${site}/large`, dest: `${dir}/f`, checksum: `sha256:${sumOf(large)}` }
     await failure('get_url', args)
@@ -285,7 +285,7 @@ ${cutAtRename}`)
     expect(await sumOnHost()).toBe(sumOf(large))
   })
 
-  test('fetch goes on where it was; a host that stays away leaves the old file', async () => {
+  test('fetch resumes after a reconnect, and keeps the old file if the host stays unreachable', async () => {
     await sh(`cp /dev/null ${dir}/f && head -c 3000000 /dev/urandom >${dir}/f`)
     const to = join(folder, 'fetched')
     mkdirSync(to)

@@ -26,7 +26,7 @@ const converges = (args: unknown) => convergesOn(host, 'firewalld', args)
 
 const port = { zone: 'public', port: '6443/tcp', state: 'enabled' }
 
-test('firewalld is needed', async () => {
+test('requires a running firewalld', async () => {
   expect((await play(port, false)).change?.requires).toEqual(['unit:firewalld.service'])
   await play({ name: 'firewalld', update_cache: true, install_recommends: false }, true, 'apt')
   await play({ name: 'firewalld', state: 'stopped' }, true, 'systemd')
@@ -37,7 +37,7 @@ test('firewalld is needed', async () => {
 })
 
 test.each(slowTestShells)(
-  'ports, sources, rules and zones, runtime and permanent, under %s',
+  'manages runtime and permanent ports, sources, rules and zones under %s',
   async (shell) => {
     await host.close()
     host = await connectWithShell(lab, 'agent-1', shell)

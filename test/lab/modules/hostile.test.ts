@@ -57,7 +57,7 @@ describe.each(isNightly ? ['server-1', 'box-1'] : ['server-1'])('on %s', (name) 
   })
   afterAll(() => host?.close())
 
-  test.each(Object.values(modules))('$name touches nothing else', async (module) => {
+  test.each(Object.values(modules))('$name has no side effects with hostile arguments', async (module) => {
     const files = { one: 'x', 'run.sh': '#!/bin/sh\n' }
     const on = await labBench({ name: '', args: {}, expect: {}, files, setup }, { host, root })
     try {

@@ -59,7 +59,7 @@ const disksHere = () =>
     .filter((name) => readFileSync(`/sys/block/${name}/size`, 'utf8').trim() !== '0')
     .map((name) => expect.objectContaining({ name, size_mb: expect.any(Number) }))
 
-test('facts of a systemd host and of one with nothing but busybox', async () => {
+test('gathers facts on a systemd host and a busybox host', async () => {
   await sh(`mkdir -p /etc/tsplay/facts.d && echo '{"rack": 7}' >/etc/tsplay/facts.d/place.fact
 iptables -A INPUT -p tcp --dport 9 -j DROP`)
   const facts = (await play('setup', {}, server, true)).fields.facts
@@ -88,7 +88,7 @@ iptables -A INPUT -p tcp --dport 9 -j DROP`)
   expect(small).toMatchObject({ arch: 'amd64', package_manager: null, firewall: { ufw: 'absent' } })
 })
 
-test('the proxy of /etc/environment holds under sudo, which hands on none', async () => {
+test('uses the proxy in /etc/environment even though sudo clears the environment', async () => {
   const proxy = createServer(({ url }, response) => response.end(url)).listen(0, '0.0.0.0')
   await once(proxy, 'listening')
   const gateway = lab.hosts.find(({ name }) => name === 'server-1')!.address.replace(/\.\d+$/, '.1')
@@ -110,7 +110,7 @@ test('the proxy of /etc/environment holds under sudo, which hands on none', asyn
 describe('systemd', () => {
   const unit = (exec: string) => `[Service]\nExecStart=${exec}\n[Install]\nWantedBy=multi-user.target\n`
 
-  test('a new unit is started and enabled, then stopped and disabled', async () => {
+  test('starts and enables a new unit, then stops and disables it', async () => {
     await converges('copy', { content: unit('/bin/sleep 1000'), dest: '/etc/systemd/system/lab-a.service' })
     const on = { name: 'lab-a', state: 'started', enabled: true, daemon_reload: true }
     expect(await converges('systemd', on)).toMatchObject({ state: 'started', enabled: true })
@@ -121,7 +121,7 @@ describe('systemd', () => {
     await converges('systemd', { name: 'lab-a', state: 'stopped', enabled: false })
     await converges('systemd', { name: 'lab-a', enabled: true })
   })
-  test('a unit is masked, and unmasked again', async () => {
+  test('masks and unmasks a unit', async () => {
     await converges('systemd', { name: 'lab-masked', masked: true })
     await expect(play('systemd', { name: 'lab-masked', state: 'started' }, server, true)).rejects.toThrow(
       'masked',
@@ -129,21 +129,21 @@ describe('systemd', () => {
     await converges('systemd', { name: 'lab-masked', masked: false })
     expect(await sh('systemctl is-enabled lab-masked 2>&1 || :')).not.toContain('masked\n')
   })
-  test('one that is not there: needed to start, not to stop', async () => {
+  test('requires a unit to exist for starting, but not for stopping', async () => {
     const wish = await play('systemd', { name: 'no-such', state: 'started' }, server, false)
     expect(wish.change?.requires).toEqual(['unit:no-such.service'])
     expect(
       (await play('systemd', { name: 'no-such', state: 'stopped', enabled: false }, server, true)).change,
     ).toBeUndefined()
   })
-  test('one that does not start tells its journal', async () => {
+  test('includes the journal when a unit fails to start', async () => {
     const notify = '[Service]\nType=notify\nExecStart=/bin/sh -c "echo it is broken; exit 3"\n'
     await converges('copy', { content: notify, dest: '/etc/systemd/system/lab-b.service' })
     const error = await failure(play('systemd', { name: 'lab-b', state: 'started' }, server, true))
     expect(error?.message).toContain('it is broken')
     expect(error?.fields).toMatchObject({ status: { ActiveState: 'failed' } })
   })
-  test('one that takes too long', async () => {
+  test('times out on a unit that starts too slowly', async () => {
     const slow = '[Service]\nType=notify\nTimeoutStartSec=60\nExecStart=/bin/sleep 50\n'
     await converges('copy', { content: slow, dest: '/etc/systemd/system/lab-c.service' })
     const error = await failure(
@@ -155,7 +155,7 @@ describe('systemd', () => {
 })
 
 describe('ufw', () => {
-  test('rules, comments, policy and state', async () => {
+  test('manages rules, comments, policy and state', async () => {
     await converges('ufw', { rule: 'allow', port: 22, proto: 'tcp', comment: 'ssh — lab' })
     await converges('ufw', { rule: 'allow', port: 22, proto: 'tcp', comment: 'another' })
     await converges('ufw', { rule: 'allow', port: '6443', proto: 'tcp', from_ip: '10.9.8.7/24' })
@@ -178,14 +178,14 @@ describe('ufw', () => {
     await converges('ufw', { state: 'disabled' })
     await converges('ufw', { state: 'reset' })
   })
-  test('not on the host', async () => {
+  test('reports in check mode that ufw is missing', async () => {
     const wish = await play('ufw', { rule: 'allow', port: 22 }, box, false)
     expect(wish.change?.requires).toEqual(['command:ufw'])
   })
 })
 
 describe('package', () => {
-  test('install, a version, latest, remove', async () => {
+  test('installs, accepts a version or latest, and removes', async () => {
     await converges('apt', { name: ['tree', 'netbase'], update_cache: true, install_recommends: false })
     expect(await sh('command -v tree')).toBe('/usr/bin/tree')
     // biome-ignore lint/suspicious/noTemplateCurlyInString: dpkg's own format.
@@ -195,13 +195,13 @@ describe('package', () => {
     expect((await play('apt', { name: 'awk', state: 'present' }, server, true)).change).toBeUndefined()
     await converges('package', { name: 'tree', state: 'absent', purge: true })
   })
-  test('a package that does not exist', async () => {
+  test('fails for a package that does not exist', async () => {
     const error = await failure(play('apt', { name: 'no-such-package-here' }, server, true))
     expect(error?.message).toContain('Unable to locate package no-such-package-here')
   })
 })
 
-test('users and groups', async () => {
+test('creates, changes and removes users and groups', async () => {
   await converges('group', { name: 'lab-g', gid: 4321 })
   await converges('user', {
     name: 'lab-u',
@@ -217,8 +217,8 @@ test('users and groups', async () => {
   await converges('group', { name: 'lab-g', state: 'absent' })
 })
 
-describe('the kernel', () => {
-  test('sysctl, for now and the next boot', async () => {
+describe('kernel settings', () => {
+  test('sysctl sets the live value and persists it', async () => {
     const file = '/etc/sysctl.d/90-lab.conf'
     const old = await sh('cat /proc/sys/net/ipv4/ip_forward')
     const value = old === '1' ? 0 : 1
@@ -236,7 +236,7 @@ describe('the kernel', () => {
     const missing = await play('sysctl', { name: 'net.no.such', value: 1 }, server, false)
     expect(missing.change?.requires).toEqual(['sysctl:net.no.such'])
   })
-  test('a built-in feature counts as a loaded module', async () => {
+  test('modprobe treats a built-in module as loaded', async () => {
     const args = { name: 'overlay', persistent: 'present' }
     await converges('modprobe', args)
     expect(await sh('cat /etc/modules-load.d/overlay.conf')).toBe('overlay')
@@ -246,7 +246,7 @@ describe('the kernel', () => {
 })
 
 describe('files', () => {
-  test('large and binary content goes by upload, on both kinds of host', async () => {
+  test('uploads large binary content to systemd and busybox hosts', async () => {
     writeFileSync(join(folder, 'big'), randomBytes(3_000_000))
     for (const host of [server, box]) {
       const fields = await converges('copy', { src: 'big', dest: '/root/big', mode: '0755' }, host)
@@ -254,7 +254,7 @@ describe('files', () => {
       expect(await sh('ls -A /root | grep -c tsplay || :', host)).toBe('0')
     }
   })
-  test('a full disk leaves the old file whole and no other behind', async () => {
+  test('keeps the old file and leaves no temporary file on a full disk', async () => {
     await sh(
       'mkdir -p /mnt/small && mount -t tmpfs -o size=128k none /mnt/small && printf old > /mnt/small/f',
     )
@@ -266,14 +266,14 @@ describe('files', () => {
     }
     await sh('umount /mnt/small')
   })
-  test('owner and group', async () => {
+  test('sets ownership and preserves it when the content changes', async () => {
     const args = { content: 'x', dest: '/etc/lab-owned', owner: 'debian', group: 'adm', mode: '4750' }
     expect(await converges('copy', args)).toMatchObject({ owner: 'debian', group: 'adm', mode: '4750' })
     await converges('file', { path: '/etc/lab-owned', owner: 'root', group: '0' })
     await converges('copy', { content: 'y', dest: '/etc/lab-owned' })
     expect(await sh('stat -c %U:%a /etc/lab-owned')).toBe('root:4750')
   })
-  test('what may not be looked at is a failure, not absence', async () => {
+  test('fails on an inaccessible path instead of treating it as absent', async () => {
     await sh('install -d -m 700 /srv/closed && touch /srv/closed/f')
     const asUser = await connectLabHost(lab, 'server-1', false)
     try {
@@ -287,7 +287,7 @@ describe('files', () => {
   })
 })
 
-test('wait_for finds ports on both kinds of host', async () => {
+test('wait_for detects ports on systemd and busybox hosts', async () => {
   for (const host of [server, box]) {
     expect((await play('wait_for', { port: 22 }, host, true)).change).toBeUndefined()
     expect((await play('wait_for', { port: 2, state: 'stopped' }, host, true)).change).toBeUndefined()

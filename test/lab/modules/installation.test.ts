@@ -27,7 +27,7 @@ beforeAll(async () => {
 afterAll(() => lab.fresh('server-1'))
 
 describe.each(shellNames)('under %s', (shell) => {
-  test('kube_installation follows the paths that the service and its configuration name', async () => {
+  test('kube_installation follows custom paths in the unit and the configuration', async () => {
     const host = await connectWithShell(lab, 'server-1', shell)
     const { fields } = await runOn(host, 'kube_installation', {}, false).finally(() => host.close())
     const cluster = { ca: expect.stringMatching(/^[0-9a-f]{64}$/) }

@@ -47,7 +47,7 @@ describe.each(slowTestShells)('under %s', (shell) => {
   })
   afterAll(() => lab.exec('server-1', 'sudo ln -sf dash /bin/sh'))
 
-  test('waits for the API, and for the node to be a ready voter of its version', async () => {
+  test('waits for the API, and for the node to be a ready etcd voter at the given version', async () => {
     await play('k8s_wait', { api: true, timeout: 60 })
     const wish = { node: 'SERVER-1', ready: true, voter: true, version, timeout: 60, sleep: 0.5 }
     await play('k8s_wait', wish)
@@ -56,7 +56,7 @@ describe.each(slowTestShells)('under %s', (shell) => {
     expect(again.fields.seen).toContain('EtcdIsVoter=True')
   })
 
-  test('a node is told, cordoned, labelled, tainted and drained', async () => {
+  test('queries, cordons, labels, taints and drains a node', async () => {
     const { change, fields } = await play('k8s_node', { name: 'server-1' })
     expect(change).toBeUndefined()
     expect(fields.node).toMatchObject({
@@ -87,7 +87,7 @@ describe.each(slowTestShells)('under %s', (shell) => {
     await converges({ name: 'server-1', schedulable: true, labels, annotations: none })
   })
 
-  test('objects are applied, compared field by field, and deleted', async () => {
+  test('applies objects, compares them field by field, and deletes them', async () => {
     const definition = [
       { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'lab-a' }, data: { a: "it's $(id)", b: '2' } },
       {
@@ -114,7 +114,7 @@ describe.each(slowTestShells)('under %s', (shell) => {
     await expect(play('k8s_manifest', { definition, kubectl: '/bin/false' })).rejects.toThrow()
   })
 
-  test('waiting in vain tells what was seen last', async () => {
+  test('reports the last observed state on timeout', async () => {
     const wish = { node: 'server-1', version: 'v9.9.9', timeout: 1, sleep: 0.3 }
     expect((await play('k8s_wait', wish, false)).change?.waits).toBe(true)
     await expect(play('k8s_wait', wish)).rejects.toThrow(`last seen: ${version} `)
@@ -127,7 +127,7 @@ describe.each(slowTestShells)('under %s', (shell) => {
     )
   })
 
-  test('a drain that a disruption budget holds back tries until its bound, and tells of pod and budget', async () => {
+  test('retries a drain blocked by a disruption budget until the timeout, then names the pod and budget', async () => {
     const labels = { app: 'guarded' }
     const selector = { matchLabels: labels }
     const containers = [{ name: 'a', image: 'a' }]
@@ -160,14 +160,14 @@ describe.each(slowTestShells)('under %s', (shell) => {
     await converges({ name: 'server-1', schedulable: true })
   })
 
-  test('a node that the cluster does not know', async () => {
+  test('handles a node that is not in the cluster', async () => {
     expect((await play('k8s_node', { name: 'nobody', state: 'absent' })).change).toBeUndefined()
     expect((await play('k8s_node', { name: 'nobody' })).fields.exists).toBe(false)
     const wish = await play('k8s_node', { name: 'nobody', schedulable: false }, false)
     expect(wish.change?.requires).toEqual(['node:nobody'])
   })
 
-  test('a kubectl that fails is no absent node', async () => {
+  test('fails when kubectl fails instead of treating the node as absent', async () => {
     await expect(play('k8s_node', { name: 'server-1', kubectl: '/bin/false' })).rejects.toThrow()
     await expect(play('k8s_wait', { api: true, kubectl: '/nonexistent', timeout: 0 })).rejects.toThrow(
       'not ready',

@@ -43,16 +43,16 @@ describe.each(shellNames)('under %s', (shell) => {
     expect(await state()).toBe('fixed {"a":"$b c"}\n')
   })
 
-  test('kubeadm_step bounds its waits', () =>
+  test('kubeadm_step times out while waiting', () =>
     expect(step('wait_until "it works" false', {})).rejects.toThrow(/waited 2 s until it works/))
 
-  test('kubeadm_quorum takes no answer as a refusal, except for a member that does not run', async () => {
+  test('kubeadm_quorum fails if etcd does not answer, unless the local member is not running', async () => {
     const node = { name: 'server-1', addresses: [] }
     await expect(runOn(host, 'kubeadm_quorum', node, true)).rejects.toThrow(/etcd does not answer/)
     await runOn(host, 'kubeadm_quorum', { ...node, local: true }, true)
   })
 
-  test('kubeadm_cluster_settings and kubeadm_node_settings take no answer for a setting', async () => {
+  test('kubeadm_cluster_settings and kubeadm_node_settings report settings that cannot be read', async () => {
     await expect(
       runOn(host, 'kubeadm_cluster_settings', { kubectl: 'false', bin: '/usr/bin' }, true),
     ).rejects.toThrow(/exit code 1/)
@@ -76,7 +76,7 @@ describe.each(shellNames)('under %s', (shell) => {
     ])
   })
 
-  test('kubeadm_cluster_info and kubeadm_leave report that nothing answers', async () => {
+  test('kubeadm_cluster_info and kubeadm_leave report an unreachable cluster', async () => {
     expect((await runOn(host, 'kubeadm_cluster_info', { kubectl: 'false' }, true)).fields.answered).toBe(
       false,
     )

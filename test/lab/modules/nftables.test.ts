@@ -29,7 +29,7 @@ const converges = (args: unknown) => convergesOn(host, 'nftables', args)
 
 const api = { comment: "k3s $(id) 'é", rule: 'tcp dport { 6443, 9345 } ip saddr != 10.0.0.0/24 drop' }
 
-test('a rule of our own, and nothing of others', async () => {
+test('adds a rule to the tsplay table and leaves other tables alone', async () => {
   await converges(api)
   expect(await sh('nft list table inet tsplay')).toContain(`comment "${api.comment}"`)
   expect(await sh('nft list table inet others')).toContain('counter packets')
@@ -38,7 +38,7 @@ test('a rule of our own, and nothing of others', async () => {
   )
 })
 
-test('changed in place, moved to another chain, and taken away with the last one', async () => {
+test('updates and moves rules, and removes the table with the last rule', async () => {
   const second = { chain: 'input', rule: 'iifname "eth9" counter accept', comment: 'second' }
   const { rules } = await converges({ comment: second.comment, rule: second.rule })
   expect(rules).toEqual([{ chain: 'input', rule: api.rule, comment: api.comment }, second])
@@ -56,7 +56,7 @@ test('changed in place, moved to another chain, and taken away with the last one
   expect((await play('nftables', { comment: 'none', state: 'absent' }, true)).change).toBeUndefined()
 })
 
-test('what the kernel has lost is loaded again; at boot the service does', async () => {
+test('reloads a rule missing from the kernel, and persists it in nftables.conf', async () => {
   await converges(api)
   await sh('nft delete table inet tsplay')
   await converges(api)
@@ -65,7 +65,7 @@ test('what the kernel has lost is loaded again; at boot the service does', async
   await sh('nft add table inet others; nft add chain inet others c')
 })
 
-test('a rule that nft refuses changes nothing', async () => {
+test('changes nothing when nft rejects a rule', async () => {
   const before = await sh('nft list ruleset; cat /etc/nftables.d/*')
   await expect(play('nftables', { comment: 'bad', rule: 'tcp dport nowhere drop' }, true)).rejects.toThrow(
     'could not set the rule bad',

@@ -30,7 +30,7 @@ afterAll(async () => {
   await host?.close()
 })
 
-test('a line, its package, and no line again', async () => {
+test('adds a source line, sees its package, and removes the line', async () => {
   const repo = 'deb [trusted=yes] file:/srv/apt ./'
   await converges('apt_repository', { repo, filename: 'lab' })
   expect(await sh('apt-cache policy lab-repo')).toContain('Candidate: 1.0')
@@ -41,7 +41,7 @@ test('a line, its package, and no line again', async () => {
   expect(await sh('ls /etc/apt/sources.list.d; true')).not.toContain('lab.list')
 })
 
-test('a real package is installed although another one provides its name', async () => {
+test('installs a real package even if another package provides its name', async () => {
   const repo = 'deb [trusted=yes] file:/srv/apt ./'
   await converges('apt_repository', { repo, filename: 'lab' })
   await sh(`cp -r /root/deb /root/other && cd /root
@@ -54,7 +54,7 @@ test('a real package is installed although another one provides its name', async
   await converges('apt_repository', { repo, state: 'absent' })
 })
 
-test('a repository that cannot be fetched leaves nothing behind', async () => {
+test('restores the sources when a repository cannot be fetched', async () => {
   const before = await sh('cat /etc/apt/sources.list; ls /etc/apt/sources.list.d')
   const error = await play('apt_repository', { repo: 'deb file:/srv/nowhere ./' }, true).catch((e) => e)
   expect(error.message).toContain('was restored')
@@ -62,7 +62,7 @@ test('a repository that cannot be fetched leaves nothing behind', async () => {
   await sh('apt-get update')
 })
 
-test('check mode tells that a repository does not answer', async () => {
+test('reports an unreachable repository in check mode', async () => {
   const ask = (repo: string) => reachRepository(host, repo).catch((error) => error)
   expect(await ask('deb file:/srv/nowhere ./')).toBeInstanceOf(ModuleFailure)
   expect(await ask('deb [trusted=yes] file:/srv/apt ./')).toBeInstanceOf(Unpredictable)
@@ -72,7 +72,7 @@ test('check mode tells that a repository does not answer', async () => {
   expect((await ask(`deb ${line.replace(/ \S+ /, ' none ')}`)).message).toMatch(/could not fetch .*404/)
 })
 
-test('a stanza with its key: where it is, and from a server', async () => {
+test('adds a deb822 repository with a local or downloaded key', async () => {
   const lab = { name: 'Lab Repo', uris: 'file:/srv/apt', suites: './', trusted: true }
   const keyring = await sh('ls /usr/share/keyrings/debian-archive-bookworm-stable.gpg')
   await converges('deb822_repository', { ...lab, signed_by: keyring })

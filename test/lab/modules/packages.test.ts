@@ -87,7 +87,7 @@ describe.each([
     beforeAll(() => useShell(shell))
     afterAll(() => useShell('dash'))
 
-    test('install, find it installed, remove it', async () => {
+    test('installs and removes packages idempotently', async () => {
       await sh(clean)
       await sh(`rm -f /srv/rpm/*-2.0* /srv/pac/*; ${publish(1)}`)
       await converges(tool, { name: ['tsplay-a', 'tsplay-b'], update_cache: true, cache_valid_time: 0 })
@@ -99,7 +99,7 @@ describe.each([
       await settled(tool, { name: 'tsplay-b', state: 'absent' })
     })
 
-    test('the newest version, of one and of all', async () => {
+    test('upgrades one package or all to the latest version', async () => {
       await settled(tool, { name: 'tsplay-a', state: 'latest' })
       await sh(publish(2))
       await settled(tool, { name: 'tsplay-a', state: 'latest' })
@@ -112,7 +112,7 @@ describe.each([
     })
   })
 
-  test('one that does not exist', async () => {
+  test('reports a package that does not exist', async () => {
     const error = await play(tool, { name: 'tsplay-none' }, true).catch((e) => e)
     expect(error.message).toContain(`could not install tsplay-none (${tool}): `)
     const work = { manager: tool as ManagerName, names: ['tsplay-none'], update: false, pending: false }
@@ -122,7 +122,7 @@ describe.each([
     expect(await missingPackages(host, { ...spec, names: known.names }, known)).toEqual([])
   })
 
-  test('a broken database is not absence', async () => {
+  test('fails if the package database is broken', async () => {
     const where = tool === 'pacman' ? '/var/lib/pacman/local' : '/var/lib/rpm'
     await sh(`mv ${where} ${where}.away; echo x >${where}`)
     const error = await play(tool, { name: 'tsplay-a' }, false).catch((e) => e)
@@ -138,7 +138,7 @@ describe.each(shellNames)('under %s', (shell) => {
   beforeAll(() => useShell(shell))
   afterAll(() => useShell('dash'))
 
-  test('a version: dnf and zypper go back only where they may', async () => {
+  test('dnf and zypper downgrade only when allowed', async () => {
     await sh(`${cleanRpm}; ${publish(2)}`)
     await play('dnf', { name: 'tsplay-a', update_cache: true, cache_valid_time: 0 }, true)
     await settled('dnf', { name: 'tsplay-a-2.0' })
@@ -149,7 +149,7 @@ describe.each(shellNames)('under %s', (shell) => {
     await converges('zypper', { name: 'tsplay-a=1.0', oldpackage: true })
   })
 
-  test('repositories for one task, and a package file', async () => {
+  test('dnf enables a repository for one task, and installs a package file', async () => {
     await sh(`${cleanRpm}; sed -i s/enabled=1/enabled=0/ /etc/yum.repos.d/lab.repo; rm -f /opt/b.rpm`)
     await expect(play('dnf', { name: 'tsplay-b' }, true)).rejects.toThrow('could not install tsplay-b')
     await converges('dnf', { name: 'tsplay-b', enablerepo: 'lab', exclude: 'tsplay-a' })
@@ -170,7 +170,7 @@ describe.each(shellNames)('rpm_key under %s', (shell) => {
   const file = '/opt/key one.asc'
   const have = async () => (await sh("rpm -q gpg-pubkey --qf '%{SUMMARY}\\n' | sort")).split('\n')
 
-  test('a file, one key and two', async () => {
+  test('imports files with one key or two', async () => {
     await sh(`rm -f /opt/both.asc '${file}'`)
     await host.upload(Buffer.from(keyOne.text), file)
     await host.upload(Buffer.from(keyOne.text + keyTwo.text), '/opt/both.asc')
@@ -193,7 +193,7 @@ describe.each(shellNames)('rpm_key under %s', (shell) => {
     expect(await have()).toHaveLength(2)
   })
 
-  test('a URL, which is not asked where the fingerprint is there', async () => {
+  test('imports from a URL, and skips the download if the fingerprints are installed', async () => {
     await sh(
       'rpm -e --allmatches gpg-pubkey; cd /opt && (python3 -m http.server 8098 --bind 127.0.0.1 >/dev/null 2>&1 & echo $! >/opt/web)',
     )
@@ -209,14 +209,14 @@ describe.each(shellNames)('rpm_key under %s', (shell) => {
     await expect(play('rpm_key', { key: args.key }, false)).rejects.toThrow(`could not fetch ${args.key}`)
   })
 
-  test('removed, by id and by file', async () => {
+  test('removes keys by ID and by file', async () => {
     await converges('rpm_key', { key: keyOne.fingerprint.slice(-8).toLowerCase(), state: 'absent' })
     expect(await have()).toHaveLength(1)
     await converges('rpm_key', { key: '/opt/both.asc', state: 'absent' })
     await settled('rpm_key', { key: keyOne.fingerprint, state: 'absent' })
   })
 
-  test('what is no key, and a broken database', async () => {
+  test('fails on an invalid key and on a broken database', async () => {
     await sh('echo no >/opt/no.asc')
     await expect(play('rpm_key', { key: '/opt/no.asc has no armored OpenPGP key' }, true)).rejects.toThrow(
       '/opt/no.asc has no armored OpenPGP key',
@@ -228,7 +228,7 @@ describe.each(shellNames)('rpm_key under %s', (shell) => {
   })
 })
 
-test('a package file and a key that may not be looked at are not absent', async () => {
+test('fails on an inaccessible package file or key instead of treating it as absent', async () => {
   await sh('mkdir -p /srv/shut && chmod 700 /srv/shut')
   const user = await connectLabHost(lab, 'server-1', false)
   const asks = [
@@ -240,7 +240,7 @@ test('a package file and a key that may not be looked at are not absent', async 
   await user.close()
 })
 
-test('another run that holds the lock is waited for, and not for ever', async () => {
+test('waits for the package manager lock until lock_timeout', async () => {
   await sh('touch /var/lib/pacman/db.lck')
   const error = await play('pacman', { name: 'tsplay-a', lock_timeout: 1 }, true).catch((e) => e)
   expect(error.message).toContain('unable to lock database')
@@ -250,7 +250,7 @@ test('another run that holds the lock is waited for, and not for ever', async ()
 })
 
 describe('apt', () => {
-  test('a package file, of which the same version is installed once', async () => {
+  test('installs a package file only once per version', async () => {
     await sh(`cd /root && mkdir -p deb/DEBIAN && printf '%s\\n' 'Package: tsplay-d' 'Version: 1.0' 'Architecture: all' \\
       'Maintainer: x <x@example.org>' 'Description: x' >deb/DEBIAN/control && dpkg-deb -b deb '/opt/d 1.deb' >/dev/null`)
     expect((await play('apt', { deb: '/opt/none.deb' }, false)).change?.requires).toEqual([
@@ -260,7 +260,7 @@ describe('apt', () => {
     await converges('apt', { name: 'tsplay-d', state: 'absent', purge: true })
   })
 
-  test('what apt-get itself foretells', async () => {
+  test('upgrades idempotently, and recovers from an interrupted dpkg run', async () => {
     await play('apt', { name: 'libarchive-tools', state: 'present' }, true)
     await play('apt', { upgrade: 'dist' }, true)
     await settled('apt', { upgrade: 'dist' })

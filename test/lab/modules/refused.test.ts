@@ -158,7 +158,7 @@ function from(reason: string, names: readonly string[]): Record<string, string> 
   return Object.fromEntries(names.map((module) => [module, reason]))
 }
 
-test('every module is told about', () => {
+test('every module has a row or an exemption', () => {
   const told = new Set([...rows.map(([module]) => module), ...Object.keys(unlisted)])
   expect(Object.keys(modules).filter((module) => !told.has(module))).toEqual([])
 })

@@ -73,7 +73,7 @@ const contextOf = (path: string) => sh(`stat -c %C '${path}'`)
 const etc = 'system_u:object_r:etc_t:s0'
 const lib = 'system_u:object_r:lib_t:s0'
 
-describe('what is new gets the policy’s context for its place', () => {
+describe('a new file gets the policy’s context for its path', () => {
   test.each([
     ['copy', { content: 'a', dest: `${dir}/new` }, `${dir}/new`],
     ['template', { src: 'one', dest: `${dir}/rendered` }, `${dir}/rendered`],
@@ -92,7 +92,7 @@ describe('what is new gets the policy’s context for its place', () => {
     expect(await contextOf(path)).toBe(etc)
   })
 
-  test('of another place, another', async () => {
+  test('uses different contexts for different paths', async () => {
     await converges('copy', { content: 'a', dest: '/etc/shadow.tsplay', mode: '0600' })
     expect(await contextOf('/etc/shadow.tsplay')).toBe('system_u:object_r:shadow_t:s0')
     await converges('copy', { content: 'a', dest: '/usr/lib/labelled.so' })
@@ -100,7 +100,7 @@ describe('what is new gets the policy’s context for its place', () => {
     await sh('rm /etc/shadow.tsplay /usr/lib/labelled.so')
   })
 
-  test('an archive’s files', async () => {
+  test('labels the files extracted from an archive', async () => {
     await sh(
       `mkdir -p /srv/labelled/w/sub && cd /srv/labelled && echo x >w/sub/f && echo x >w/g && tar -cf x.tar -C w . && mkdir -p ${dir}/un`,
     )
@@ -109,7 +109,7 @@ describe('what is new gets the policy’s context for its place', () => {
   })
 })
 
-describe('what is there keeps its context', () => {
+describe('an existing file keeps its context', () => {
   test.each([
     ['copy', { content: 'other', dest: `${dir}/f` }],
     ['blockinfile', { path: `${dir}/f`, block: 'a' }],
@@ -128,8 +128,8 @@ describe('what is there keeps its context', () => {
   })
 })
 
-describe('what is asked for', () => {
-  test('is told, set, and settles', async () => {
+describe('an explicit context', () => {
+  test('is reported and set idempotently', async () => {
     await sh(`rm -f ${dir}/f; printf a >${dir}/f; chcon ${etc} ${dir}/f`)
     const wanted = { setype: 'httpd_sys_content_t', selevel: 's0:c1,c2' }
     const after = 'system_u:object_r:httpd_sys_content_t:s0:c1,c2'
@@ -148,7 +148,7 @@ describe('what is asked for', () => {
     expect(fields.secontext).toBe(after.replace('system_u', 'staff_u'))
   })
 
-  test('back to the policy’s', async () => {
+  test('is reset to the policy’s with _default', async () => {
     const back = { seuser: '_default', serole: '_default', setype: '_default', selevel: '_default' }
     expect(await converges('file', { path: `${dir}/f`, ...back })).toHaveLength(1)
     expect(await contextOf(`${dir}/f`)).toBe(etc)
@@ -157,14 +157,14 @@ describe('what is asked for', () => {
     expect(await contextOf(`${dir}/f`)).toBe(etc)
   })
 
-  test('of something new, with its content', async () => {
+  test('is set on a new file, directory or symlink', async () => {
     await converges('copy', { content: 'a', dest: `${dir}/typed`, setype: 'lib_t', serole: '_default' })
     await converges('file', { path: `${dir}/folder`, state: 'directory', setype: 'lib_t' })
     await converges('file', { path: `${dir}/l`, src: 'typed', state: 'link', setype: 'lib_t' })
     for (const name of ['typed', 'folder', 'l']) expect(await contextOf(`${dir}/${name}`)).toBe(lib)
   })
 
-  test('below a folder', async () => {
+  test('is set recursively without following symlinks', async () => {
     await sh(
       `mkdir -p ${dir}/below/d && touch ${dir}/below/d/f && touch ${dir}/away && ln -s ../away ${dir}/below/l && chcon ${etc} ${dir}/away && chcon -R -h ${etc} ${dir}/below`,
     )
@@ -173,7 +173,7 @@ describe('what is asked for', () => {
     expect(await contextOf(`${dir}/away`)).toBe(etc)
   })
 
-  test('nothing is set on a host without SELinux', async () => {
+  test('is ignored on a host without SELinux', async () => {
     expect((await play('file', { path: `${dir}/f`, setype: 'lib_t' }, false, host)).change).toBeUndefined()
     await play('copy', { content: 'a', dest: `${dir}/plain`, setype: 'lib_t' }, true, host)
     expect(
@@ -186,6 +186,6 @@ describe('what is asked for', () => {
 test.each([
   [{ path: '/x', setype: '$(id)' }, 'setype'],
   [{ path: '/x', state: 'directory', recurse: true, setype: '_default' }, 'recurse'],
-])('%j is refused', (args, at) => {
+])('rejects %j', (args, at) => {
   expect(findModule('file')!.args.safeParse(args).error?.issues[0]?.path[0]).toBe(at)
 })

@@ -30,7 +30,7 @@ const converges = (name: string, args: unknown, on = host) => convergesOn(on, na
 const unit = "printf '[Service]\\nExecStart=/bin/sleep 1000\\n[Install]\\nWantedBy=default.target\\n'"
 
 describe('systemd', () => {
-  test('a service, by the module service', async () => {
+  test('manages a unit through the service module', async () => {
     await sh(`${unit} >/etc/systemd/system/lab-s.service; systemctl daemon-reload`)
     await converges('service', { name: 'lab-s', state: 'started', enabled: true })
     expect(await sh('systemctl is-active lab-s; systemctl is-enabled lab-s')).toBe('active\nenabled')
@@ -38,7 +38,7 @@ describe('systemd', () => {
     await converges('service', { name: 'lab-s', state: 'stopped', enabled: false })
   })
 
-  test('an init script, and a unit that only brings another one', async () => {
+  test('enables an init script, and a unit that only has Also=', async () => {
     const script =
       '#!/bin/sh\\n### BEGIN INIT INFO\\n# Provides: lab-old\\n# Default-Start: 2 3 4 5\\n# Default-Stop: 0 6\\n### END INIT INFO\\nexit 0\\n'
     await sh(
@@ -55,7 +55,7 @@ systemctl daemon-reload`)
     expect(await sh('systemctl is-enabled lab-a.socket')).toBe('enabled')
   })
 
-  test('of units that are asked for at the same time, each is told what it is told alone', async () => {
+  test('returns the same results for batched and single unit queries', async () => {
     const order = { daemon_reload: false, daemon_reexec: false, no_block: false, force: false, timeout: 1 }
     const names = ['ssh.service', 'no-such.service', 'getty@tty7.service', 'dbus.socket', 'multi-user.target']
     const ask = (unit: string) => probeUnit(host, { ...order, unit, scope: 'system' })
@@ -66,13 +66,13 @@ systemctl daemon-reload`)
     expect(alone.map(({ status }) => status.LoadState)).toContain('not-found')
   })
 
-  test('systemd runs itself anew, every time it is asked to', async () => {
+  test('always reports a change for daemon_reexec', async () => {
     const { change } = await play('systemd', { daemon_reexec: true }, true)
     expect(change?.summary).toEqual(['restart the systemd manager'])
     expect(await sh('systemctl is-system-running --wait >/dev/null; systemctl is-active ssh')).toBe('active')
   })
 
-  test('a unit of a user', async () => {
+  test('manages a user unit', async () => {
     await play('apt', { name: 'libpam-systemd', install_recommends: false, update_cache: true }, true)
     await debian.close()
     debian = await connectLabHost(lab, 'server-1', false)
@@ -89,7 +89,7 @@ systemctl daemon-reload`)
     await converges('systemd', { name: 'lab-u', state: 'stopped', enabled: false, scope: 'user' }, debian)
   })
 
-  test('a user without a systemd', async () => {
+  test('fails for a user without a systemd instance', async () => {
     await sh('id lab-none >/dev/null || useradd -m lab-none')
     const error = await play('systemd', { name: 'x', state: 'started', scope: 'user' }, false, {
       ...host,
@@ -102,7 +102,7 @@ systemctl daemon-reload`)
     expect(error.message).toContain('lab-none has no systemd of its own')
   })
 
-  test('what all users have', async () => {
+  test('manages a user unit in the global scope', async () => {
     await sh(`${unit} >/etc/systemd/user/lab-g.service`)
     await converges('systemd', { name: 'lab-g', enabled: true, scope: 'global' })
     expect(await sh('ls /etc/systemd/user/default.target.wants')).toContain('lab-g.service')
@@ -112,7 +112,7 @@ systemctl daemon-reload`)
     ).toEqual(['unit:lab-none.service'])
   })
 
-  test('a link that stands in the way of masking', async () => {
+  test('needs force to mask a linked unit', async () => {
     await sh(`${unit} >/opt/lab-f.service; systemctl link /opt/lab-f.service`)
     await expect(play('systemd', { name: 'lab-f', masked: true }, true)).rejects.toThrow(
       'could not mask lab-f.service',
@@ -125,7 +125,7 @@ systemctl daemon-reload`)
 describe('OpenRC', () => {
   const order = (more: object) => ({ name: 'lab-rc', use: 'openrc', ...more })
 
-  test('started, enabled, restarted, stopped', async () => {
+  test('starts, enables, restarts and stops a service', async () => {
     await play('apt', { name: 'openrc', install_recommends: false, update_cache: true }, true)
     await sh(`mkdir -p /run/openrc; : >/run/openrc/softlevel
 printf '%s\\n' '#!/sbin/openrc-run' command=/bin/sleep command_args=1000 command_background=true pidfile=/run/lab-rc.pid \\
@@ -140,7 +140,7 @@ printf '%s\\n' '#!/sbin/openrc-run' command=/bin/sleep command_args=1000 command
     expect(await sh('ls /etc/runlevels/boot /etc/runlevels/default')).toMatch(/boot:\nlab-rc/)
   })
 
-  test('one that is not there', async () => {
+  test('requires a service to exist for starting, but not for stopping', async () => {
     expect(
       (await play('service', { name: 'lab-no', use: 'openrc', state: 'stopped', enabled: false }, true))
         .change,
@@ -152,7 +152,7 @@ printf '%s\\n' '#!/sbin/openrc-run' command=/bin/sleep command_args=1000 command
     )
   })
 
-  test('one that does not start', async () => {
+  test('includes the output when a service fails to start', async () => {
     await sh(
       "printf '#!/sbin/openrc-run\\nstart() { echo because; return 1; }\\n' >/etc/init.d/lab-bad; chmod +x /etc/init.d/lab-bad",
     )
@@ -162,7 +162,7 @@ printf '%s\\n' '#!/sbin/openrc-run' command=/bin/sleep command_args=1000 command
   })
 })
 
-test('a host with neither', async () => {
+test('fails on a host with neither systemd nor OpenRC', async () => {
   await expect(play('service', { name: 'x', state: 'started' }, false, box)).rejects.toThrow(
     'neither systemd nor OpenRC',
   )

@@ -20,7 +20,7 @@ afterAll(async () => {
 const sh = async (command: string) =>
   (await host.query({ body: `{ ${command}\n} 2>&1` })).stdout.toString().trim()
 
-test('lines of fstab, and what systemd would swap to without one', async () => {
+test('comments out swap entries in fstab and masks the zram unit', async () => {
   await sh(`cp /etc/fstab /root/fstab; echo '/dev/sda9 none swap sw 0 0' >>/etc/fstab
     printf '[zram0]\\n' >/etc/systemd/zram-generator.conf`)
   const play = (apply: boolean) =>
