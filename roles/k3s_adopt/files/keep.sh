@@ -1,5 +1,5 @@
 #!/bin/sh
-# Copies the files that tsplay may replace, with their paths, into a new directory, and prints its name.
+# Backs up the files that tsplay may replace into a new directory, preserving their paths, and prints that directory.
 # keep.sh CONFIG_DIR UNIT SYSTEMD_DIR DATA_DIR
 set -eu
 config=$1 unit=$2 units=$3 data=$4

@@ -13,7 +13,7 @@ export const k3sListedNodes = pure(
     }),
 )
 
-/** The cluster in the variables of an inventory. */
+/** Describes the running cluster as inventory variables. */
 export const k3sDescription = pure(
   (input: {
     k3s_listed_nodes: readonly ListedNode[]
@@ -25,12 +25,12 @@ export const k3sDescription = pure(
     const own = hostvars[host]!.kube_installation!.k3s!
     const nodes = input.k3s_listed_nodes.map((node): ReadNode => {
       const found = hostvars[node.host]?.kube_installation?.k3s
-      // From the controller, a private address of the cluster may lead to another machine.
+      // Compare the cluster identity: from the controller, a node's private address may reach an unrelated machine.
       const isRead =
         found?.cluster && own.cluster && found.problem === null && isSameCluster(found.cluster, own.cluster)
       return { ...node, actual: isRead ? found : null }
     })
-    // A server without an agent is not a node.
+    // A server without an agent is missing from the node list, so it needs an entry built by hand.
     const agentless = {
       name: input.k3s_node_name,
       host,

@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { NetworkFacts, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** The names and the main addresses of a host. Other addresses may be virtual ones, which move between servers. */
+/** Returns a host's names and primary addresses. Other addresses are omitted: they may be virtual IPs that move between servers. */
 export const k3sOwnNames = pure(
   (facts: { hostname?: string; fqdn?: string; network?: NetworkFacts; k3s?: { node_ip: Text } } | null) =>
     [

@@ -9,7 +9,7 @@ import { joinSettings } from './losses.js'
 import { variablesOfGroup } from './node-variables.js'
 import { hasSecret } from './variables.js'
 
-/** `actual` is null if the host could not be read. */
+/** A listed node with its installation. `actual` is null if the host could not be read. */
 export interface ReadNode extends ListedNode {
   readonly actual: Installation | null
 }
@@ -17,10 +17,10 @@ export interface ReadNode extends ListedNode {
 const effectiveOf = (node: ReadNode): Effective => node.actual ?? node.annotated
 const urlOf = (node: ReadNode) => endpointOf(String(effectiveOf(node).settings.server))
 
-/** The settings for the inventory: without secrets, and without those that tsplay sets for each node. */
+/** Returns the settings to write to the inventory, omitting secrets and the join settings that tsplay generates. */
 function expressible(node: ReadNode): Effective {
   const { settings, environment } = effectiveOf(node)
-  // A second copy of a taint would make the registration of the node fail.
+  // Skip taints that a drop-in already appends: a duplicate taint makes node registration fail.
   const appended = (node.actual?.kept.drop_ins ?? []).flatMap((file) =>
     file.name.includes('-tsplay-') ? [] : listOf(file.settings['node-taint+']),
   )
@@ -38,7 +38,7 @@ function expressible(node: ReadNode): Effective {
   }
 }
 
-/** Why the inventory lacks something of a node. `HOSTS` stands for the nodes that a note is about. */
+/** Returns notes on node settings that the inventory omits. `HOSTS` is a placeholder for the affected nodes. */
 function notesOf(node: ReadNode): string[] {
   const { settings, environment } = effectiveOf(node)
   const group = node.server ? 'server_config_yaml' : 'agent_config_yaml'
@@ -85,7 +85,7 @@ function notesOf(node: ReadNode): string[] {
   ]
 }
 
-/** The address that nodes join: a load balancer if any node uses one, else the first server. */
+/** Returns the variables for the join address: a load balancer if any node uses one, otherwise the first server. */
 function endpointVariables(nodes: readonly ReadNode[], first: ReadNode, isFirstAtAddress: boolean): Settings {
   const ofServers = nodes
     .filter(({ server }) => server)
@@ -102,9 +102,9 @@ function endpointVariables(nodes: readonly ReadNode[], first: ReadNode, isFirstA
   }
 }
 
-/** @param own the host that the cluster was read through */
+/** @param own the host on which the node list was read */
 export function describeCluster(listed: readonly ReadNode[], own: string): Description {
-  // The first server is the one that joined no other, and of those the one that the others joined.
+  // The first server has no join URL. If several have none, prefer the one that other nodes joined.
   const rank = (node: ReadNode): number =>
     urlOf(node)
       ? 2

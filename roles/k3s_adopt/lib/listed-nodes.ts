@@ -3,16 +3,16 @@ import { maskOf, maskSecrets } from 'tsplay/roles/k3s_cluster/lib/installation/s
 import { type Effective, mergeSources } from 'tsplay/roles/k3s_cluster/lib/installation/settings.js'
 import type { NodeObject } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** A node as the API of k3s describes it. */
+/** A node as reported by the Kubernetes API. */
 export interface ListedNode {
   readonly name: string
-  /** Its name in the run of `init --from`. */
+  /** The node's host name during `init --from`. */
   readonly host: string
   readonly address: string
   readonly internal: string
   readonly server: boolean
   readonly release: string
-  /** From the annotations that k3s sets at each start. They lack all variables but `K3S_*`. */
+  /** The settings in the annotations that k3s writes at each start. The environment includes only `K3S_*` variables. */
   readonly annotated: Effective
 }
 
@@ -20,14 +20,14 @@ type Node = NodeObject & {
   readonly status: { readonly addresses?: readonly { type: string; address: string }[] }
 }
 
-/** k3s writes this in place of a secret. */
+/** Converts the asterisks that k3s writes in place of a secret to a tsplay mask. */
 const masked = (value: string): string => (value === '********' ? maskOf(value) : value)
 
 function annotatedSettings({ metadata: { annotations = {} } }: Node): Effective {
   const words: string[] = JSON.parse(annotations['k3s.io/node-args'] ?? '[]')
   const variables: Record<string, string> = JSON.parse(annotations['k3s.io/node-env'] ?? '{}')
   const environment = Object.entries(variables)
-    // Some releases set it to the directory of their own programs.
+    // Some releases set K3S_DATA_DIR to the directory of their unpacked binaries, which is not a user setting.
     .filter(([name, value]) => name !== 'K3S_DATA_DIR' || !/\/data\/[0-9a-f]{64}$/.test(value))
     .map(([name, value]) => [name, masked(value)])
   const merged = mergeSources({
@@ -41,7 +41,10 @@ function annotatedSettings({ metadata: { annotations = {} } }: Node): Effective 
 const addressOf = (node: Node | undefined, type: string) =>
   node?.status.addresses?.find((each) => each.type === type)?.address
 
-/** @param own the node that was reached, and the name or address that reached it. If that is its external one, all nodes get theirs. */
+/**
+ * Converts the API's node objects. If `own` was reached at its external address, external addresses are used for all nodes.
+ * @param own the node that tsplay connected to, and the name or address used for the connection
+ */
 export function listedNodes(nodes: readonly Node[], own: { name: string; host: string }): ListedNode[] {
   const isExternal =
     addressOf(

@@ -7,27 +7,27 @@ import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 export interface Takeover {
   readonly actual: Installation
-  /** The settings after the run, without the token and the server to join. */
+  /** The settings after the run, excluding the token and the join URL. */
   readonly next: Effective
   readonly hostname: string
-  /** The URL that the node will join; null if it joins none. */
+  /** The URL that the node will join, or null if it does not join another server. */
   readonly url: Text
   /** The names and addresses of the inventory's servers. */
   readonly servers: readonly string[]
-  /** The data of `registries_config_yaml`, and the names in `k3s_files`. */
+  /** The parsed `registries_config_yaml`. */
   readonly registries: unknown
   readonly files: readonly string[]
 }
 
-/** tsplay sets these for each node: they say how it joins, and where its configuration is. */
+/** Settings that tsplay generates for each node: the join parameters and the path of the config file. */
 export const joinSettings = ['token', 'token-file', 'server', 'cluster-init', 'config']
 
-/** With another value, a server starts as a new cluster or as a new member. */
+/** Whether the change would make a server start as a new cluster or as a new member. */
 const isIdentity = ({ name, before, after }: SettingChange): boolean =>
   ['data-dir', 'node-name'].includes(name) ||
   (name === 'datastore-endpoint' && (before === undefined || after === undefined))
 
-/** The changes that need the user's consent. On a node of tsplay, the inventory decides all but the identity of a server. */
+/** Returns the changes that need confirmation. If tsplay already manages the node, only changes to a server's identity do. */
 export function lostSettings({ actual, next, hostname, url, servers }: Takeover): SettingChange[] {
   const withDefaults = ({ settings, environment }: Effective): Effective => ({
     environment,
@@ -42,7 +42,7 @@ export function lostSettings({ actual, next, hostname, url, servers }: Takeover)
   )
   if (actual.managed)
     return actual.role === 'server' && actual.cluster !== null ? changes.filter(isIdentity) : []
-  // A node may move from one server to another, but not away from a load balancer.
+  // Switching the join URL between servers is harmless, but switching away from a load balancer is a loss.
   const [joined, wanted] = [endpointOf(actual.server), endpointOf(url)]
   const moves =
     joined && wanted && !servers.includes(joined.host) && JSON.stringify(joined) !== JSON.stringify(wanted)
@@ -54,7 +54,7 @@ export function lostSettings({ actual, next, hostname, url, servers }: Takeover)
   ]
 }
 
-/** Losses that are not a setting, each with its remedy. */
+/** Returns the unit lines and files that the run would lose, each with its remedy. */
 export function otherLosses({ actual, next, registries, files }: Takeover): string[] {
   if (actual.managed) return []
   const unit = actual.role === 'server' ? 'k3s' : 'k3s-agent'

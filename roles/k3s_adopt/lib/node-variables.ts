@@ -4,12 +4,12 @@ import { type Effective, listOf } from 'tsplay/roles/k3s_cluster/lib/installatio
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { inventoryVariables, plainSettings } from './variables.js'
 
-/** Settings, and items of lists, that name one host. */
+/** Patterns for host-specific settings and list items, which must not become group variables. */
 const ofHost =
   /^(node-(name|ip|external-ip|(in|ex)ternal-dns)|(advertise|bind|apiserver-bind)-address|cluster-init)$/
 const itemOfHost = /^-*(provider-id|node-ip|hostname-override)=/
 
-/** The settings that all nodes have. Of a list, the items that all have. */
+/** Returns the settings that all nodes share. Lists are reduced to their shared items. */
 function common(all: readonly Settings[]): Settings {
   const entries = Object.entries(all[0] ?? {}).flatMap(([name, value]) => {
     if (ofHost.test(name)) return []
@@ -23,7 +23,7 @@ function common(all: readonly Settings[]): Settings {
   return Object.fromEntries(entries)
 }
 
-/** The flags that turn the common settings into those of a node. */
+/** Returns the flags that a node needs in addition to the shared settings. */
 const flagsBeyond = (settings: Settings, shared: Settings): string[] =>
   Object.entries(settings).flatMap(([name, value]) =>
     listOf(value)
@@ -31,7 +31,7 @@ const flagsBeyond = (settings: Settings, shared: Settings): string[] =>
       .map((item) => (item === true ? `--${name}` : `--${name}=${item}`)),
   )
 
-/** The variables that tsplay has for a setting, and the remaining settings. */
+/** Splits settings into those with a dedicated tsplay variable and the rest. */
 function ownVariables(given: Settings): { variables: Settings; settings: Settings } {
   const isEtcd = ['apiserver', 'controller-manager', 'scheduler'].every(
     (part) => given[`disable-${part}`] === true,
@@ -54,8 +54,8 @@ function ownVariables(given: Settings): { variables: Settings; settings: Setting
 }
 
 /**
- * The variables of the servers, or of the agents. All get the same `server_config_yaml`, as a group variable, and flags for
- * the rest: a mapping on a host would hide that of its group.
+ * Returns the variables of each node in a group (servers or agents). Shared settings go into one group-level
+ * `server_config_yaml` or `agent_config_yaml`. Per-node settings become flags, because a host-level mapping would shadow it.
  */
 export function variablesOfGroup(nodes: readonly Effective[], isServer: boolean): Settings[] {
   const parts = nodes.map(({ settings }) => ownVariables(plainSettings(settings)))
@@ -63,7 +63,7 @@ export function variablesOfGroup(nodes: readonly Effective[], isServer: boolean)
   return parts.map(({ variables, settings }, at) => {
     const { environment } = nodes[at]!
     const flags = flagsBeyond(settings, shared)
-    // A unit would split or expand other characters.
+    // Fall back to a per-host mapping if a flag has characters that systemd would split on or expand.
     if (!flags.every((flag) => /^[\w.,:=/+@-]+$/.test(flag)))
       return { ...variables, ...inventoryVariables({ settings, environment }, isServer) }
     return {

@@ -29,7 +29,7 @@ function missingLines(losses: readonly SettingChange[], isServer: boolean): stri
 
 const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`)
 
-/** The losses of a node as lines, and the message that refuses the run. Null if nothing is lost. */
+/** Returns one line per lost setting and the error message that rejects the run, or null if nothing is lost. */
 export function describeLosses(
   host: string,
   takeover: Takeover,

@@ -3,7 +3,7 @@ import { isMasked } from 'tsplay/roles/k3s_cluster/lib/installation/secrets.js'
 import { type Effective, listOf } from 'tsplay/roles/k3s_cluster/lib/installation/settings.js'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** A value as people write it in config.yaml: lists as lists, and numbers without quotes. */
+/** Normalizes a value to its usual form in config.yaml: YAML lists and unquoted numbers. */
 function plain(name: string, value: unknown): unknown {
   if (name.endsWith('-arg')) return [...new Set(listOf(value))]
   if (!isList(name))
@@ -20,7 +20,7 @@ export const plainSettings = (settings: Settings): Settings =>
 const environmentLine = (name: string, value: string): string =>
   `${name}=${/[\s"'\\$`]/.test(value) ? `"${value.replace(/["\\$`]/g, '\\$&')}"` : value}`
 
-/** The inventory variables that give a node these settings. */
+/** Returns the inventory variables that reproduce these settings on a node. */
 export function inventoryVariables({ settings, environment }: Effective, isServer: boolean): Settings {
   const lines = Object.entries(environment).map(([name, value]) => environmentLine(name, value))
   return {

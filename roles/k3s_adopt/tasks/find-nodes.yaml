@@ -1,4 +1,4 @@
-# Without its data directory, k3s would unpack its programs into the default one.
+# Without K3S_DATA_DIR, k3s would unpack its binaries into the default data directory.
 - name: Read the nodes of the cluster
   inspect:
     script: K3S_DATA_DIR=$2 exec "$1" kubectl get nodes -o json --request-timeout=30s

@@ -1,4 +1,4 @@
-# Before the first file of another installer is replaced.
+# Runs before tsplay replaces any file written by another installer.
 - name: Keep the files of the former installer
   script: keep.sh <%= quote(k3s_config_dir) %> <%= quote(facts.k3s.unit) %> <%= quote(systemd_dir) %> <%= quote(facts.k3s.data_dir) %>
   register: k3s_former_files

@@ -1,4 +1,4 @@
-# An agent that has joined keeps the token that it joined with: its certificate is what it is known by.
+# An agent that has already joined keeps its original token, because it now authenticates with its certificate.
 - name: Read the token that the agent joined with
   slurp: { src: /etc/rancher/k3s/config.yaml }
   no_log: true

@@ -1,4 +1,4 @@
-# What agents need is no more than an agent's token; where the servers have none of its own, it is the servers'.
+# Agents join with the agent token, which is the same as the server token unless a separate one is configured.
 k3s_kept_token: <%= (fromYaml(vars.k3s_agent_config?.text ?? '') ?? {}).token ?? null %>
 k3s_agent_token: >-
   <%= k3sAgentToken({
@@ -7,7 +7,7 @@ k3s_agent_token: >-
 k3s_config: >-
   <%= combine({ 'token': k3s_agent_token, 'server': k3s_join_url }, k3s_node_config) %>
 
-# Batches of a rolling change, in the order of k3s_agents_by_zone.
+# The batches of a rolling change. Agents are processed in the order of k3s_agents_by_zone.
 k3s_agent_zone: <%= kube_wanted_labels[cluster_zone_label] ?? '' %>
 k3s_agent_runs: <%= facts.k3s.service === 'active' %>
 k3s_agent_zones: <%= unique(k3s_agents.map(host => hostvars[host].k3s_agent_zone)).toSorted() %>

@@ -1,12 +1,12 @@
 #!/bin/sh
-# Copies the files that belong to a backup beside the snapshot, and prints the checksums of all.
+# Copies the remaining backup files into the snapshot's directory, and prints the checksum of every file there.
 # collect.sh FOLDER DATA_DIR HOST token|no-token tls|no-tls UNITS
 folder=$1 data=$2 host=$3 token=$4 tls=$5 units=$6
 umask 077
 cd "$folder" || exit 1
 
 if [ "$token" = token ]; then
-  # The name of the snapshot ends with the node and the time.
+  # k3s appends the node name and a timestamp to the snapshot's name. Strip them.
   for file in snapshot-*; do
     if [ -f "$file" ]; then
       case $file in
@@ -16,7 +16,7 @@ if [ "$token" = token ]; then
     fi
   done
   cp -- "$data/server/token" token || exit 1
-  # A link to the token if agents have no token of their own.
+  # agent-token is a symlink to the server token unless agents have a separate token.
   if [ -f "$data/server/agent-token" ] && [ ! -L "$data/server/agent-token" ]; then
     cp -- "$data/server/agent-token" agent-token || exit 1
   fi

@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** The server whose datastore is copied: one that answers, and has the data. */
+/** Returns the server to back up: preferably a responding one with a datastore, otherwise any etcd server. */
 export const k3sBackupServer = pure(
   ({
     k3s_answering: answering,
@@ -17,10 +17,10 @@ export const k3sBackupServer = pure(
     null,
 )
 
-/** A line of sha256sum. */
+/** Parses a line of sha256sum output. */
 const readSum = (line: string) => ({ sha256: line.slice(0, 64), name: line.slice(66).replace(/^\.\//, '') })
 
-/** The files that each server has collected. */
+/** Returns the files collected on all servers, with their checksums. */
 export const k3sBackupFiles = pure(
   (input: { k3s_backup_hosts: Hosts; hostvars: HostVars<{ k3s_collected?: TaskResult }> }) =>
     input.k3s_backup_hosts.flatMap((host) =>

@@ -16,7 +16,7 @@
 - name: Write the manifest
   copy: { content: "<%= toJson(k3s_backup_manifest, 2) + '\\n' %>", dest: '<%= k3s_backup_part %>/manifest.json', mode: '0600' }
 
-# Two backups may be of the same second.
+# Two backups can have the same timestamp, so the later one gets a numeric suffix.
 - name: Name the complete backup
   shell: |
     name=$time count=2

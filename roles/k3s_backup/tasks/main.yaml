@@ -30,7 +30,7 @@
       add -e sqlite=stop; pods keep running. With cluster-init in server_config_yaml, the server uses etcd instead
     quiet: true
 
-# What is copied holds the token: an incomplete backup does not stay.
+# The backup contains the token, so an incomplete one is always deleted.
 - name: Make the backup
   block:
     - name: Create the directory of the backup on the controller
@@ -77,7 +77,7 @@
           when: vars.k3s_backup_temporary?.path !== undefined
           changed_when: false
 
-    # After a snapshot in another directory, k3s lists only that one in the cluster. Pruning snapshots that do not exist corrects it.
+        # After a snapshot to a custom directory, the cluster lists only that snapshot. A prune that matches nothing refreshes the list.
     - name: Update the list of snapshots in the cluster
       k3s_command: { argv: [etcd-snapshot, prune, --name, tsplay-none, --etcd-s3=false], installation: <%= k3s_installation %> }
       timeout: 60
@@ -90,7 +90,7 @@
       become: false
       run_once: true
   always:
-    # A server that fails deletes only its own file: the others may still copy theirs.
+        # A failed secondary server deletes only its own archive, because the other servers may still be copying theirs.
     - name: Delete an incomplete backup from the controller
       file:
         path: >-

@@ -1,4 +1,4 @@
-# The server whose datastore is copied: one that answers, and has the data.
+# The datastore type of each server, used to choose the server to back up.
 k3s_backup_kinds: >-
   <%= Object.fromEntries(k3s_servers.map(host => [host, hostvars[host].k3s_datastore?.stdout?.trim() ?? 'none'])) %>
 k3s_backup_server: <%= k3sBackupServer({ k3s_answering, k3s_backup_kinds, k3s_servers }) %>
@@ -11,7 +11,7 @@ k3s_backup_name: <%= k3s_backup_time.replaceAll(':', '') %>
 k3s_backup_part: <%= k3s_backup_folder %>/.<%= k3s_backup_name %>.part
 k3s_backup_hosts: <%= k3s_servers.filter(host => ansible_play_hosts.includes(host)) %>
 
-# The files that each server has collected: lines of sha256sum.
+# The names and checksums of the collected files, parsed from the output of sha256sum.
 k3s_backup_sums: >-
   <%= k3sBackupSums({ k3s_collected: vars.k3s_collected }) %>
 k3s_backup_files: <%= k3sBackupFiles({ k3s_backup_hosts, hostvars }) %>

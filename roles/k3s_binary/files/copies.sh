@@ -1,5 +1,5 @@
 #!/bin/sh
-# Records the state of verified copies, or prints "same" if it is as recorded.
+# `record` saves the metadata of verified copies. `compare` prints "same" if the metadata has not changed since.
 # copies.sh record|compare RECORD STAMP FILE...   STAMP identifies the files on the controller.
 action=$1 record=$2 stamp=$3
 shift 3

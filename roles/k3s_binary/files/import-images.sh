@@ -1,12 +1,12 @@
 #!/bin/sh
-# Imports archives of images into a container runtime other than k3s's own, each once.
+# Imports image archives into an external container runtime, skipping those that are already imported.
 # import-images.sh docker|containerd|crio ARCHIVE...
 runtime=$1
 shift
 PATH=$PATH:/usr/local/bin:/usr/sbin:/sbin
 export PATH
 has() { command -v "$1" >/dev/null 2>&1; }
-# Not every docker and podman reads zstd.
+# Decompresses an archive to stdout, because some versions of docker and podman cannot read zstd.
 unpack() {
   case $1 in
     *.zst) if has zstd; then zstd -dcq -- "$1"; else cat -- "$1"; fi ;;

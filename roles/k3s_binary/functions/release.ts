@@ -2,7 +2,7 @@ import { basename } from 'node:path'
 import { pure } from 'tsplay'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** The files of a release, with their destinations. */
+/** Returns the source, destination and mode of each release file to copy. */
 export const k3sReleaseCopies = pure(
   (input: {
     k3s_files_of_release: { binary: string; scripts: readonly string[] }
@@ -23,7 +23,7 @@ export const k3sReleaseCopies = pure(
   },
 )
 
-/** The URL of the directory with the files of the release. */
+/** Returns the base URL for downloading the release's files. */
 export const k3sReleaseUrl = pure((input: { k3s_release: Text; k3s_mirror?: string }) => {
   const mirror = (input.k3s_mirror ?? 'https://github.com/k3s-io/k3s/releases/download').replace(/\/+$/, '')
   const release = input.k3s_release ?? ''

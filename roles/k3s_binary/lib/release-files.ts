@@ -1,4 +1,4 @@
-/** Files of a release, by the names that k3s gives them. */
+/** The file name of the k3s binary for each architecture. */
 const binaryNames: Readonly<Record<string, string>> = {
   amd64: 'k3s',
   arm64: 'k3s-arm64',
@@ -7,7 +7,7 @@ const binaryNames: Readonly<Record<string, string>> = {
 }
 
 const releaseName = /^v?(\d+\.\d+\.\d+(?:-[a-z0-9]+)?)[-+_](k3s\d+)$/
-/** The directory names of a release: `v1.34.2+k3s1`, `1.34.2-k3s1`. */
+/** Parses a directory name such as `v1.34.2+k3s1` or `1.34.2-k3s1` into a release name. */
 const releaseOf = (name: string): string | undefined => {
   const [, version, build] = releaseName.exec(name) ?? []
   return version === undefined ? undefined : `v${version}+${build}`
@@ -15,14 +15,14 @@ const releaseOf = (name: string): string | undefined => {
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/'))
 
-/** A problem with the files of a release. */
+/** Thrown if release files are missing, unreadable or corrupt. */
 export class ReleaseFilesError extends Error {}
 
 /**
- * The directory with the files of a release: `root`, or its subdirectory for that release.
- * @param files paths of the files in `root` and in the folders in it
- * @param release without one, any release will do if there is only one
- * @throws ReleaseFilesError that lists the available releases
+ * Returns the directory that contains a release: `root` itself or the subdirectory named after the release.
+ * @param files the paths of the files in `root` and its subdirectories
+ * @param release the requested release; may be null if only one is available
+ * @throws ReleaseFilesError if no release matches; the message lists the available ones
  */
 export function findReleaseFolder(root: string, files: readonly string[], release: string | null): string {
   const folders = new Map<string, string>()
@@ -54,24 +54,24 @@ export function findReleaseFolder(root: string, files: readonly string[], releas
   )
 }
 
-/** The files that a host of an architecture gets. */
+/** The files to copy to hosts of one architecture. */
 export interface ReleaseFiles {
   readonly binary: string
   readonly images: readonly string[]
   readonly scripts: readonly string[]
 }
 
-/** The archives of images that k3s imports. */
+/** Matches the image archives that k3s can import. */
 export const imageArchive = /\.(tar(\.(zst|gz|bz2|lz4))?|tzst)$/
 
-/** The images of k3s, and those of the user. k3s publishes its archive in several forms: the smallest is enough. */
+/** Returns the k3s image archive and the user's archives. Of the formats that k3s publishes, only the smallest is used. */
 function imagesOf(files: readonly string[], arch: string): string[] {
   const named = (suffix: string) =>
     files.find((file) => nameOf(file) === `k3s-airgap-images-${arch}${suffix}`)
   const found = named('.tar.zst') ?? named('.tar.gz') ?? named('.tar')
   const others = files.filter((file) => {
     const name = nameOf(file)
-    // The role kube_addons takes the release of etcd from the same directory.
+    // Skip the etcd release, which the kube_addons role reads from the same directory.
     if (!imageArchive.test(name) || /^(\.|etcd-v.*-linux-)/.test(name)) return false
     const [, stem, built = arch] = /^(.*)[-_.](amd64|arm64|arm|s390x)\.t/.exec(name) ?? []
     return built === arch && stem !== 'k3s-airgap-images'
@@ -79,7 +79,7 @@ function imagesOf(files: readonly string[], arch: string): string[] {
   return [...(found === undefined ? [] : [found]), ...others]
 }
 
-/** Archives beside the subdirectories of releases: every release gets them, unless it has a file of that name. */
+/** Returns the top-level archives in `root`. They apply to every release that has no file of the same name. */
 export const sharedImages = (root: string, folder: string, files: readonly string[]): string[] =>
   files.filter(
     (file) =>
@@ -110,7 +110,7 @@ export function releaseFiles(
   }
 }
 
-/** A list of checksums of a release: `sha256sum-amd64.txt`. */
+/** A checksum file of a release, such as `sha256sum-amd64.txt`. */
 export interface ChecksumList {
   readonly path: string
   readonly text: string
@@ -122,13 +122,13 @@ const entriesOf = ({ path, text }: ChecksumList) =>
     return name === undefined ? [] : [{ path: `${parentOf(path)}/${name}`, sum }]
   })
 
-/** The files that a checksum list in their directory covers. */
+/** Returns the files that have an entry in a checksum file in their directory. */
 export function listedFiles(lists: readonly ChecksumList[], files: readonly string[]): string[] {
   const listed = new Set(lists.flatMap(entriesOf).map(({ path }) => path))
   return files.filter((file) => listed.has(file))
 }
 
-/** Files whose checksum is not the one of a list. */
+/** Returns the files whose checksum does not match the listed one. */
 export function alteredFiles(
   lists: readonly ChecksumList[],
   sums: readonly { readonly path: string; readonly sum: string }[],

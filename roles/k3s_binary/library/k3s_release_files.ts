@@ -79,10 +79,10 @@ export const k3sReleaseFilesModule = defineControl({
 
 const checksumFile = /^sha256sum-.*\.txt$/
 
-/** All hosts list the same directory. */
+/** Shares one directory listing between all hosts. */
 const shareList = sharedCalls<string[]>()
 
-/** The files of releases in `root` and its subdirectories, and in the directory of the release next to `root`. */
+/** Lists the release files in `root`, in its subdirectories, and in a sibling directory named after the release. */
 async function listFiles(root: string, release: string | null): Promise<string[]> {
   const folder = resolve(root)
   const beside = release === null ? [] : [join(dirname(folder), release)].filter((each) => each !== folder)
@@ -113,11 +113,11 @@ const readLists = (files: readonly string[], { readFile }: Control['files']): Pr
       .map(async (path) => ({ path, text: (await readFile(path)).toString('utf8') })),
   )
 
-/** Computed once per run, and shared with `copy`. */
+/** Returns the SHA-256 of each file. Digests are cached for the run and shared with the `copy` module. */
 const sumsOf = (files: readonly string[], { digest }: Control['files']) =>
   Promise.all(files.map(async (path) => ({ path, sum: (await digest(path)).sha256 })))
 
-/** Identifies the state of files without reading them. */
+/** Returns a fingerprint of the files' metadata, which detects changes without reading their content. */
 async function stampOf(files: readonly string[]): Promise<string> {
   const states = files.map(async (path) => {
     const { size, ino, ctimeMs } = await stat(path)

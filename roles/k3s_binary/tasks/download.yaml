@@ -18,7 +18,7 @@
     validate: <%= k3s_is_release %>
   environment: <%= extra_install_envs %>
   register: k3s_fetched
-  # A broken transfer is repeated; a refusal of the server, or a wrong file, is not.
+    # Retry a failed transfer, but not HTTP 401, 403 or 404, or a file that fails validation.
   until: "!k3s_fetched.failed || !/could not fetch/.test(k3s_fetched.msg) || / 40[134]\\b/.test(k3s_fetched.msg)"
   retries: 2
   delay: 1

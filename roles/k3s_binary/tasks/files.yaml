@@ -1,4 +1,4 @@
-# Before anything is changed. The files are large, so they are only read if they or their copies have changed since the last run.
+# Runs before any change. The files are large, so they are verified only if they or their copies changed since the last run.
 - name: List the files of the release
   k3s_release_files: { root: <%= k3s_folder %>, release: <%= k3s_release_asked %>, arch: <%= k3s_arch %> }
   register: k3s_files_of_release

@@ -1,4 +1,4 @@
-# On the controller: which folder has the release. It reaches no host, so that it can come before any is connected to.
+# Runs entirely on the controller, so it can be used before connecting to any host.
 - name: Find the release in airgap_dir
   k3s_release_files:
     root: <%= k3s_folder %>

@@ -11,7 +11,7 @@
 - include_tasks: download.yaml
   when: airgap_dir === null && (k3s_release === null || facts.k3s.installed !== k3s_release)
 
-# Where another release runs, k3s_service switches to this one when it restarts the node.
+# If another release is already installed, k3s_service switches to the new one when it restarts the node.
 - name: Make this release the installed one
   file: { path: <%= k3s_binary_path %>, src: <%= k3s_release_path %>, state: hard, force: true }
   when: facts.k3s.installed === null && k3s_release_path !== k3s_binary_path

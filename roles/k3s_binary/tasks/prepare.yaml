@@ -1,11 +1,11 @@
-# For prepare.yaml: nothing here depends on another host.
+# Used by the playbook prepare.yaml. These tasks must not depend on other hosts.
 - include_tasks: files.yaml
   when: airgap_dir !== null
 
-# On a node, new settings need a restart in its turn.
+# Existing nodes are skipped, because changing their settings requires a rolling restart.
 - name: Prepare a new host
   when: facts.k3s.role === null
-  # All nodes have addresses of one family, so the facts of the first server are not needed.
+    # All nodes use the same IP family, so this host's address can replace the first server's facts.
   vars: { k3s_ipv6_only: <%= ipVersion(k3s_default_address) === 6 %> }
   block:
     - include_role: { name: node_prep }

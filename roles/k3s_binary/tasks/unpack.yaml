@@ -1,5 +1,5 @@
-# k3s unpacks its programs when it first runs, which takes seconds. The other nodes do that while the first server starts.
-# A failure is ignored: the service then unpacks them, and reports the cause.
+# On its first run, k3s spends several seconds unpacking its binaries. The other nodes unpack while the first server starts.
+# Failures are ignored: the service unpacks again when it starts, and reports the error then.
 - name: Unpack k3s on the first server
   command: { argv: "<%= ['systemd-run', '--wait', ...k3s_unpack_arguments] %>" }
   timeout: 300

@@ -1,4 +1,4 @@
-# The names that a release of k3s has for an architecture.
+# The names of the release files for this host's architecture.
 k3s_arch: <%= facts.arch %>
 k3s_file: >-
   <%= { amd64: 'k3s', arm64: 'k3s-arm64', arm: 'k3s-armhf', s390x: 'k3s-s390x' }[k3s_arch] %>
@@ -6,20 +6,20 @@ k3s_checksums: sha256sum-<%= k3s_arch %>.txt
 k3s_release_url: >-
   <%= k3sReleaseUrl({ k3s_release, k3s_mirror: vars.k3s_mirror }) %>
 k3s_folder: <%= kubeControllerPath(airgap_dir ?? '.', playbook_dir) %>
-# The release to look for in it; null: whatever it holds.
+# The release to look for in airgap_dir. With null, the only release there is used.
 k3s_release_asked: <%= k3s_release %>
 k3s_images: <%= vars.k3s_files_of_release?.images ?? [] %>
 # The arguments of copies.sh.
 k3s_copies_words: >-
   <%= [k3s_data_dir + '/agent/.tsplay-copies', vars.k3s_files_of_release.stamp, ...k3s_release_copies.map(file => file.dest)] %>
 
-# The file must run on the host and print the wanted release before it gets its final name. k3s prints the name of its
-# own file first (`.tsplay.12ab version v1.34.2+k3s1 (…)`), so only the words after it count.
+# Validates that the binary runs on the host and is the requested release, before it is moved into place. k3s prints its own
+# file name first (`.tsplay.12ab version v1.34.2+k3s1 (…)`), so the first word is ignored.
 k3s_is_release: >-
   sh -c '%s --version | { read -r name word version rest;
   [ "$word" = version ] && [ "$version" = <%= k3s_release ?? '"$version"' %> ] ||
   { echo "not k3s <%= k3s_release ?? '' %>: its --version prints: $name $word $version" >&2; exit 1; }; }'
-# The files of the release, and their places on the host.
+# The release files and their destinations on the host.
 k3s_release_copies: >-
   <%= k3sReleaseCopies({ k3s_files_of_release: vars.k3s_files_of_release, k3s_release_path, k3s_is_release, k3s_images, k3s_data_dir, k3s_bin_dir }) %>
 

@@ -2,7 +2,7 @@ import { pure } from 'tsplay'
 import type { HostFacts } from 'tsplay/roles/k3s_cluster/lib/types.js'
 import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** The nodes that answered, for the module k3s_certificates. */
+/** Returns the certificates of the reachable nodes, as input for the k3s_certificates module. */
 export const k3sCertificateNodes = pure(
   ({
     k3s_nodes: nodes,

@@ -1,10 +1,10 @@
 import { generateKeyPairSync, X509Certificate } from 'node:crypto'
 import { isIssuedBy } from 'tsplay/roles/kube_cluster/lib/certificates.js'
 
-/** A file that `k3s certificate rotate-ca` replaces, by its path below `server/tls`. */
+/** A file that `k3s certificate rotate-ca` replaces. `name` is relative to `server/tls`. */
 export interface CaFile {
   readonly name: string
-  /** The certificates of the new file and of the present one: PEM, the CA first, its issuers behind it. */
+  /** The new (`next`) and current (`present`) content, as PEM: the CA followed by its issuers. */
   readonly next: string
   readonly present: string
 }
@@ -16,7 +16,7 @@ const certificatesIn = (pem: string): X509Certificate[] =>
 
 const isRoot = (certificate: X509Certificate): boolean => isIssuedBy(certificate, certificate)
 
-/** Whether a chain leads from the certificate to one of the roots. */
+/** Whether the certificate chains to one of the roots. */
 function reaches(
   certificate: X509Certificate,
   roots: readonly X509Certificate[],
@@ -37,8 +37,8 @@ function reaches(
 }
 
 /**
- * Whether nodes with the present CA trust those with the new one, by the rule that k3s checks: the new file holds a chain, and
- * the chain leads to a present root.
+ * Whether nodes with the current CA will trust the new one. This mirrors the check in k3s: the new file must contain a
+ * chain that ends at a current root.
  */
 export function continuesCa({ next, present }: Pick<CaFile, 'next' | 'present'>): boolean {
   const [first, ...issuers] = certificatesIn(next)
@@ -48,10 +48,7 @@ export function continuesCa({ next, present }: Pick<CaFile, 'next' | 'present'>)
   return reaches(first, known.filter(isRoot), between)
 }
 
-/**
- * The file of the keys that sign the tokens of service accounts, with a new key in front. The keys behind it still verify
- * tokens that pods have.
- */
+/** Prepends a new signing key to the service account key file. The old keys stay, so existing pod tokens remain valid. */
 export function withNewServiceKey(present: string): string {
   const { privateKey } = generateKeyPairSync('rsa', {
     modulusLength: 2048,

@@ -10,11 +10,11 @@ export interface NodeCertificates extends CertificateFiles {
 }
 
 export interface CertificateExpiry extends Expiry {
-  /** k3s renews it by itself at its next start. */
+  /** Whether k3s will renew the certificate automatically at its next start. */
   readonly renews: boolean
 }
 
-/** The first patch releases, by minor, that renew certificates 120 days before they expire; others do it after 90. */
+/** For each minor version, the first patch release that renews certificates 120 days before expiry instead of 90. */
 const earlyRenewal: Readonly<Record<number, number>> = { 30: 13, 31: 9, 32: 5, 33: 1 }
 
 function renewalDays(version: string | null): number {

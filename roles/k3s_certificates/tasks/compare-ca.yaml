@@ -1,4 +1,4 @@
-# A node reads new CAs when it starts. An agent has two of them.
+# A node loads new CAs only when it starts. Agents have only the server CA and the client CA.
 - name: Read the new CAs
   slurp: { src: '<%= k3s_ca_folder %>/<%= item %>' }
   loop: <%= k3s_ca_certificates %>

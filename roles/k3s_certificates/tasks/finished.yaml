@@ -1,7 +1,7 @@
 - name: Remove the record of the rotation
   file: { path: <%= k3s_rotation_file %>, state: absent }
 
-# They work until their certificate expires.
+# Old kubeconfigs keep working until their client certificate expires.
 - name: Show what is left to do
   debug:
     msg: >-

@@ -1,4 +1,4 @@
-# The token begins with a hash of the CA, which k3s writes when it starts.
+# The token starts with a hash of the CA. k3s updates the token file when it starts.
 - name: Read the token with the hash of the new CA
   slurp: { src: <%= k3s_server_data_dir %>/server/token }
   no_log: true

@@ -36,7 +36,7 @@
 - include_role: { name: k3s_server, tasks_from: kubeconfigs }
   when: kube_is_server
 
-# k3s copies the old ones to a directory tls-TIME each time, and never deletes it.
+# Each rotation makes k3s copy the old files to a tls-TIME directory, which it never deletes.
 - name: Delete the old keys and certificates
   shell: rm -rf -- <%= quote(k3s_data_dir) %>/server/tls-[0-9]* <%= quote(k3s_data_dir) %>/agent/tls-[0-9]*
   changed_when: false

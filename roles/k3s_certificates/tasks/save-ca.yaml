@@ -1,4 +1,4 @@
-# k3s reads the files from the directory tls below the one that it is given.
+# `k3s certificate rotate-ca` reads the files from the tls subdirectory of --path.
 - name: Save the new files in the datastore, and clean up
   block:
     - name: Create a temporary directory

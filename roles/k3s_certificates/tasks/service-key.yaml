@@ -1,4 +1,4 @@
-# The new key is kept until all servers have it: after an interruption, the rotation continues with the same key.
+# The new key is saved until all servers have it, so an interrupted rotation resumes with the same key.
 - name: Read the new key of an interrupted rotation
   slurp: { src: <%= k3s_service_key_file %> }
   no_log: true

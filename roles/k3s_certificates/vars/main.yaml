@@ -1,7 +1,7 @@
 k3s_certificate_nodes: <%= k3sCertificateNodes({ k3s_nodes, hostvars }) %>
 k3s_rotation_file: <%= k3s_config_dir %>/.tsplay-rotated
 
-# New CAs and keys, by their paths below server/tls.
+# The CA and key files that can be replaced, relative to server/tls.
 k3s_ca_known: >-
   <%= [...['server-ca', 'client-ca', 'request-header-ca', 'etcd/server-ca', 'etcd/peer-ca'].flatMap(name => [name + '.crt', name + '.key']), 'service.key'] %>
 k3s_ca_dir: <%= kubeControllerPath(ca_dir ?? '.') %>
@@ -13,10 +13,10 @@ k3s_ca_certificates: >-
   <%= k3s_ca_names.filter(name => name.endsWith('.crt') && (kube_is_server || ['server-ca.crt', 'client-ca.crt'].includes(name))) %>
 k3s_ca_pairs: >-
   <%= k3s_ca_new.results.map((read, index) => ({ name: read.item, next: read.text, present: k3s_ca_present.results[index].text })) %>
-# The server that saves them, and is the first to restart with them.
+# The server that saves the new files to the datastore and restarts first.
 k3s_ca_first: <%= k3s_servers.map(host => hostvars[host].k3s_ca_chosen).find(host => (host ?? null) !== null) ?? null %>
 
-# The new keys of the service accounts, until all servers have them.
+# Stores the new service account keys until all servers have them.
 k3s_service_key_file: <%= k3s_config_dir %>/.tsplay-service-key
 k3s_service_key_kept: <%= k3s_servers.map(host => hostvars[host].k3s_service_key_begun?.text).find(text => text !== undefined) ?? null %>
 k3s_service_key_text: >-
@@ -26,9 +26,9 @@ k3s_service_key_differs: >-
 
 k3s_ca_outdated: >-
   <%= [...k3s_ca_changes.outdated, ...(k3s_service_key_differs ? ['service.key'] : [])] %>
-# They are not sent again: k3s refuses a file without a chain, even if it already has it.
+# Unchanged CAs are not submitted: k3s rejects a file without a chain, even one that it already uses.
 k3s_ca_unchanged: <%= k3s_ca_certificates.filter(name => !k3s_ca_outdated.includes(name)) %>
 k3s_ca_differs: <%= k3s_ca_outdated.length > 0 %>
-# Those that the nodes would not trust. Servers that have one already do not name it.
+# The new CAs that nodes would not trust. Collected from all servers, because an updated server no longer reports them.
 k3s_ca_foreign: <%= unique(k3s_servers.flatMap(host => hostvars[host].k3s_ca_changes?.foreign ?? [])) %>
 k3s_ca_disrupts: <%= k3s_ca_foreign.length > 0 %>

@@ -1,6 +1,6 @@
-# What every role of a k3s cluster needs to know. The names and their meaning are k3s-ansible's. Where another playbook has a
-# variable with the same meaning, that is the default: techno-tim's k3s_token, proxy_env and custom_registries_yaml; PyratLabs'
-# k3s_server, k3s_agent and others.
+# Settings shared by all k3s roles. Their names and meanings follow k3s-ansible. Equivalent variables of other playbooks serve
+# as defaults: k3s_token, proxy_env and custom_registries_yaml from techno-tim, and k3s_server, k3s_agent and others from
+# PyratLabs.
 k3s_version: "<%= /\\+k3s/.test(vars.k3s_release_version ?? '') ? vars.k3s_release_version : null %>"
 token: <%= vars.k3s_token ?? vars.k3s_control_token ?? null %>
 agent_token: null
@@ -17,7 +17,7 @@ extra_install_envs: <%= vars.proxy_env ?? {} %>
 k3s_server_location: /var/lib/rancher/k3s
 systemd_dir: /etc/systemd/system
 
-# tsplay's own.
+# Settings specific to tsplay.
 k3s_bin_dir: <%= vars.k3s_install_dir ?? k3s_installed_dir ?? '/usr/local/bin' %>
 k3s_files: {}
 k3s_servicelb: null
@@ -27,7 +27,7 @@ k3s_channel: "<%= /^(stable|latest|testing|v[0-9.]+)$/.test(vars.k3s_release_ver
 k3s_channel_url: https://update.k3s.io/v1-release/channels
 k3s_datastore_endpoint: null
 
-# What a server does. Of all servers, but for the role, which is a host's.
+# Server components. k3s_server_role is set per host; the other settings apply to all servers.
 k3s_server_role: all
 k3s_agentless: false
 k3s_disable: []
@@ -36,7 +36,7 @@ k3s_cloud_controller: true
 k3s_helm_controller: true
 k3s_kube_proxy: true
 
-# How nodes that run are brought to another release.
+# Upgrade behavior.
 k3s_upgrade_rollback: false
 k3s_upgrade_snapshot: true
 k3s_upgrade_fetch: null

@@ -8,7 +8,7 @@ limited() {
   if command -v timeout >/dev/null 2>&1; then timeout 120 "$@"; else "$@"; fi
 }
 
-# The host decides, not the inventory: without k3s, its pods belong to another Kubernetes.
+# Read the runtime from the host's k3s configuration, not the inventory: on a host without k3s, pods belong to another Kubernetes.
 settings=$(grep -hsv '^ *#' /etc/rancher/k3s/config.yaml /etc/rancher/k3s/config.yaml.d/*.yaml "$units"/k3s*.service /etc/init.d/k3s* |
   tr -d "\"'\\\\" | tr '\n\t' '  ')
 socket=$(printf '%s\n' "$settings" | sed -n 's|.*container-runtime-endpoint[:= ] *\(unix://\)\{0,1\}\(/[^ ]*\).*|\2|p')
@@ -36,7 +36,7 @@ if [ "$action" = look ]; then
 fi
 
 [ "$runtime" = docker ] || run_crictl rmp --all --force
-# crictl keeps a pod whose network plugin no longer answers.
+# crictl cannot remove a pod whose network plugin is down, so remove the remaining containers directly.
 for id in $(list); do
   case $runtime in
     docker) limited docker rm --force "$id" ;;

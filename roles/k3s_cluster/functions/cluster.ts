@@ -4,7 +4,7 @@ import type { Hosts, HostVars, Settings, Text } from 'tsplay/roles/kube_cluster/
 import { type GivenNode, nodesToCompare } from '../lib/network-nodes.js'
 import type { HostFacts } from '../lib/types.js'
 
-/** Servers in upgrade order: etcd-only servers first, control-plane-only servers last. */
+/** Returns the servers in upgrade order: etcd-only servers first, control-plane-only servers last. */
 export const k3sServers = pure(
   ({
     groups,
@@ -21,8 +21,8 @@ export const k3sServers = pure(
 )
 
 /**
- * Whether so many servers are stopped that etcd has no majority. Then none of them can start alone. Those that were never
- * part of the cluster do not count.
+ * Whether etcd has lost its quorum because too many servers are stopped. In that case no server can start on its own.
+ * Servers that never joined the cluster are ignored.
  */
 export const k3sMajorityStopped = pure(
   (input: {
@@ -41,7 +41,7 @@ export const k3sMajorityStopped = pure(
   },
 )
 
-/** Whether this host starts without waiting for other nodes to be Ready. Only in a new cluster: it has no data to lose. */
+/** Whether this host may start before other nodes are Ready. Allowed only in a new cluster, which has no data to lose. */
 export const k3sStartsEarly = pure(
   (input: {
     inventory_hostname: string
@@ -63,7 +63,7 @@ export const k3sStartsEarly = pure(
   },
 )
 
-/** The address of this host that decides the family of k3s's default networks. */
+/** Returns the host address that determines the IP family of the default k3s networks. */
 export const k3sDefaultAddress = pure(
   (input: {
     cluster_node_ip: Text
@@ -83,7 +83,7 @@ export const k3sDefaultAddress = pure(
   },
 )
 
-/** For each host, the nodes that decide its `node-ip` and `flannel-iface`. */
+/** Maps each host to the nodes that affect the choice of its `node-ip` and `flannel-iface`. */
 export const k3sNetworkNodes = pure(
   ({
     k3s_nodes: nodes,
@@ -111,7 +111,7 @@ export const k3sNetworkNodes = pure(
     ),
 )
 
-/** The port of the embedded registry, which only the environment of k3s can change. */
+/** Returns the port of the embedded registry, which is configurable only through `K3S_P2P_PORT`. */
 export const k3sRegistryPort = pure(
   (input: {
     extra_install_envs: Readonly<Record<string, unknown>>
@@ -126,7 +126,7 @@ export const k3sRegistryPort = pure(
   },
 )
 
-/** A server that keeps data: one that runs, if any does. */
+/** Returns another server that has a datastore, preferring a running one. Falls back to the first server. */
 export const k3sEtcdHost = pure(
   (input: {
     kube_running_servers: Hosts

@@ -5,7 +5,7 @@ import { agentsAtOnce, batchSizes } from 'tsplay/roles/kube_cluster/lib/batches.
 import { oneLine, readFlags } from '../lib/flags.js'
 import { withNoProxy } from '../lib/no-proxy.js'
 
-// These are public: docs/expressions.md lists them.
+// These functions are public and documented in docs/expressions.md.
 
 export const k3sArgs = pure((args: unknown) => oneLine(helperText('k3sArgs', args)))
 

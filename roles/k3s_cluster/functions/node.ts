@@ -15,12 +15,12 @@ const runtimeSettings: Readonly<Record<string, object>> = {
   crio: { 'container-runtime-endpoint': 'unix:///var/run/crio/crio.sock' },
 }
 
-/** How k3s finds the container runtime. */
+/** Returns the k3s settings that select the container runtime. */
 export const k3sRuntimeConfig = pure(
   ({ container_runtime: runtime }: { container_runtime: string }) => runtimeSettings[runtime] ?? {},
 )
 
-/** Arguments of the user win. */
+/** Merges the kubelet arguments of the runtime and the user. If the user sets `cgroup-driver`, only the user's apply. */
 export const k3sKubeletArgs = pure(
   (input: { k3s_user_kubelet_args: readonly string[]; k3s_runtime_kubelet_args: readonly string[] }) => {
     const own = input.k3s_user_kubelet_args
@@ -29,7 +29,7 @@ export const k3sKubeletArgs = pure(
   },
 )
 
-/** The settings from k3s_node_network, except those that the user has set. */
+/** Returns `node-ip` and `flannel-iface` as chosen by k3s_node_network, unless the user has set them. */
 export const k3sNetworkConfig = pure(
   (input: {
     cluster_node_ip: Text
@@ -46,7 +46,7 @@ export const k3sNetworkConfig = pure(
   },
 )
 
-/** The names of the nodes that were Ready at the last query. */
+/** Returns the names of the nodes that were Ready at the last query. */
 export const k3sReadyNodes = pure((input: { k3s_seen_nodes: Readonly<Record<string, NodeObject>> }) =>
   Object.values(input.k3s_seen_nodes)
     .filter(({ status }) =>
@@ -61,7 +61,7 @@ export const k3sAwaitsNetwork = pure(
     input.k3s_server_settings['flannel-backend'] === 'none' && k3sReadyNodes(input).length === 0,
 )
 
-/** Whether the inventory installs anything that may be a network plugin. */
+/** Whether the inventory has charts or manifests, any of which could install a network plugin. */
 export const k3sMayInstallNetwork = pure(
   (input: {
     k3s_servers: Hosts
@@ -79,7 +79,7 @@ export const k3sMayInstallNetwork = pure(
     }),
 )
 
-/** The runtime that k3s is to use: docker, the address of a socket, or empty for its own containerd. */
+/** Returns the requested runtime: `docker`, a socket address, or an empty string for the embedded containerd. */
 export const k3sRuntimeWanted = pure((input: { k3s_node_config: Settings; k3s_args: string }) => {
   const { k3s_node_config: config, k3s_args: args } = input
   if (config.docker === true || /--docker\b/.test(args)) return 'docker'
@@ -87,7 +87,7 @@ export const k3sRuntimeWanted = pure((input: { k3s_node_config: Settings; k3s_ar
   return endpoint ?? config['container-runtime-endpoint'] ?? ''
 })
 
-/** Settings of k3s that follow from the host. Those that the user gives elsewhere are left out. */
+/** Returns the k3s settings derived from the host's properties, except those that the user has set. */
 export const k3sHostSettings = pure(
   (input: {
     node_prep_old_iptables: boolean

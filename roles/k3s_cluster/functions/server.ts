@@ -6,7 +6,7 @@ import type { PodSecurity } from '../lib/types.js'
 
 const when = (condition: boolean, settings: Settings): Settings => (condition ? settings : {})
 
-/** The settings that enable or disable components of a server. */
+/** Returns the settings that enable or disable server components. */
 export const k3sServerSwitches = pure(
   (input: {
     agent_token: unknown
@@ -29,7 +29,7 @@ export const k3sServerSwitches = pure(
       ...when(!input.k3s_helm_controller, { 'disable-helm-controller': true }),
       ...when(!input.k3s_kube_proxy, { 'disable-kube-proxy': true }),
       ...when(input.k3s_agentless, { 'disable-agent': true }),
-      // Without an agent, a server reaches webhooks and metrics through other nodes. All servers must agree.
+      // An agentless server reaches webhooks and metrics through other nodes. The mode must be the same on all servers.
       ...when(isAnyAgentless, { 'egress-selector-mode': 'cluster' }),
       ...when(input.k3s_server_role === 'etcd', {
         'disable-apiserver': true,
@@ -41,7 +41,7 @@ export const k3sServerSwitches = pure(
   },
 )
 
-/** kube-apiserver takes the last of two values: that of the user. */
+/** Returns the kube-apiserver arguments. The user's come last, because the last value of a repeated flag wins. */
 export const k3sApiserverArgs = pure(
   (input: {
     k3s_pod_security: PodSecurity | null
@@ -53,7 +53,7 @@ export const k3sApiserverArgs = pure(
   ],
 )
 
-/** config.yaml of a server, without the settings that say how it joins. */
+/** Returns a server's config.yaml, excluding the join settings. */
 export const k3sServerSettings = pure(
   (input: {
     k3s_server_switches: Settings

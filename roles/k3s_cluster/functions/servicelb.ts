@@ -3,8 +3,8 @@ import { pure } from 'tsplay'
 const prefix = 'svccontroller.k3s.cattle.io'
 
 /**
- * Labels by which ServiceLB chooses its hosts: it uses those that have them, so the others must lose them. A host in several
- * pools has a label for each.
+ * Returns the node labels that ServiceLB selects hosts by. Labels that do not apply are null, so that they are removed.
+ * A host in several pools gets one label per pool.
  */
 export const k3sServicelbLabels = pure(
   (input: {

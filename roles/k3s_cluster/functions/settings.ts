@@ -7,7 +7,7 @@ import { isMasked, maskSecrets } from '../lib/installation/secrets.js'
 import { readEnvironment } from '../lib/installation/service.js'
 import { type Effective, listOf, mergeSources } from '../lib/installation/settings.js'
 
-/** The variables that the installer of k3s would keep, and extra_service_envs. Of two lines for a name, the last counts. */
+/** Returns the service environment: the variables that the k3s installer would keep, then extra_service_envs. Later lines win. */
 export const k3sEnvironmentLines = pure(
   (input: {
     extra_install_envs: Readonly<Record<string, unknown>>
@@ -26,7 +26,7 @@ const written = (config: Settings, args: string, lines: readonly string[]) => ({
   environment: readEnvironment(lines.join('\n')),
 })
 
-/** The settings that the user gives: in the inventory, and in files on the host that tsplay leaves. */
+/** Returns the user's settings, merged from the inventory and from host files that tsplay does not manage. */
 export const k3sGivenSettings = pure(
   (input: {
     k3s_user_config: Settings
@@ -44,7 +44,7 @@ export const k3sGivenSettings = pure(
   },
 )
 
-/** The effective settings after a run that configures the node, without the token and the server that it joins with. */
+/** Returns the effective settings after the node is configured, excluding the token and the join URL. */
 export const k3sNextSettings = pure(
   (input: {
     k3s_wanted_config: Settings
@@ -67,7 +67,7 @@ export const k3sNextSettings = pure(
 
 export const k3sMasked = pure((settings: Settings): Settings => maskSecrets(settings))
 
-/** Replaces masked settings with the values of the inventory, and drops those that it lacks. */
+/** Replaces masked settings with their inventory values, and drops those that the inventory does not define. */
 export const k3sWithSecrets = pure((settings: Settings, config: Settings, args: string): Settings => {
   const given = mergeSources({ environment: {}, files: [config], flags: readFlags(args) }).settings
   const revealed = Object.entries(settings).map(([name, value]) => [

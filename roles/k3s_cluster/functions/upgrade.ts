@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { NodeObject, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** The nodes by name, as the API reported them to the role k3s_upgrade. */
+/** Returns the nodes that the k3s_upgrade role read from the API, keyed by name. */
 export const k3sSeenNodes = pure(
   ({ kube_node_list: result }: { kube_node_list?: TaskResult }): Record<string, NodeObject> => {
     if (result?.rc !== 0) return {}

@@ -2,7 +2,7 @@ import { defaultDataDir } from './installation/script.js'
 
 /** The paths and port of a k3s installation. */
 export interface Installation {
-  /** The path of its program. */
+  /** The path of the k3s binary. */
   readonly binary: string
   readonly dataDir: string
   /** `https-listen-port` */
@@ -11,7 +11,7 @@ export interface Installation {
 
 const defaultPort = 6443
 
-/** The flags of each command: `data` is --data-dir, `server` is --server. */
+/** The flags that each command accepts: `data` for --data-dir, `server` for --server. */
 const accepted: Readonly<Record<string, readonly ('data' | 'server')[]>> = {
   server: ['data'],
   agent: ['data'],
@@ -36,20 +36,20 @@ const accepted: Readonly<Record<string, readonly ('data' | 'server')[]>> = {
   'token rotate': ['data', 'server'],
 }
 
-/** Snapshots that tsplay takes stay local and uncompressed, regardless of the settings for scheduled ones. */
+/** Snapshots taken by tsplay stay local and uncompressed, regardless of the settings for scheduled snapshots. */
 const forced: Readonly<Record<string, readonly string[]>> = {
   'etcd-snapshot save': ['--etcd-s3=false', '--etcd-snapshot-compress=false'],
 }
 
-/** Whether `words` begin with a command of k3s that can be completed. */
+/** Returns the known k3s command that `words` starts with, if any. */
 export const commandOf = (words: readonly string[]): string | undefined =>
   [words.slice(0, 2).join(' '), words[0] ?? ''].find((name) => Object.hasOwn(accepted, name))
 
 /**
- * The command line for a command of k3s. Most commands do not read config.yaml, so another data directory or
- * port needs a flag.
+ * Builds the argv for a k3s command. Most commands ignore config.yaml, so a non-default data directory or port must be
+ * passed as a flag.
  * @param words the command and its own flags: `['etcd-snapshot', 'save', '--name', 'x']`
- * @throws RangeError for a command that is not known
+ * @throws RangeError if the command is unknown
  */
 export function k3sWords({ binary, dataDir, port }: Installation, words: readonly string[]): string[] {
   const name = commandOf(words)
@@ -60,7 +60,7 @@ export function k3sWords({ binary, dataDir, port }: Installation, words: readonl
     binary,
     ...words.slice(0, length),
     ...(takes.includes('data') && dataDir !== defaultDataDir ? ['--data-dir', dataDir] : []),
-    // The short name is the one that this flag has had in all releases.
+    // Use -s, the only spelling of this flag that all releases accept.
     ...(takes.includes('server') && port !== defaultPort ? ['-s', `https://127.0.0.1:${port}`] : []),
     ...(forced[name] ?? []),
     ...words.slice(length),

@@ -1,6 +1,6 @@
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** Flags that may be repeated: their values are a list. */
+/** Whether a flag can be repeated, making its value a list. */
 export const isList = (name: string): boolean =>
   /^(disable|tls-san|(cluster|service)-cidr|cluster-dns|airgap-extra-registry|.*-arg)$/.test(name) ||
   /^node-(label|taint|ip|external-ip|(in|ex)ternal-dns)$/.test(name)
@@ -18,8 +18,8 @@ const shortNames: Readonly<Record<string, string>> = {
 export const longName = (name: string): string => (Object.hasOwn(shortNames, name) ? shortNames[name]! : name)
 
 /**
- * Arguments on one line. People write them on several, each ended by a backslash: that is for a shell or a unit file, where
- * k3s would take it for an argument and ignore all that follows.
+ * Joins arguments into one line and removes line continuations. Users often write backslash continuations as in a shell or
+ * unit file, but k3s would treat a stray backslash as an argument and ignore everything after it.
  */
 export const oneLine = (args: string): string =>
   args
@@ -36,7 +36,7 @@ export const readFlags = (args: string): Settings =>
     ),
   )
 
-/** The same for arguments that are already split into words. */
+/** Like `readFlags`, for arguments that are already split into words. */
 export function flagsOf(words: readonly string[]): Settings {
   const flags = words.flatMap((word, at) => {
     const [, name, given] = /^--?([a-z][a-z0-9-]*)(?:=(.*))?$/s.exec(word) ?? []

@@ -1,14 +1,14 @@
-/** A variable that other playbooks for k3s have. */
+/** A variable of another k3s playbook. */
 interface ForeignVariable {
-  /** Its name, or the beginning of several. */
+  /** The variable's name, or a pattern that matches several names. */
   readonly name: string | RegExp
   /** The equivalent in tsplay. */
   readonly instead: string
 }
 
 /**
- * Variables of techno-tim's and PyratLabs' playbooks, and of older releases of k3s-ansible, that mean nothing here. Those that mean
- * the same as one of ours are the defaults of that one: roles/k3s_cluster/defaults/main.yaml.
+ * Variables from techno-tim's and PyratLabs' playbooks and from older k3s-ansible releases that have no effect in tsplay.
+ * Variables with an exact equivalent are not listed: roles/k3s_cluster/defaults/main.yaml uses them as defaults.
  */
 const foreignVariables: readonly ForeignVariable[] = [
   {
@@ -44,7 +44,7 @@ const foreignVariables: readonly ForeignVariable[] = [
   { name: 'copy_kubeconfig', instead: 'kubeconfig, the path of a file on the controller' },
 ]
 
-/** The variables of other playbooks that are in use, each with its equivalent. */
+/** Returns the unsupported variables among `names`, each mapped to its tsplay equivalent. */
 export function unusedVariables(names: Iterable<string>): Readonly<Record<string, string>> {
   const found = [...names].sort().flatMap((name) => {
     const known = foreignVariables.find((each) =>
@@ -55,7 +55,7 @@ export function unusedVariables(names: Iterable<string>): Readonly<Record<string
   return Object.fromEntries(found)
 }
 
-/** One sentence for all variables, grouped by equivalent. */
+/** Formats one warning for all unsupported variables, grouped by equivalent. */
 export function unusedVariablesText(unused: Readonly<Record<string, string>>): string {
   const instead = new Set(Object.values(unused))
   const parts = [...instead].map((text) => {

@@ -8,7 +8,7 @@ interface NetworkFacts {
   readonly default_ipv6?: Route
 }
 
-/** A node as the module k3s_node_network takes it. */
+/** A node in the input format of the k3s_node_network module. */
 export interface GivenNode {
   readonly host: string
   readonly address: string
@@ -49,8 +49,8 @@ const readNetwork = ({
 })
 
 /**
- * For each host, the few nodes that its choice depends on, in their order: itself, the first others with its default address, and
- * the first that run on their default route. This holds for both IP versions.
+ * Maps each host to the few nodes that affect its network choice, in input order: the host itself, the first two nodes with the
+ * same default address, and the first two that already run on their default route. Both IP families are considered.
  */
 export function nodesToCompare(given: readonly GivenNode[]): Readonly<Record<string, readonly GivenNode[]>> {
   const nodes = given.map(readNode)

@@ -1,6 +1,6 @@
 import { BlockList, isIP } from 'node:net'
 
-/** A line `NAME=value` of an environment file, the value perhaps in quotes. */
+/** Parses a `NAME=value` line of an environment file. The value may be quoted. */
 const readLine = (line: string) => {
   const [, name, , value] = /^([^=]*)=\s*(["']?)(.*)\2\s*$/.exec(line) ?? []
   return name === undefined || value === undefined ? [] : [[name, value] as const]
@@ -8,7 +8,7 @@ const readLine = (line: string) => {
 
 const familyOf = (address: string) => (isIP(address) === 6 ? 'ipv6' : 'ipv4')
 
-/** Whether a network such as 10.0.0.0/8 holds an address, or all of another network. */
+/** Whether a network such as 10.0.0.0/8 contains an address or a whole subnet. */
 function holds(network: string, wanted: string): boolean {
   const [base = '', bits] = network.split('/')
   const [address = '', length] = wanted.split('/')
@@ -19,7 +19,7 @@ function holds(network: string, wanted: string): boolean {
   return list.check(address, familyOf(address))
 }
 
-/** Whether an entry of NO_PROXY makes another one needless. */
+/** Whether a NO_PROXY entry makes the `wanted` entry redundant. */
 function covers(entry: string, wanted: string): boolean {
   if (entry === '*' || entry === wanted) return true
   if (isIP(wanted.split('/')[0]!) !== 0) return holds(entry, wanted)
@@ -33,11 +33,11 @@ const entriesOf = (text: string): string[] =>
     .filter((entry) => entry !== '')
 
 /**
- * The environment of k3s. Where it sets a proxy, whatever the cluster reaches without one is added to NO_PROXY, by the name that is there
- * already, and to CONTAINERD_NO_PROXY for a proxy of containerd alone. An entry that covers others spares them: where a network of
- * the user's covers the nodes, a new node changes nothing on the others.
- * @param lines the user's variables; of several lines for one name, the last counts
- * @param direct names, addresses and networks of the cluster
+ * Returns the k3s environment with the cluster's internal addresses added to NO_PROXY if a proxy is set, and to
+ * CONTAINERD_NO_PROXY if containerd has its own proxy. An existing variable keeps its spelling. Addresses that an entry already
+ * covers are skipped, so if the user lists the node network, adding a node does not change the other nodes.
+ * @param lines the user's variables; the last line for a name wins
+ * @param direct the cluster's names, addresses and networks, which must bypass the proxy
  */
 export function withNoProxy(lines: readonly string[], direct: readonly string[]): string[] {
   const values = new Map(lines.flatMap(readLine))

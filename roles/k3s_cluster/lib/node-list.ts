@@ -1,6 +1,6 @@
 import type { EtcdMember, KnownNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 
-/** For `kubectl get nodes -o jsonpath=`: a line for each node. Whole nodes would be ten kilobytes each. */
+/** A template for `kubectl get nodes -o jsonpath=` that prints one line per node. Full node objects are about 10 KB each. */
 export const nodeColumns = [
   '{range .items[*]}{.metadata.name}',
   '{.spec.unschedulable}',
@@ -30,7 +30,7 @@ export function parseNodes(text: string): KnownNode[] {
     }))
 }
 
-/** Reads the members from `/db/info` of a server; none: it has no embedded etcd, or did not answer. */
+/** Parses the etcd members from a server's `/db/info`. Returns an empty list if it has no embedded etcd or did not respond. */
 export function parseMembers(json: string): EtcdMember[] {
   try {
     const { members } = JSON.parse(json) as { members?: RawMember[] }
@@ -53,8 +53,8 @@ interface RawMember {
 }
 
 /**
- * Why the members of etcd are unknown; undefined if they are known, or the cluster has no etcd.
- * @param info the answer to `/db/info`, or the error
+ * Returns the reason why the etcd members are unknown, or undefined if they are known or the cluster has no etcd.
+ * @param info the response to `/db/info`, or the error message
  * @param hasAgentless whether the inventory has members that are not nodes
  */
 export function membersProblem(
@@ -63,7 +63,7 @@ export function membersProblem(
   hasAgentless: boolean,
 ): string | undefined {
   if (parseMembers(info).length > 0 || /BadRequest|etcd datastore disabled/.test(info)) return undefined
-  // With bind-address, k3s always forbids this request. The nodes then show the members.
+  // With bind-address set, k3s always forbids this request. The members can then be derived from the nodes.
   if (!hasAgentless && (/forbidden/i.test(info) || !nodes.some(({ etcd }) => etcd))) return undefined
   return `the members of etcd cannot be read: ${info.trim() || 'no answer'}`
 }
@@ -71,7 +71,7 @@ export function membersProblem(
 export const isMemberOf = ({ name, address }: EtcdMember, node: KnownNode): boolean =>
   node.name === name.slice(0, -9) || node.addresses.includes(address)
 
-/** Members without a node: servers that run no agent. */
+/** Returns the etcd members that have no node, which are the agentless servers. */
 export const membersWithoutNode = <Member extends EtcdMember>(
   members: readonly Member[],
   nodes: readonly KnownNode[],

@@ -1,6 +1,6 @@
 import { ipVersion } from 'tsplay/kit'
 
-/** The network of a host, as its facts describe it. */
+/** A host's network, as reported by its facts. */
 export interface HostNetwork {
   readonly interfaces: readonly Interface[]
   /** The default routes, by family. */
@@ -15,7 +15,7 @@ interface DefaultRoute {
   readonly interface: string | null
 }
 
-/** `node-ip` and `flannel-iface`; null: k3s chooses by the default route. */
+/** The values of `node-ip` and `flannel-iface`. If null, k3s derives the value from the default route. */
 export interface NetworkSettings {
   readonly nodeIp: string | null
   readonly flannelIface: string | null
@@ -23,34 +23,34 @@ export interface NetworkSettings {
 
 export interface NetworkNode {
   readonly host: string
-  /** The address in the inventory, or a name. */
+  /** The host's address or DNS name in the inventory. */
   readonly address: string
-  /** null: this run has no facts of the host. */
+  /** Null if this run gathered no facts for the host. */
   readonly network: HostNetwork | null
   /** The user's settings. */
   readonly wanted: NetworkSettings
-  /** The settings of the installed k3s; null without one. */
+  /** The settings of the installed k3s, or null if k3s is not installed. */
   readonly current: NetworkSettings | null
 }
 
 export interface ClusterNetwork {
-  /** Of `cluster-cidr`, in its order. */
+  /** The IP families of `cluster-cidr`, in the same order. */
   readonly families: readonly (4 | 6)[]
   /** Whether flannel carries the pod traffic over an interface of the host. */
   readonly flannel: boolean
 }
 
 export interface NodeNetworkPlan extends NetworkSettings {
-  /** The problem and its remedy, or null. */
+  /** An error message with its remedy, or null. */
   readonly problem: string | null
 }
 
 const byDefaultRoute: NodeNetworkPlan = { nodeIp: null, flannelIface: null, problem: null }
 
 /**
- * Chooses the address that other nodes reach a node by, and the interface for pod traffic. k3s takes both from the default
- * route. That fails where all hosts have the same address there (VirtualBox, Vagrant), and leaves the network of the inventory
- * where the default route leads through another one. Running nodes keep their settings.
+ * Chooses a node's address and its interface for pod traffic. By default, k3s derives both from the default route. That fails
+ * if all hosts have the same address on that route (VirtualBox, Vagrant), and it picks the wrong network if the inventory
+ * addresses are on another interface. Running nodes keep their settings.
  */
 export function planNodeNetwork(
   name: string,
@@ -60,7 +60,7 @@ export function planNodeNetwork(
   const node = nodes.find(({ host }) => host === name)
   if (!node) return byDefaultRoute
   const { network, wanted, current, address } = node
-  // Of an interface that is set, k3s finds the address itself.
+  // If the user sets the interface, k3s derives the address from it.
   if (network === null || wanted.flannelIface !== null) return { ...wanted, problem: null }
   const others = nodes.filter(({ host }) => host !== name)
   const own = defaultAddress(network, cluster)
@@ -100,14 +100,14 @@ const defaultRoute = (network: HostNetwork, { families }: ClusterNetwork): Defau
 export const defaultAddress = (network: HostNetwork, cluster: ClusterNetwork): string | null =>
   defaultRoute(network, cluster).address
 
-/** Whether an address is on another interface than k3s would take. */
+/** Whether `holder` is an interface other than that of the default route. */
 const leavesDefault = (
   network: HostNetwork,
   holder: Interface | undefined,
   cluster: ClusterNetwork,
 ): boolean => holder !== undefined && holder.name !== defaultRoute(network, cluster).interface
 
-/** A node that runs well on the default route, although the inventory names another network: new nodes do as it does. */
+/** Whether an installed node uses the default route although its inventory address is on another interface. New nodes follow suit. */
 export function runsByDefaultRoute(
   { network, current, address }: NetworkNode,
   cluster: ClusterNetwork,
@@ -116,7 +116,7 @@ export function runsByDefaultRoute(
   return leavesDefault(network, interfaceOf(network, address), cluster)
 }
 
-/** An address of each family of the cluster; null: the interface lacks one. */
+/** Returns settings with one interface address per cluster IP family, or null if the interface lacks a family. */
 function settingsFor(
   { name, addresses }: Interface,
   preferred: string,
@@ -129,7 +129,7 @@ function settingsFor(
   return { nodeIp: found.join(','), flannelIface: flannel ? name : null }
 }
 
-/** Interfaces that k3s, container runtimes and pod networks make. */
+/** Matches interfaces created by k3s, container runtimes and pod networks. */
 const virtual = /^(cni|flannel|veth|cali|vxlan|kube-|tunl|cilium|lxc|docker|br-|virbr)/
 
 function describeTwin(network: HostNetwork, own: string, twin: NetworkNode, cluster: ClusterNetwork): string {

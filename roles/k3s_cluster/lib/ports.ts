@@ -4,9 +4,9 @@ import type { Listener, NodePorts, Port } from 'tsplay/roles/kube_cluster/lib/po
 export interface FlannelSettings {
   /** `flannel-backend`; default vxlan. */
   readonly backend?: string | undefined
-  /** The text of the file that `flannel-conf` names: it replaces the backend. */
+  /** The content of the `flannel-conf` file, which overrides `backend`. */
   readonly conf?: string | null | undefined
-  /** The node joins a VPN (`vpn-auth`, `vpn-auth-file`), which replaces the backend, too. */
+  /** Whether the node joins a VPN (`vpn-auth`, `vpn-auth-file`), which also overrides `backend`. */
   readonly vpn?: boolean | undefined
 }
 
@@ -14,7 +14,7 @@ export interface FlannelSettings {
 interface FlannelBackend {
   /** The ports for pod traffic between nodes. */
   readonly ports: readonly Port[]
-  /** The kernel module that carries it. */
+  /** The kernel module that the backend needs. */
   readonly kernelModule: string | null
 }
 
@@ -27,10 +27,10 @@ const backends: Readonly<Record<string, FlannelBackend>> = {
   none: { ports: [], kernelModule: null },
 }
 
-/** The networks that Tailscale gives addresses from: nodes with `vpn-auth` reach each other by these. */
+/** Tailscale's address ranges. Nodes with `vpn-auth` reach each other at these addresses. */
 const tailscaleNetworks: readonly string[] = ['100.64.0.0/10', 'fd7a:115c:a1e0::/48']
 
-/** The backend in use, as k3s names it; `other` is a type of `flannel-conf` that k3s has no name for. */
+/** Returns the k3s name of the active backend, or `other` for a `flannel-conf` type that k3s has no name for. */
 export function flannelName({ backend = 'vxlan', conf, vpn }: FlannelSettings): string {
   if (backend === 'none') return 'none'
   const type = readFlannelConf(conf)?.Type
@@ -38,7 +38,7 @@ export function flannelName({ backend = 'vxlan', conf, vpn }: FlannelSettings): 
   return { vxlan: 'vxlan', 'host-gw': 'host-gw', wireguard: 'wireguard-native' }[type] ?? 'other'
 }
 
-/** The requirements of the configured backend. */
+/** Returns the requirements of the configured backend. */
 export function flannelBackend(settings: FlannelSettings): FlannelBackend {
   const name = flannelName(settings)
   const usual = backends[name] ?? { ports: [], kernelModule: null }
@@ -55,7 +55,7 @@ interface OwnBackend {
   readonly ListenPortV6?: number
 }
 
-/** undefined if it is missing or invalid; k3s reports invalid JSON itself. */
+/** Parses the backend from `flannel-conf`. Returns undefined if it is missing or invalid; k3s reports invalid JSON itself. */
 function readFlannelConf(conf: string | null | undefined): OwnBackend | undefined {
   try {
     const found = JSON.parse(conf ?? 'null')?.Backend
@@ -67,26 +67,26 @@ function readFlannelConf(conf: string | null | undefined): OwnBackend | undefine
 
 /** The components of k3s on a host. */
 export interface NodeKind {
-  /** A server that runs the API server. */
+  /** Whether the host runs the API server. */
   readonly apiServer: boolean
-  /** A server that stores etcd's data. */
+  /** Whether the host runs etcd. */
   readonly etcd: boolean
-  /** It runs pods: every host but a server without an agent. */
+  /** Whether the host runs pods. False only for agentless servers. */
   readonly agent: boolean
 }
 
 export interface PortSettings {
   /** `https-listen-port` */
   readonly api: number
-  /** `lb-server-port`: an agent's own load balancer in front of the servers. */
+  /** `lb-server-port`: the port of an agent's local load balancer for the servers. */
   readonly loadBalancer: number
   readonly flannel: FlannelSettings
-  /** The port of the embedded registry (`K3S_P2P_PORT`); null: it is off. */
+  /** The port of the embedded registry (`K3S_P2P_PORT`), or null if the registry is disabled. */
   readonly registry: number | null
   readonly kubeProxy: boolean
 }
 
-/** The ports that k3s uses on a host: https://docs.k3s.io/installation/requirements#networking */
+/** Returns the ports that k3s listens on. See https://docs.k3s.io/installation/requirements#networking */
 export function listenersOf(kind: NodeKind, settings: PortSettings): readonly Listener[] {
   const { api, loadBalancer, registry } = settings
   const server = kind.apiServer || kind.etcd
@@ -95,7 +95,7 @@ export function listenersOf(kind: NodeKind, settings: PortSettings): readonly Li
   return [
     ...on(kind.etcd, 'etcd', 'servers', '2379-2380/tcp'),
     ...on(kind.etcd, 'etcd-metrics', 'host', '2381-2382/tcp'),
-    // With the embedded registry, agents serve its images on the API's port, too.
+    // With the embedded registry, agents also listen on the API port to serve images.
     ...on(registry !== null, 'registry', 'nodes', `${registry ?? 0}/tcp`),
     ...on(server || registry !== null, 'api', 'nodes', `${api}/tcp`),
     ...on(kind.apiServer, 'apiserver', 'host', `${api + 1}/tcp`),
@@ -107,7 +107,7 @@ export function listenersOf(kind: NodeKind, settings: PortSettings): readonly Li
   ]
 }
 
-/** The ports of k3s on a host, for the shared roles. */
+/** Returns a host's k3s ports in the format that the shared roles expect. */
 export function nodePorts(kind: NodeKind, settings: PortSettings): NodePorts {
   const { ports, kernelModule } = flannelBackend(settings.flannel)
   return {

@@ -2,20 +2,20 @@ export type Runtime = 'k3s' | 'docker' | 'containerd' | 'crio'
 
 export interface RuntimeRequest {
   readonly runtime: Runtime
-  /** The requested cgroup driver; null: automatic. */
+  /** The requested cgroup driver, or null for automatic selection. */
   readonly askedDriver: string | null
-  /** The cgroup driver that the runtime gets. */
+  /** The cgroup driver that the runtime will use. */
   readonly driver: string
-  /** `cgroup-driver` of `kubelet-arg`; null: not set. */
+  /** The `cgroup-driver` in `kubelet-arg`, or null if unset. */
   readonly kubeletDriver: string | null
-  /** The setting `docker` of k3s. */
+  /** The k3s setting `docker`. */
   readonly docker: boolean
-  /** A repository of packages is given. */
+  /** Whether a package repository is configured. */
   readonly repository: boolean
   readonly packageManager: string | null
 }
 
-/** Why the requested container runtime cannot be installed, or would not work with k3s. */
+/** Returns the reasons why the requested container runtime cannot be installed or would not work with k3s. */
 export function runtimeProblems(request: RuntimeRequest): string[] {
   const { runtime, askedDriver, driver, kubeletDriver, packageManager } = request
   const problems: string[] = []

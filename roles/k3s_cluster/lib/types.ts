@@ -10,12 +10,12 @@ export interface ServiceFile {
   readonly src: string
   readonly dest: string
   readonly mode: string
-  /** k3s reads it at its start only. */
+  /** Whether k3s reads the file only at startup. */
   readonly read: boolean
   readonly content?: string
 }
 
-/** An object of Kubernetes, or a list of them. */
+/** A Kubernetes object or list of objects. */
 export interface AddonObject {
   readonly apiVersion: string
   readonly kind: string
@@ -39,7 +39,7 @@ export interface ServerRelease {
   readonly to: Text
 }
 
-/** `k3s_pod_security` */
+/** The value of `k3s_pod_security`. */
 export interface PodSecurity {
   readonly enforce?: string
   readonly audit?: string

@@ -46,7 +46,7 @@ else
 fi`,
 )
 
-/** Asks servers directly: one without an agent has no node, and a node stays Ready for a while after k3s has stopped. */
+/** Pings servers directly: an agentless server has no node, and a node stays Ready for a while after k3s has stopped. */
 const pings = shellScript(
   'k3s-ping',
   'probe',
@@ -58,7 +58,6 @@ done`,
 
 type Answer = ServerAnswer & { readonly error: string | null }
 
-/** Reads the nodes and the members of etcd. */
 export const k3sClusterInfo = defineModule({
   name: 'k3s_cluster_info',
   doc: {
@@ -111,7 +110,7 @@ async function readCluster(host: ProbeHost, args: Args): Promise<Answer> {
   }
 }
 
-/** Why the others cannot do without a server. */
+/** Returns the reason why a server cannot be stopped safely, or undefined if it can. */
 const spareProblem = (name: string, { error, ...answer }: Answer): string | undefined =>
   error ?? restartProblem(name, viewCluster(new Map([['', answer]]), []).nodes)
 

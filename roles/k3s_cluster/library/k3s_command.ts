@@ -20,7 +20,7 @@ const args = z.strictObject({
 
 type Args = z.output<typeof args>
 
-/** The arguments for the module `command`. */
+/** Converts the arguments to those of the `command` module. */
 const asCommand = ({ argv, installation: { binary, data_dir, port } }: Args) => ({
   argv: k3sWords({ binary, dataDir: data_dir, port }, argv),
   stdin_add_newline: true,
@@ -28,7 +28,6 @@ const asCommand = ({ argv, installation: { binary, data_dir, port } }: Args) => 
   expand_argument_vars: false,
 })
 
-/** Runs a command of k3s. */
 export const k3sCommand = defineModule({
   name: 'k3s_command',
   doc: {

@@ -1,7 +1,7 @@
 import { defineModule, ModuleFailure, z } from 'tsplay'
 import { didYouMean, joinWords, outputLines, path, shellScript, text } from 'tsplay/kit'
 
-// The help omits hidden flags, so other keys are tried. The last flag does not exist: k3s never starts.
+// --help omits hidden flags, so unlisted keys are tried on the command line. An invalid last flag keeps k3s from starting.
 const probe = shellScript(
   'k3s_key_check',
   'probe',

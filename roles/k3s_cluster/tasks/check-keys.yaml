@@ -1,4 +1,4 @@
-# In check mode, the binary of a new release is missing.
+# In check mode, the binary of a new release has not been downloaded, so nothing is checked.
 - name: Check that k3s knows the new settings
   k3s_key_check:
     binaries: "<%= [k3s_release_path, ...(facts.k3s.installed === k3s_release ? [k3s_binary_path] : [])] %>"

@@ -1,4 +1,4 @@
-# Once a run, before the configuration of k3s is written. Sets the variable k3s_node_network.
+# Sets the variable k3s_node_network. Runs once per host, before the k3s configuration is written.
 - name: Choose the node's address and interface
   k3s_node_network:
     nodes: <%= k3s_network_nodes[inventory_hostname] ?? [] %>

@@ -1,4 +1,4 @@
-# Decides k3s_release. Every role that checks or installs a release includes this first; it runs once for each host.
+# Determines k3s_release. Every role that checks or installs a release includes this file first. It runs once per host.
 - name: Read the releases of the servers that this run does not change
   inspect:
     script: '[ ! -e "$1" ] || exec "$1" --version'

@@ -1,5 +1,5 @@
-# Servers are installed one at a time, but a stopped server starts only if etcd has a majority. A failure here is ignored: installing the
-# server may correct its configuration, and reports the cause otherwise.
+# Servers are installed one at a time, but a stopped server can start only if etcd has a quorum. Failures are ignored here:
+# the installation that follows either fixes the server's configuration or reports the error.
 - name: Start the stopped servers at the same time
   k3s_start: { unit: <%= k3s_unit %>, timeout: <%= vars.k3s_start_timeout ?? 300 %> }
   when: facts.k3s.role === 'server' && facts.k3s.service !== 'active'

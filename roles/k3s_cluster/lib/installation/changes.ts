@@ -5,14 +5,14 @@ import { isMasked, maskSecrets } from './secrets.js'
 import { mergeEnvironment } from './service.js'
 import { type Effective, type Environment, listOf, mergeSources } from './settings.js'
 
-/** The sources that tsplay writes from the inventory. */
+/** The configuration that tsplay generates from the inventory. */
 export interface Written {
   readonly config: Settings
   readonly flags: Settings
   readonly environment: Environment
 }
 
-/** The effective settings after tsplay has written its files beside those that it leaves. */
+/** Returns the effective settings after a run: the generated configuration merged with the files that tsplay preserves. */
 export function settingsAfter(written: Written, kept: Installation['kept'] | undefined): Effective {
   const parts = kept?.environment ?? []
   const replaced = parts.findIndex(({ fate }) => fate === 'replaced')
@@ -31,14 +31,14 @@ export function settingsAfter(written: Written, kept: Installation['kept'] | und
 export interface SettingChange {
   readonly kind: 'setting' | 'variable'
   readonly name: string
-  /** Undefined if it is not set. Secrets are masked: `showValue` prints a value. */
+  /** The old value, or undefined if unset. Secrets are masked; use `showValue` to print it. */
   readonly before: unknown
   readonly after: unknown
-  /** Whether the old value is gone. False for a new setting, and for a list that only grows. */
+  /** Whether the old value is lost. False for a new setting and for a list that only grows. */
   readonly loses: boolean
 }
 
-/** The values as k3s understands them: `a,b` equals `[a, b]`, and the mode 644 equals "0644". */
+/** Normalizes a value for comparison the way k3s reads it: `a,b` equals `[a, b]`, and mode 644 equals "0644". */
 function itemsOf(name: string, value: unknown): string[] {
   const items = listOf(value).map(String)
   if (/^no_proxy$|_no_proxy$/i.test(name) || (isList(name) && !name.endsWith('-arg')))
@@ -47,7 +47,7 @@ function itemsOf(name: string, value: unknown): string[] {
   return items.map((item) => (name === 'data-dir' ? item.replace(/(?<=.)\/+$/, '') : item)).filter(Boolean)
 }
 
-/** Of several arguments of a component with one name, the last counts. */
+/** Deduplicates component arguments by name, keeping the last value. */
 const lastOfEach = (args: readonly string[]): string[] => [
   ...new Map(args.map((arg) => [arg.replace(/^-+/, '').split('=')[0], arg.replace(/^-+/, '')])).values(),
 ]
@@ -63,7 +63,7 @@ function compare(kind: SettingChange['kind'], before: Settings, after: Settings)
   })
 }
 
-/** The settings and variables that differ. */
+/** Returns the settings and environment variables that differ. */
 export const settingChanges = (before: Effective, after: Effective): SettingChange[] => [
   ...compare('setting', maskSecrets(before.settings), maskSecrets(after.settings)),
   ...compare('variable', maskSecrets(before.environment), maskSecrets(after.environment)),

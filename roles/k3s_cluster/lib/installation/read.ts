@@ -9,7 +9,7 @@ import { maskOf, maskSecrets } from './secrets.js'
 import { type EnvironmentPart, mergeEnvironment, readOpenRc, readUnit, type Service } from './service.js'
 import { type Effective, listOf, mergeSources } from './settings.js'
 
-/** The k3s of a host. Secrets are masked. */
+/** The k3s installation on a host. Secrets are masked. */
 export interface Installation extends Installed, Effective {
   readonly unit: Text
   readonly binary: Text
@@ -20,31 +20,31 @@ export interface Installation extends Installed, Effective {
   readonly managed: boolean
   /** Whether tsplay has prepared the host, or has begun to reset it. */
   readonly prepared: boolean
-  /** Why the settings may be incomplete. */
+  /** The reason why the settings may be incomplete, or null. */
   readonly problem: Text
   readonly data_dir: string
   readonly datastore: 'etcd' | 'sqlite' | 'external' | null
   readonly cluster: Identity | null
-  /** Other directories that hold the datastore of a cluster. */
+  /** Other data directories on the host that contain a datastore. */
   readonly other_data: readonly string[]
-  /** The sources that still count after tsplay has written its files. `flags` is null unless a drop-in sets the command. */
+  /** The configuration sources that tsplay preserves. `flags` is null unless a drop-in overrides the command. */
   readonly kept: {
     readonly drop_ins: readonly { readonly name: string; readonly settings: Settings }[]
     readonly environment: readonly EnvironmentPart[]
     readonly flags: Settings | null
   }
-  /** The paths of the service, its environment and its configuration. */
+  /** The paths of the service, environment and configuration files. */
   readonly sources: readonly string[]
-  /** The flags of the service. */
+  /** The command-line flags of the service. */
   readonly flags: Settings
-  /** Lines of the unit that tsplay's unit would not have. */
+  /** Custom unit lines that would be lost when tsplay replaces the unit. */
   readonly unit_lines: readonly string[]
-  /** A mask of the data in registries.yaml, and the names in the directory of `k3s_files`. */
+  /** A masked digest of the data in registries.yaml. */
   readonly registries: Text
   readonly files: readonly string[]
 }
 
-/** techno-tim's playbook and older releases of k3s-ansible call the agent k3s-node. */
+/** The role of each known unit name. techno-tim's playbook and older k3s-ansible releases name the agent unit k3s-node. */
 const roleOfUnit: Readonly<Record<string, 'server' | 'agent'>> = {
   k3s: 'server',
   'k3s-node': 'agent',
@@ -60,11 +60,11 @@ function findServices({ files, values }: HostFiles) {
     return role === undefined ? [] : [{ ...service, name, path, role, state: state || null }]
   })
   const running = all.filter(({ state }) => state === 'active' || state === 'activating')
-  // An interrupted adoption leaves the former unit beside the new one.
+  // An interrupted adoption can leave both the old and the new unit. Sort the old one first.
   return running.length > 0 ? running : all.sort((a, b) => Number(a.ours) - Number(b.ours))
 }
 
-/** A configuration file and its drop-ins, in the order of k3s. Without `settings`, a file is not valid. */
+/** Returns a config file and its drop-ins in the order that k3s reads them. `settings` is undefined for an invalid file. */
 const configFiles = (main: string, { files }: HostFiles) =>
   [main, ...[...files.keys()].filter((path) => path.startsWith(`${main}.d/`)).sort()]
     .filter((path) => files.has(path))
@@ -75,7 +75,7 @@ function readMapping(text: string): Settings | undefined {
     const data = fromYaml(text) ?? {}
     return typeof data === 'object' && !Array.isArray(data) ? (data as Settings) : undefined
   } catch {
-    // The message of the parser would quote the file, which holds secrets.
+    // Discard the parser's error message: it could quote secrets from the file.
     return undefined
   }
 }
@@ -122,7 +122,7 @@ export function readInstallation(lines: readonly string[]): Installation {
     const has = (part: string) => values('exists').includes(`${dir}/server/db/${part}`)
     return has('etcd/member') ? 'etcd' : has('state.db') ? 'sqlite' : null
   }
-  // The default directory may be a link to another one.
+  // The default data directory may be a symlink to the configured one.
   const isDataDir = (dir: string) =>
     dir === dataDir || [dir, dataDir].every((each) => values('default').includes(each))
   const ca = files.get(`${dataDir}/server/tls/server-ca.crt`) || files.get(`${dataDir}/agent/server-ca.crt`)

@@ -6,8 +6,8 @@ export const defaultConfigFile = `${configDir}/config.yaml`
 export const defaultDataDir = '/var/lib/rancher/k3s'
 
 /**
- * Prints every file that decides the settings of k3s, for `readInstallation`. The paths of the configuration and of the data are
- * settings themselves. The script therefore reports on each path that could be meant, and the parser chooses.
+ * Prints every file that affects the k3s settings, for `readInstallation`. The config and data paths are themselves
+ * settings, so the script reports on every candidate path and the parser picks the effective one.
  */
 export const installationScript = `${printFile}
 # paths_after PATTERN: the absolute paths that follow it in standard input, on the same line or the next.

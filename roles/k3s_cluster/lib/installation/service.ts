@@ -3,26 +3,26 @@ import { isCommand, splitShellWords } from 'tsplay/kit'
 import { configDir } from './script.js'
 import type { Environment } from './settings.js'
 
-/** The variables that one line or one file of a service sets. */
+/** The variables from one `Environment=` line or one environment file. */
 export interface EnvironmentPart {
   readonly values: Environment
-  /** tsplay writes this part from the inventory (`replaced`), drops it with the unit (`dropped`), or leaves it (`kept`). */
+  /** Whether tsplay regenerates this part (`replaced`), discards it with the old unit (`dropped`), or preserves it (`kept`). */
   readonly fate: 'replaced' | 'dropped' | 'kept'
 }
 
-/** A unit of systemd with its drop-ins, or a script of OpenRC. */
+/** A systemd unit with its drop-ins, or an OpenRC script. */
 export interface Service {
-  /** The words after the binary; null if the service does not run k3s directly. */
+  /** The arguments of the k3s binary, or null if the service does not run k3s directly. */
   readonly words: readonly string[] | null
-  /** Its files, with those of its environment. */
+  /** The paths of the service's files, including its environment files. */
   readonly paths: readonly string[]
-  /** Whether a drop-in sets the command. */
+  /** Whether a drop-in overrides the command. */
   readonly overridden: boolean
-  /** Later parts win. */
+  /** The sources of environment variables. Later parts override earlier ones. */
   readonly environment: readonly EnvironmentPart[]
-  /** The lines that the units of tsplay and of the common installers lack, by file. */
+  /** Custom lines, which neither tsplay nor the common installers write, each with its file. */
   readonly ownLines: readonly { readonly path: string; readonly line: string }[]
-  /** Whether it has the form that tsplay writes. */
+  /** Whether the service file looks like one written by tsplay. */
   readonly ours: boolean
 }
 
@@ -33,7 +33,7 @@ const wordsOf = (text: string): string[] => (isCommand(text) ? splitShellWords(t
 const pairs = (words: readonly string[]): Environment =>
   Object.fromEntries(words.flatMap((word) => (word.includes('=') ? [word.split(/=(.*)/s, 2)] : [])))
 
-/** The lines `NAME=value` of an environment file. A value may be quoted. */
+/** Parses the `NAME=value` lines of an environment file. Values may be quoted. */
 export const readEnvironment = (text: string): Environment =>
   Object.fromEntries(
     [
@@ -61,7 +61,7 @@ const usualLine = new RegExp(
     '|LimitNOFILE=(1048576|infinity)|ExecStartPre=.*(modprobe (br_netfilter|overlay)|nm-cloud-setup.*))$',
 )
 
-/** systemd splits `$NAME` into words, and inserts `${NAME}` as it is. */
+/** Expands variables like systemd: `$NAME` is split into words, `${NAME}` is inserted verbatim. */
 const expand = (words: readonly string[], environment: Environment): string[] =>
   words.flatMap((word) =>
     /^\$\w+$/.test(word)
@@ -72,7 +72,7 @@ const expand = (words: readonly string[], environment: Environment): string[] =>
 export function readUnit(name: string, path: string, files: Files): Service {
   const dropIns = [...files.keys()]
     .filter((each) => each.includes(`/${name}.service.d/`) && each.endsWith('.conf'))
-    // Of two with one name, the first directory wins.
+    // If two drop-ins have the same name, the one in the first directory wins.
     .filter((each, at, all) => all.findIndex((other) => basename(other) === basename(each)) === at)
     .sort((a, b) => (basename(a) < basename(b) ? -1 : 1))
   const all = [path, ...dropIns].flatMap((each) => directivesOf(each, files.get(each) ?? ''))

@@ -3,10 +3,10 @@ import { isList, longName } from '../flags.js'
 
 export type Environment = Readonly<Record<string, string>>
 
-/** The settings of a node after k3s has merged all their sources. */
+/** The settings of a node after merging its environment, config files and flags. */
 export interface Effective {
   readonly settings: Settings
-  /** The variables of the service that are not settings, such as a proxy. */
+  /** The environment variables that do not map to a setting, such as proxy variables. */
   readonly environment: Environment
 }
 
@@ -34,7 +34,7 @@ const withOwnName = [
   'vpn-auth-file',
 ]
 
-/** The variables that k3s reads in place of a missing flag. */
+/** Maps each environment variable that k3s accepts in place of a flag to its setting. */
 const settingOfVariable: ReadonlyMap<string, string> = new Map([
   ...withOwnName.map((name) => [`K3S_${name.toUpperCase().replaceAll('-', '_')}`, name] as const),
   ['K3S_URL', 'server'],
@@ -46,7 +46,7 @@ const settingOfVariable: ReadonlyMap<string, string> = new Map([
 
 export const listOf = (value: unknown): unknown[] => [value ?? []].flat()
 
-/** config.yaml and its drop-ins, in their order: a key replaces the earlier value, and `key+` appends to it. */
+/** Merges config.yaml and its drop-ins in order: a key replaces the earlier value, and `key+` appends to it. */
 function mergeFiles(files: readonly Settings[]): Settings {
   const merged = new Map<string, unknown>()
   for (const [key, value] of files.flatMap((file) => Object.entries(file))) {
@@ -59,7 +59,7 @@ function mergeFiles(files: readonly Settings[]): Settings {
   return Object.fromEntries(merged)
 }
 
-/** Flags win over files, and files over variables. Flags of a list add to that of the files. */
+/** Merges settings like k3s: flags override files, which override the environment. List flags append to the files' lists. */
 export function mergeSources(sources: {
   readonly environment: Environment
   readonly files: readonly Settings[]
