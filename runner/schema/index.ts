@@ -11,7 +11,7 @@ import { variableSchemas } from './variables.js'
 export const schemaNames = ['playbook', 'tasks', 'inventory', 'meta'] as const
 export type SchemaName = (typeof schemaNames)[number]
 
-/** The JSON Schema (draft 7) of a kind of file, made from what the planner checks. */
+/** Returns the JSON Schema (draft 7) for a kind of file. It is generated from the definitions that the planner uses. */
 export function jsonSchema(name: SchemaName, library: Library): Schema {
   const { title, definitions, ...schema } = makers[name](library)
   return {
@@ -94,7 +94,7 @@ const playbookHeader = (): Schema => ({
   additionalProperties: false,
 })
 
-/** A mapping of the keywords of a place, and of more. */
+/** Returns the schema of a mapping with the keywords allowed in `place`, plus the properties in `more`. */
 function object(place: Place, more: Readonly<Record<string, Schema>> = {}): Schema {
   const keywords = [...supported[place]].map((name) => [name, keywordSchema(name)] as const)
   return {
@@ -104,7 +104,7 @@ function object(place: Place, more: Readonly<Record<string, Schema>> = {}): Sche
   }
 }
 
-/** The names that a module has in Ansible's collections, and its aliases. */
+/** Returns the definitions for tasks, handlers and roles, including every module and its aliases. */
 function taskDefinitions(library: Library): Schema {
   const own = moduleSchemas(library)
   const definitions = Object.fromEntries(

@@ -1,9 +1,9 @@
 import { hostOrders, strategies } from '../plan/plays.js'
 
-/** A part of a JSON Schema (draft 7, which editors understand). */
+/** A fragment of a JSON Schema. Draft 7 is used because editors support it. */
 export type Schema = { readonly [key: string]: unknown }
 
-/** Whatever a value must be, a template may stand for it. */
+/** Matches a template, which is accepted in place of a value of any type. */
 export const template: Schema = { type: 'string', pattern: '\\{\\{|\\{%|<%' }
 export const orTemplate = (schema: Schema): Schema => ({
   anyOf: [schema, { $ref: '#/definitions/template' }],
@@ -22,7 +22,7 @@ const variables = { type: ['object', 'null', 'array'] }
 const anything = {}
 const tasks = { $ref: '#/definitions/tasks' }
 
-/** What keywords take and mean; a keyword means what it means in Ansible. */
+/** The schema and description of each keyword. Keywords have the same meaning as in Ansible. */
 export const keywordDocs: Readonly<Record<string, readonly [Schema, string]>> = {
   action: [anything, 'The module and its arguments, in an old notation.'],
   always: [tasks, 'Tasks that run at the end of the block, whether it failed or not.'],
@@ -108,7 +108,7 @@ export const keywordDocs: Readonly<Record<string, readonly [Schema, string]>> = 
 
 const loops = { type: ['array', 'string', 'object'] }
 
-/** @returns the schema of a keyword with its description */
+/** Returns the schema of a keyword, with its description. */
 export function keywordSchema(name: string): Schema {
   const [schema, description]: readonly [Schema, string] = keywordDocs[name] ?? [
     loops,

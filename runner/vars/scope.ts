@@ -226,7 +226,7 @@ class VariableScope implements HostScope {
       : this.source.stack.namesOf(name)
   }
 
-  /** A renamed variable has the strongest definition of either name. */
+  /** Returns the winning definition. For a renamed variable, definitions under both of its names compete. */
   private definitionOf(name: string): Definition | undefined {
     const names = this.namesOf(name)
     if (!names) return this.winnerOf(name)

@@ -4,7 +4,7 @@ import type { ItemOutcome } from './task-run.js'
 
 const longest = 160
 
-/** Returns a one-line reason for a retry: the failure and its last line of output, the name of a wait, or the false `until` condition. */
+/** Returns a one-line retry reason: the failure and its last output line, the name of a wait, or the false `until` condition. */
 export function retryReason(
   { status, message, result }: ItemOutcome,
   unmet: Compiled | undefined,

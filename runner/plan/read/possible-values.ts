@@ -83,7 +83,7 @@ function resultWith(condition: Compiled, layer: Layer): boolean | undefined {
     const value = condition.evaluate(createScope([layer], new Map()))
     return typeof value === 'boolean' ? value : undefined
   } catch (error) {
-    // The run reports it, with the host.
+    // The error is reported at run time, together with the host.
     if (!(error instanceof EvaluationError)) throw error
     return undefined
   }

@@ -25,7 +25,7 @@ export interface Listing {
   readonly hosts?: ((play: Play) => readonly string[]) | undefined
   readonly tasks: boolean
   readonly tags: boolean
-  /** Whether to shorten the listing at a task: omit it if it validates role variables, and fold it if it is a conditional include. */
+  /** Whether to abbreviate a task: role variable validation is omitted, and a conditional include is not expanded. */
   readonly isBrief?: ((task: Task) => boolean) | undefined
 }
 
