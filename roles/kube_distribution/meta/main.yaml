@@ -1,4 +1,4 @@
-# The role with the record of each distribution.
+# k3s_cluster and kubeadm_cluster define the variables that kube_cluster/vars/main/record.yaml reads.
 dependencies:
   - kube_cluster
   - tsplay_aliases

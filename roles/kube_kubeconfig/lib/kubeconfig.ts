@@ -19,29 +19,29 @@ export interface ClusterAccess {
   readonly server: string
   /** The kubeconfig that k3s writes on a server. */
   readonly admin: Kubeconfig
-  /** A person, whose user and context are added instead of the administrator's. */
+  /** If set, this person's user and context are added instead of the administrator's. */
   readonly person?: {
     readonly name: string
     readonly namespace: string | null
     readonly credentials: object
   } | null
-  /** Make it the current context. In an empty kubeconfig it becomes that anyway. */
+  /** Whether to make it the current context. This always happens if the kubeconfig has none. */
   readonly use: boolean
 }
 
-/** An existing entry keeps its position, and its own fields that the new one lacks. */
+/** Adds or updates an entry. An existing entry keeps its position and any fields that the new one does not set. */
 function withEntry(list: readonly NamedEntry[] | null | undefined, entry: NamedEntry): NamedEntry[] {
   const all = list ?? []
   if (!all.some(({ name }) => name === entry.name)) return [...all, entry]
   return all.map((other) => (other.name === entry.name ? { ...other, ...entry } : other))
 }
 
-/** Adds the cluster to a kubeconfig. Everything else in it stays. */
+/** Adds the cluster to a kubeconfig, preserving all other content. */
 export function addCluster(present: Kubeconfig, access: ClusterAccess): Kubeconfig {
   const { server, admin, person, use } = access
   const name = person?.name ?? access.name
   const cluster = { ...(admin.clusters?.[0]?.cluster as object | undefined), server }
-  // The namespace of a context is the user's choice.
+  // Preserve the namespace that the user has set on an existing context.
   const context = {
     ...(present.contexts?.find((entry) => entry.name === name)?.context as object | undefined),
     ...{ cluster: access.name, user: name },

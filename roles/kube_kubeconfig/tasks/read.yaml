@@ -1,4 +1,4 @@
-# Gives k3s_kubeconfig_old.
+# Reads the file that k3s_kubeconfig_old parses.
 - name: Read the kubeconfig of the controller
   delegate_to: localhost
   become: false

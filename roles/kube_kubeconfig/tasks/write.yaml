@@ -1,4 +1,4 @@
-# After read.yaml. Writes k3s_kubeconfig_new.kubeconfig.
+# Writes k3s_kubeconfig_new.kubeconfig. Requires read.yaml to have run.
 - name: Write the kubeconfig of the controller
   delegate_to: localhost
   become: false

@@ -1,3 +1,3 @@
 k3s_kubeconfig_path: <%= kubeControllerPath(kubeconfig) %>
-# The present kubeconfig of the controller.
+# The existing kubeconfig on the controller.
 k3s_kubeconfig_old: <%= fromYaml(k3s_kubeconfig_now.text ?? '') ?? {} %>

@@ -2,18 +2,18 @@ import { pure } from 'tsplay'
 import { kubeControllerPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
 import type { HostVars, Removal, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-// The keys k3s_drain and k3s_drain_timeout keep their former names, because copies of earlier roles call these functions.
+// The input keys k3s_drain and k3s_drain_timeout keep their old names, because users' copies of older roles call these functions.
 
 const withTimeout = (options: object, timeout: number | string | null): object =>
   timeout === null ? options : { ...options, timeout: Number(timeout) }
 
-/** The argument `drain` of k8s_node for this host. */
+/** Returns the `drain` argument of k8s_node for this host. */
 export const kubeDrainOptions = pure(
   (input: { k3s_drain: object; k3s_drain_timeout: number | string | null }) =>
     withTimeout(input.k3s_drain, input.k3s_drain_timeout),
 )
 
-/** The leaving nodes to drain, each with the options of its host. Nothing can stop the pods of a node that is down. */
+/** Returns the nodes to drain before removal, with their drain options. Skips down nodes, whose pods cannot be stopped. */
 export const kubeRemovalDrains = pure(
   (input: {
     kube_removal: Removal
@@ -24,7 +24,7 @@ export const kubeRemovalDrains = pure(
     input.kube_removal.leave.flatMap(({ name, host, ready, cordoned, version }) => {
       const own = host === null ? undefined : input.hostvars[host]!
       const isDown = !ready || / Ready=(False|Unknown)/.test(own?.kube_leaving_down?.seen ?? '')
-      // A server without an agent has no version, and no pods.
+      // An agentless server has no version and no pods.
       if (isDown || version === null) return []
       const drain = withTimeout(
         { force: true, ...(own?.cluster_drain ?? input.k3s_drain) },
@@ -34,7 +34,7 @@ export const kubeRemovalDrains = pure(
     }),
 )
 
-/** The absolute paths of the user's task files, by variable. */
+/** Returns the absolute paths of the user's hook task files, keyed by variable name. */
 export const kubeHooks = pure(
   (input: { cluster_before_node: Text; cluster_after_node: Text; inventory_dir?: Text }) =>
     Object.fromEntries(

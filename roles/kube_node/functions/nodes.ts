@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { NodeObject } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** A line for each node: its name, whether it is Ready, its roles and its release. */
+/** Formats one line per node with its name, readiness, roles and release. */
 export const kubeNodeLines = pure(
   ({ kube_listed_nodes: nodes }: { kube_listed_nodes: readonly NodeObject[] }) =>
     nodes.map(({ metadata: { name, labels = {} }, status }) => {

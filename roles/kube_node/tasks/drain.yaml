@@ -1,4 +1,4 @@
-# The label marks a node that an upgrade has cordoned: should this run be interrupted, a later one uncordons it.
+# The label marks a node as cordoned by an upgrade, so that a later run can uncordon it if this one is interrupted.
 - name: Read the state of the node
   k8s_node: { name: <%= kube_node_name %>, kubectl: <%= kube_kubectl %> }
   delegate_to: <%= kube_other_api_host %>
@@ -17,7 +17,7 @@
   k8s_node: { name: <%= kube_node_name %>, kubectl: <%= kube_kubectl %>, drain: <%= cluster_drain %> }
   delegate_to: <%= kube_other_api_host %>
   when: kube_node_before.node !== null
-  # Nothing would start these pods on another node. Here they keep running while the service restarts, and so do the others then.
+  # Pods without a controller would be lost. In that case the drain is skipped, and all pods keep running during the restart.
   failed_when: >-
     kube_node_drained.failed && (cluster_upgrade_drain === 'always' || !/declare no controller/.test(kube_node_drained.stderr ?? ''))
   register: kube_node_drained

@@ -1,4 +1,4 @@
-# Labels and taints that a node did not register with, and nodes that an interrupted upgrade left cordoned.
+# Updates the labels and taints of registered nodes, and uncordons nodes that an interrupted upgrade left cordoned.
 - include_tasks: read-nodes.yaml
   when: "!kube_node_list_current"
 

@@ -1,8 +1,8 @@
 kube_listed_nodes: "<%= vars.kube_node_list?.rc === 0 ? fromJson(vars.kube_node_list.stdout).items : [] %>"
 
-# Another server than the one that is about to restart, if there is one.
+# The server to run kubectl on. Prefers a server other than this host, which is about to restart.
 kube_other_api_host: <%= kube_api_servers.find(host => host !== inventory_hostname && ansible_play_hosts_all.includes(host)) ?? kube_kubectl_host %>
-# A node that somebody else has cordoned stays so.
+# A node that was cordoned by someone else stays cordoned.
 kube_node_was: <%= vars.kube_node_before?.node ?? null %>
 kube_returns: >-
   <%= kube_node_was !== null && (!kube_node_was.unschedulable || kube_node_was.labels['tsplay.dev/cordoned'] === 'upgrade') %>

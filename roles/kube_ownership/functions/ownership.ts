@@ -4,7 +4,7 @@ import type { Installations } from '../lib/installations.js'
 import { type Cluster, type Distribution, findCluster, joins, ownerOf } from '../lib/owner.js'
 import { describeHosts, remainingData } from '../lib/reset-report.js'
 
-/** The registered result: that of an unreachable host has no installations. */
+/** The registered result of kube_installation. It has no installations if the host was unreachable. */
 type Result = Partial<Installations> | undefined
 type Read = HostVars<{ kube_installation?: Result }>
 
@@ -12,7 +12,7 @@ const installationsOf = (result: Result) => (result?.k3s === undefined ? null : 
 const readHosts = (names: Hosts, hostvars: Read) =>
   names.map((name) => [name, installationsOf(hostvars[name]!.kube_installation)] as const)
 
-/** The identity of the inventory's cluster, from the servers that were read. */
+/** Identifies the inventory's cluster from the servers that were read. */
 export const kubeFindCluster = pure(
   (input: {
     kube_distribution: Distribution
@@ -27,7 +27,7 @@ export const kubeOwner = pure((name: string, result: Result, cluster: Cluster) =
   ownerOf(name, installationsOf(result), cluster),
 )
 
-/** The owner of a host, as far as the host alone can tell. */
+/** Determines the owner of a host without reading any other host. */
 export const kubeOwnerAlone = pure(
   (input: {
     inventory_hostname: string
@@ -44,7 +44,7 @@ export const kubeOwnerAlone = pure(
 
 export const kubeJoins = pure(joins)
 
-/** The hosts and clusters that reset.yaml has found, and the data that it leaves. */
+/** Returns the clusters that reset.yaml found on the hosts, and the data that it does not delete. */
 export const kubeResetReport = pure(
   (input: { kube_distribution: Distribution; ansible_play_hosts: Hosts; hostvars: Read }) => {
     const hosts = readHosts(input.ansible_play_hosts, input.hostvars)

@@ -3,16 +3,16 @@ import { readHostFiles } from 'tsplay/roles/kube_cluster/lib/host-files.js'
 import { formerCasFile, type Identity, readIdentity } from 'tsplay/roles/kube_cluster/lib/identity.js'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** The installation of one distribution, in the terms that the rule of ownership needs. */
+/** The properties of an installation that determine its owner. */
 export interface Found {
-  /** Whether the host has a service of a node. */
+  /** Whether a node service is installed on the host. */
   readonly present: boolean
   readonly cluster: Identity | null
   /** The URL that the node joins. */
   readonly server: Text
-  /** Whether the files on the host are from tsplay. */
+  /** Whether tsplay wrote the files on the host. */
   readonly ours: boolean
-  /** Why its cluster cannot be told. */
+  /** The reason why its cluster cannot be identified, or null. */
   readonly problem: Text
 }
 
@@ -25,7 +25,7 @@ export interface Installations {
 
 const dir = '/etc/kubernetes'
 
-/** Needs `print_file`. Only the address leaves kubelet.conf, which may hold a key. */
+/** The probe script; requires `print_file`. It prints only the server address from kubelet.conf, which may contain a key. */
 export const kubeadmScript = `for part in pki/ca.crt tsplay/${formerCasFile}; do print_file "${dir}/$part"; done
 for part in kubelet.conf manifests/kube-apiserver.yaml tsplay tsplay/state; do
   [ ! -e "${dir}/$part" ] || echo "exists $part"
@@ -70,7 +70,7 @@ export function foundOfK3s({
     cluster,
     server,
     ours: managed || (prepared && role === null),
-    // A node of tsplay gets valid files from the next cluster.yaml.
+    // Invalid files are not a problem on a managed node: the next cluster.yaml rewrites them.
     problem: (managed ? null : problem) ?? (lacksCa ? `${data_dir} has a datastore, but no CA` : null),
   }
 }

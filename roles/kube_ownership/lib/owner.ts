@@ -7,21 +7,21 @@ export type Distribution = 'k3s' | 'kubeadm'
 
 export interface Owner {
   /**
-   * `none`: the host has joined no cluster. `other` includes other distributions.
-   * `unreachable` is not a verdict: the playbook decides what a host that is down means.
+   * `none` means that the host has joined no cluster. `other` includes other distributions.
+   * For `unreachable`, each playbook decides how to proceed.
    */
   readonly state: 'none' | 'this' | 'other' | 'unreadable' | 'unreachable'
-  /** Why the installation is left alone, as a sentence for the user. */
+  /** A message that explains why the installation must not be changed, or null. */
   readonly reason: Text
   readonly cluster: Identity | null
-  /** Whether the installation is of this cluster, or the remains of tsplay's own work. Only then a playbook may wipe it unasked. */
+  /** Whether a playbook may wipe the host without confirmation: it belongs to this cluster, or has only tsplay's leftovers. */
   readonly removable: boolean
 }
 
 /** The cluster of an inventory. */
 export interface Cluster {
   readonly distribution: Distribution
-  /** The servers that have its identity. */
+  /** The servers that belong to this cluster. */
   readonly servers: readonly { readonly name: string; readonly cluster: Identity }[]
   /** Whether every server of the inventory was read. */
   readonly complete: boolean
@@ -32,19 +32,19 @@ export interface Cluster {
 export const foundOf = (host: Installations, distribution: Distribution): Found =>
   distribution === 'k3s' ? foundOfK3s(host.k3s) : host.kubeadm
 
-/** Groups hosts by their cluster, in their order. */
+/** Groups hosts by cluster, preserving their order. */
 export function byCluster<Host extends { readonly cluster: Identity }>(hosts: readonly Host[]): Host[][] {
   const groups: Host[][] = []
   for (const host of hosts) {
     const same = groups.filter((group) => group.some(({ cluster }) => isSameCluster(cluster, host.cluster)))
     if (same.length === 0) groups.push([host])
-    // The host may link two groups, as in an interrupted restore.
+    // A host can match several groups, such as after an interrupted restore. Merge them.
     else same[0]!.push(...same.slice(1).flatMap((group) => groups.splice(groups.indexOf(group), 1)[0]!), host)
   }
   return groups
 }
 
-/** The cluster is that of most servers; in a tie, that of the first. A server that was not read is null. */
+/** Selects the cluster that most servers belong to; the first wins a tie. Servers that were not read are passed as null. */
 export function findCluster(
   distribution: Distribution,
   servers: readonly (readonly [name: string, Installations | null])[],
@@ -63,14 +63,14 @@ export function otherDistribution(host: Installations, distribution: Distributio
   return foundOf(host, other).present ? other : host.other
 }
 
-/** Whether a node joins one of these names or addresses. */
+/** Whether the node's server URL points to one of these names or addresses. */
 export const joins = (
   host: Installations,
   distribution: Distribution,
   endpoints: readonly string[],
 ): boolean => endpoints.includes(endpointOf(foundOf(host, distribution).server)?.host ?? '')
 
-/** The rule of ownership. */
+/** Determines whether a host belongs to the given cluster, to another one, or to none. */
 export function ownerOf(name: string, host: Installations | null, of: Cluster): Owner {
   if (host === null) return { state: 'unreachable', reason: null, cluster: null, removable: false }
   const { present, cluster, ours, problem } = foundOf(host, of.distribution)
@@ -109,7 +109,7 @@ export function ownerOf(name: string, host: Installations | null, of: Cluster): 
       'other',
       `${foreign}: the servers of the inventory are empty (to restore a backup on them, first run cluster.yaml with --limit for the servers)`,
     )
-  // Without a server to compare with, the address that the node joins is enough to operate it, but not to wipe it.
+  // With no server to compare against, a matching server URL is enough to manage the node, but not to wipe it.
   if (joins(host, of.distribution, of.endpoints)) return { ...member, removable: false }
   return leave(
     'unreadable',

@@ -4,11 +4,11 @@ import { byCluster, type Distribution, foundOf, otherDistribution } from './owne
 
 type Hosts = readonly (readonly [name: string, Installations | null])[]
 
-/** Names at most ten hosts. */
+/** Formats a list of hosts, abbreviating it if there are more than ten. */
 const listed = (names: readonly string[]): string =>
   names.length <= 10 ? names.join(', ') : `${names.slice(0, 9).join(', ')} and ${names.length - 9} more`
 
-/** One line for each cluster that a reset finds on its hosts, and lines for the hosts without one. */
+/** Returns one line per cluster found on the hosts, followed by lines for the remaining hosts. */
 export function describeHosts(hosts: Hosts, distribution: Distribution): string[] {
   const members: { name: string; cluster: Identity }[] = []
   const rest = new Map<string, string[]>()
@@ -42,7 +42,7 @@ export function describeHosts(hosts: Hosts, distribution: Distribution): string[
   ]
 }
 
-/** The data of a cluster that a reset of its hosts does not delete. */
+/** Lists the cluster data that a reset of these hosts does not delete. */
 export function remainingData(hosts: Hosts): string[] {
   const lines = hosts.flatMap(([name, host]) => {
     if (host === null) return []

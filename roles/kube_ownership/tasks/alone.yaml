@@ -1,4 +1,5 @@
-# For a run in shards, which cannot read the servers: a server is its own cluster, and an agent must join an address of the inventory.
+# Ownership check for sharded runs, which cannot read the servers. A server is accepted as its own cluster;
+# an agent must point to an address in the inventory.
 - name: Read the installation of the host
   kube_installation: {}
   register: kube_installation

@@ -1,4 +1,4 @@
-# For roles that a playbook may use without parts/ownership.yaml.
+# Entry point for roles that may run without playbooks/parts/shared/ownership.yaml.
 - include_tasks: main.yaml
   when: vars.kube_owner === undefined
 

@@ -1,4 +1,4 @@
-# The playbook decides later what an unreachable host means.
+# An unreachable host is not an error here; the playbook decides later how to handle it.
 - name: Read the installation of the host
   kube_installation: {}
   ignore_unreachable: true

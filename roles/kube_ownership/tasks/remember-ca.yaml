@@ -1,4 +1,4 @@
-# On a server, before tsplay replaces the CA. Until all nodes have the new one, the record shows that both are of one cluster.
+# Runs on a server before its CA is replaced, so that nodes with the old and the new CA are recognized as one cluster.
 - name: Record the CA that is replaced
   lineinfile: { path: <%= kube_paths.config %>/.tsplay-former-cas, line: <%= vars.kube_owner.cluster.ca %>, create: true, mode: '0600' }
   diff: false

@@ -1,11 +1,11 @@
 kube_unread_servers: <%= kube_servers.filter(host => !ansible_play_hosts_all.includes(host)) %>
 kube_api_names: <%= [...Object.values(kube_server_names).flat(), api_endpoint] %>
-# The addresses may need facts, and count only if no server can be read.
+# kube_api_names may need facts, so it is only evaluated if no server could be read.
 kube_found_cluster: >-
   <%= kubeFindCluster({ kube_distribution, kube_servers, hostvars, kube_api_names: kube_has_read_server ? [] : vars.kube_api_names }) %>
 kube_has_read_server: <%= kube_servers.some(host => hostvars[host].kube_installation?.k3s !== undefined) %>
 kube_is_foreign: <%= ['other', 'unreadable'].includes(vars.kube_owner.state) %>
-# An agent whose servers were built again has the CA of the backup, and still joins their address.
+# Detects an agent whose servers were rebuilt: it has the CA from the backup, and still points to their address.
 kube_awaits_restore: >-
   <%= !kube_is_server && vars.kube_owner.state === 'other' && kubeJoins(vars.kube_installation, kube_distribution, kube_api_names) %>
 kube_owner_advice:

@@ -7,7 +7,7 @@ import { secretPatterns } from '../lib/masks.js'
 import { planOf, type Recorded } from '../lib/plan.js'
 import { planLines } from '../lib/text.js'
 
-/** The arguments of set_summary for the steps that the hosts have recorded. */
+/** Builds the set_summary arguments from the steps that the hosts have recorded. */
 export const kubePlanSummary = pure(
   (input: {
     hostvars: HostVars<{ kube_plan_steps?: readonly Recorded[] }>
@@ -29,7 +29,7 @@ export const kubeSecretPatterns = pure(() => secretPatterns)
 
 const shellWord = (word: string): string => (/^[\w@+=:,./-]+$/.test(word) ? word : joinWords([word]))
 
-/** The commands that give the user kubectl. With `kubeconfig`, the run has written that file. */
+/** Returns the commands that show how to use kubectl. If `kubeconfig` is set, the run has already written that file. */
 export const kubeAccessCommands = pure(
   (input: { ansible_inventory_sources: readonly string[]; cluster_context: string; kubeconfig?: Text }) => {
     const shown = (path: string) => (path.startsWith(`${process.cwd()}/`) ? relative('.', path) : path)

@@ -3,7 +3,7 @@ import type { Setting } from './plan.js'
 
 export type Leaf = readonly [name: string, value: string]
 
-/** The values in nested data, by their paths. A pair `{ name, value }` counts as a key. */
+/** Flattens nested data into paths and values. A list item `{ name, value }` is treated as a key with its value. */
 export function leavesOf(path: string, value: unknown): Leaf[] {
   if (value === null || value === undefined) return []
   if (typeof value !== 'object') return [[path, String(value)]]
@@ -28,7 +28,7 @@ function shown(name: string, value: string | undefined): string | null {
   return maskText(`${start}${value}`).slice(start.length)
 }
 
-/** The leaves that differ, with secrets masked. */
+/** Returns the leaves that differ, with secrets masked. */
 export function leafChanges(present: readonly Leaf[], wanted: readonly Leaf[]): Setting[] {
   const [before, after] = [valuesOf(present), valuesOf(wanted)]
   return [...new Set([...before.keys(), ...after.keys()])]

@@ -3,15 +3,15 @@ const variable = String.raw`\w*(?:TOKEN|SECRET|PASS|CREDENTIAL|AUTH|KEY)\w*(?<!_
 const assigned = String.raw`(?:${setting}|(?<![\w-])${variable})=`
 const word = String.raw`(?:"[^"\n]*"|'[^'\n]*'|[^\s\\]\S*)`
 
-/** The secrets in YAML, units and scripts, also in comments, as patterns for `diff_mask`. */
+/** `diff_mask` patterns that match secrets in YAML, units and scripts, including their comments. */
 export const secretPatterns: readonly string[] = [
   // A value in YAML may continue on indented lines.
   String.raw`(?<=(?<![\w-])${setting}\+?["']?[ \t]*:[ \t]*)(?![ \t]).*(?:\n[ \t]+.*)*`,
-  // The arguments of kubeadm are pairs.
+  // kubeadm arguments are name/value pairs.
   String.raw`(?<=name: ["']?${setting}["']?,?\s+value: ).*`,
   String.raw`(?<="[^"\s]*${assigned})[^"\n]+|(?<='[^'\s]*${assigned})[^'\n]+|(?<=^[ \t]*- \S*${assigned}).+`,
   String.raw`(?<=${assigned})(?!\*\*\*["'])${word}`,
-  // The installer of k3s puts each word on a line of its own.
+  // The k3s installer puts each argument on a separate line.
   String.raw`(?<=[\s"'](?:--${setting}|-t)["']?[\s\\]+)${word}`,
   String.raw`(?<=:\/\/[^\/\s:]*:)\S*(?=@)|(?<=[\s="'][^\/\s:@]+:)[^\s\/]\S*(?=@(?!sha256:))`,
 ]

@@ -1,4 +1,4 @@
-/** `none` records only settings. `unknown` holds the place of a decision that check mode may be unable to make. */
+/** `none` records only settings. `unknown` is a placeholder for a decision that check mode may be unable to make. */
 export const actions = [
   'create',
   'join',
@@ -14,7 +14,7 @@ export const actions = [
   'none',
 ] as const
 
-/** A changed setting, with its values as text. A file whose content is not shown has none. */
+/** A changed setting with its old and new value. Both are omitted for a file whose content is hidden. */
 export interface Setting {
   readonly name: string
   readonly before?: string | null | undefined
@@ -27,9 +27,9 @@ export interface Recorded {
   readonly nodes: readonly string[]
   readonly note: string | null
   readonly settings: readonly Setting[]
-  /** Orders the entries of all hosts. */
+  /** The timestamp that orders entries across hosts. */
   readonly time: number
-  /** Entries with the same action in one batch are one step. */
+  /** Identifies the batch. Entries with the same action and batch are merged into one step. */
   readonly batch: string
 }
 

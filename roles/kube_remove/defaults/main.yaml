@@ -4,7 +4,7 @@ cluster_drain_timeout: null
 cluster_member_timeout: 120
 cluster_successor_timeout: 300
 
-# Set during a run.
+# Internal: the tasks set these during a run.
 kube_removal: { api_host: null, leave: [], nodes: [], answering: [], stop_first: true }
 kube_removed_nodes: []
 kube_not_removed: []

@@ -1,8 +1,8 @@
 #!/bin/sh
-# The service of a host whose node leaves the cluster. Prints "changed" if it was running or enabled.
-#   service.sh stop UNIT...    stops it, and keeps it from starting with the host
-#   service.sh hold UNIT...    lets it run, and keeps it from starting again when it ends
-#   service.sh start UNIT...   undoes both
+# Controls the services of a host that is leaving the cluster. Prints "changed" if a service was running or enabled.
+#   service.sh stop UNIT...    stop and disable them
+#   service.sh hold UNIT...    leave them running, but disable them and prevent automatic restarts
+#   service.sh start UNIT...   undo stop and hold
 action=$1
 shift
 drop_in() {

@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** Whether the distribution is configured, for each host that was asked and has answered. */
+/** Maps each host that responded to whether the distribution is configured on it. */
 export const kubeInstalledHosts = pure(
   (input: { kube_nodes: Hosts; hostvars: HostVars<{ kube_pool_config?: { stat?: { exists: boolean } } }> }) =>
     Object.fromEntries(

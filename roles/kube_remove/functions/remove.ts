@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { ClusterInfo, Hosts, HostVars, Removal, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** The results of the servers that answered, in the order of the inventory. */
+/** Returns the results of the servers that responded, in inventory order. */
 export const kubeAnswers = pure(
   (input: {
     kube_api_servers: Hosts
@@ -21,7 +21,7 @@ export const kubeAnswers = pure(
   },
 )
 
-/** Why the others did not. */
+/** Returns the error of each server that did not respond. */
 export const kubeAnswerErrors = pure(
   (input: { kube_api_servers: Hosts; hostvars: HostVars<{ kube_cluster_info?: ClusterInfo }> }) => {
     const errors = input.kube_api_servers.map((host) => {
@@ -32,7 +32,7 @@ export const kubeAnswerErrors = pure(
   },
 )
 
-/** Servers to ask if none of this run answers. */
+/** Returns the servers outside this run, as a fallback if no server in the run responded. */
 export const kubeOutsideServers = pure(
   ({
     kube_api_servers: servers,
@@ -48,7 +48,7 @@ export const kubeOutsideServers = pure(
       : servers.filter((host) => !own.includes(host)),
 )
 
-/** The hosts of the inventory, to find them among the nodes. */
+/** Returns the inventory hosts with the data needed to match them to nodes. */
 export const kubeInventoryHosts = pure(
   (input: {
     kube_nodes: Hosts
@@ -71,7 +71,7 @@ export const kubeInventoryHosts = pure(
     }),
 )
 
-/** The hosts of the cluster after the change. A server without an agent may be down and unknown: it counts. */
+/** Returns the cluster's hosts after the change. Includes agentless servers, since the API may not list one that is down. */
 export const kubeNodeHosts = pure(
   (input: {
     groups: Readonly<Record<string, Hosts>>

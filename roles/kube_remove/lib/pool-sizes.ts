@@ -5,7 +5,7 @@ export type PoolSizes = readonly (readonly [string, number])[]
 
 type Groups = PoolRequest['groups']
 
-/** Why the declared sizes are not possible, or contradict `replicas`. */
+/** Returns an error message if the declared sizes are invalid or contradict `replicas`. */
 export function sizesProblem(
   sizes: PoolSizes,
   request: Omit<PoolRequest, 'servers' | 'serverGroup'>,
@@ -28,15 +28,15 @@ export function sizesProblem(
   return undefined
 }
 
-/** The hosts beyond the size of their pool. Nodes keep their places, and other hosts fill the rest in inventory order. */
+/** Returns the hosts that exceed the size of their pool. Existing nodes have priority, then hosts in inventory order. */
 export const beyondSize = (sizes: PoolSizes, groups: Groups, nodes: readonly string[]): string[] =>
   sizes.flatMap(([name, size]) =>
     groups[name]!.toSorted((a, b) => Number(nodes.includes(b)) - Number(nodes.includes(a))).slice(size),
   )
 
 /**
- * The spare hosts while no server answers. In an existing cluster, a host that was not reached may be a node, so no empty host
- * takes its place.
+ * Returns the spare hosts when no server responds. In an existing cluster, an unreachable host may be a node, so it has
+ * priority over an empty host.
  * @param installed whether the distribution is configured, for each host that was reached
  */
 export function spareWithoutApi(

@@ -4,15 +4,15 @@ export interface PoolRequest {
   readonly serverGroup: string
   readonly servers: readonly string[]
   readonly agents: readonly string[]
-  /** A group of agents; null: the whole inventory. */
+  /** A group of agents, or null for the whole inventory. */
   readonly pool: string | null
   readonly replicas: number | null
 }
 
-/** The built-in groups, and those that playbooks create during a run, also by their former names. */
+/** Matches the built-in groups and the groups that playbooks create during a run, including their old k3s_ names. */
 const notPools = /^(all|ungrouped|(kube|k3s)_(join|leave|stay|idle|spare))$/
 
-/** Groups that contain only agents. */
+/** Returns the groups that contain only agents. */
 export const poolsOf = ({ groups, agents }: Pick<PoolRequest, 'groups' | 'agents'>): string[] =>
   Object.keys(groups).filter(
     (name) =>
@@ -21,7 +21,7 @@ export const poolsOf = ({ groups, agents }: Pick<PoolRequest, 'groups' | 'agents
       groups[name]!.every((host) => agents.includes(host)),
   )
 
-/** The hosts to choose nodes from, or why the request makes no sense. */
+/** Validates the request, and returns the candidate hosts or an error message. */
 export function choosePool(request: PoolRequest): { candidates: readonly string[] } | { problem: string } {
   const { groups, serverGroup, servers, agents, pool, replicas } = request
   const pools = poolsOf(request)

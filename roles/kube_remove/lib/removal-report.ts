@@ -3,7 +3,7 @@ import { membersOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 
 export interface RemovalReport extends ClusterView {
   readonly removed: readonly Pick<ClusterNode, 'name' | 'host' | 'server' | 'addresses'>[]
-  /** Hosts that could not be reached: the distribution is still installed there. */
+  /** Unreachable hosts, on which the distribution is still installed. */
   readonly unreachable: readonly string[]
   readonly distribution: string
   /** The address of the API for nodes. */

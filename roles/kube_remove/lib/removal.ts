@@ -3,32 +3,32 @@ import { membersOf, quorumOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 
 export interface RemovalRequest extends ClusterView {
   readonly hosts: readonly InventoryHost[]
-  /** As kubectl or the inventory names them. */
+  /** The nodes to remove, by node name or inventory name. */
   readonly names: readonly string[]
-  /** Accept that the next failure stops the cluster. Never less than a majority. */
+  /** Whether to proceed even if one more failure would stop the cluster. Losing the quorum is never allowed. */
   readonly force: boolean
-  /** Why servers did not answer, by host. */
+  /** The errors of servers that did not respond, keyed by host. */
   readonly errors?: Readonly<Record<string, string>>
 }
 
 export interface LeavingNode extends ClusterNode {
-  /** The node is already deleted; its host may still need a reset. */
+  /** Whether the node is already deleted. Its host may still need a reset. */
   readonly absent: boolean
 }
 
 export interface RemovalPlan {
-  /** A server that stays, and that answers: everything is done through it. */
+  /** The server that runs all API calls. It responds and is not being removed. */
   readonly apiHost: string
-  /** In the order in which they are removed: those that are down first. */
+  /** The nodes in removal order. Nodes that are down come first. */
   readonly leave: readonly LeavingNode[]
   /**
-   * The service is stopped before its member leaves etcd: it would join again. Not where etcd would lose its majority by that: then it
-   * is only kept from starting again.
+   * Whether to stop the service before removing its etcd member, so that it cannot rejoin. False if stopping it would break the
+   * quorum; the service is then only prevented from restarting.
    */
   readonly stopFirst: boolean
 }
 
-/** The plan of a removal, or the problem that prevents it. */
+/** Plans a removal, or returns the problem that prevents it. */
 export function planRemoval(request: RemovalRequest): { plan: RemovalPlan } | { problem: string } {
   const { nodes, answering, hosts, names, force, errors = {} } = request
   const found = names.map((name) => findNode(name, nodes, hosts))
@@ -65,7 +65,7 @@ export function planRemoval(request: RemovalRequest): { plan: RemovalPlan } | { 
   }
 }
 
-/** `server-1: connection refused`, or just the name. */
+/** Formats a host with its error, if any: `server-1: connection refused`. */
 export const withReason = (host: string, errors: Readonly<Record<string, string>>): string =>
   errors[host] === undefined ? host : `${host}: ${errors[host]}`
 
@@ -94,7 +94,7 @@ function findNode(
   )
 }
 
-/** The members that stay must be a majority of themselves, and all work: else the next failure stops the cluster. */
+/** Checks that the remaining members have a quorum and, unless `force` is set, that all of them are healthy. */
 function quorumProblem(stay: readonly ClusterNode[], force: boolean): string | undefined {
   const { all, healthy, unhealthy } = membersOf(stay)
   const quorum = quorumOf(all.length)

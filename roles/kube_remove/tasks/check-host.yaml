@@ -1,4 +1,4 @@
-# On a host that leaves. Its facts are also what the step `wipe` needs.
+# Runs on a host that is being removed. Also gathers the facts that the `wipe` step needs.
 - include_role: { name: kube_ownership, tasks_from: ensure }
   when: vars.kube_owner?.reason !== null
 

@@ -16,7 +16,7 @@
   run_once: true
   register: kube_pools
 
-# Not group_by: --limit may exclude them.
+# Uses add_host rather than group_by, because --limit may exclude these hosts.
 - name: Leave the spare hosts out
   add_host: { name: <%= item %>, groups: kube_spare }
   loop: <%= kube_pools.spare %>

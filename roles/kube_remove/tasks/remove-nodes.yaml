@@ -8,17 +8,17 @@
       vars: { cluster_node_action: remove }
       when: cluster_before_node !== null && kube_leaving_host_answers
 
-# A server stops before its member leaves etcd: a service that still runs would join again. A node that cannot leave works as before.
+# A server is stopped before its etcd member is removed, so that it cannot rejoin. If a removal fails, the node is restored.
 - name: Remove the nodes
   block:
-    # If this run is killed between two tasks, a later one knows the cordon by this label.
+    # If this run is killed between two tasks, the label lets a later run recognize and undo the cordon.
     - name: Mark the nodes as being removed
       k8s_node: { name: <%= item %>, labels: { tsplay.dev/cordoned: removal }, kubectl: <%= kube_kubectl %> }
       delegate_to: <%= kube_removal.api_host %>
       loop: <%= kube_drained_names %>
       run_once: true
 
-    # All of them first: pods that leave one node must not move to the next. A single node is cordoned by its drain.
+    # Cordon all nodes first, so that evicted pods do not move to the next one. For a single node, the drain does this.
     - name: Cordon the nodes
       k8s_node: { name: <%= item %>, schedulable: false, uncordon_if_killed: <%= kube_drained_names %>, kubectl: <%= kube_kubectl %> }
       delegate_to: <%= kube_removal.api_host %>
@@ -39,7 +39,7 @@
       kube_plan_step: { action: drain, nodes: <%= kube_removal_drains.map(node => node.host ?? node.name) %> }
       when: ansible_check_mode && inventory_hostname === ansible_play_batch[0]
 
-    # A drain can take minutes.
+    # Check the successors again, because a drain can take minutes.
     - include_tasks: await-successors.yaml
       when: kube_remove_successors.length > 0
 
@@ -79,7 +79,7 @@
       when: "!ansible_check_mode"
       run_once: true
 
-# Before the other servers close their firewalls to it.
+# Release the virtual address before the other servers block this host in their firewalls.
 - include_role: { name: api_vip, tasks_from: remove }
   when: kube_leaving_host_answers && kube_own_facts?.api_vip === true && kube_removed_names.includes(kube_leaving_node.name)
 

@@ -1,4 +1,4 @@
-# On the nodes of the cluster: they accept those that join, and no longer those that left.
+# Runs on the cluster's nodes, to allow the joining nodes and block the removed ones.
 - name: Gather the facts that the rules need
   setup: {}
 

@@ -2,14 +2,14 @@
 kube_answers: >-
   <%= kubeAnswers({ kube_api_servers, hostvars, kube_outside_info: vars.kube_outside_info }) %>
 kube_answer_errors: <%= kubeAnswerErrors({ kube_api_servers, hostvars }) %>
-# Servers to ask where none of this run answers.
+# The servers to query if no server in this run responds.
 kube_outside_servers: <%= kubeOutsideServers({ kube_api_servers, hostvars, ansible_play_hosts_all }) %>
 kube_inventory_hosts: <%= kubeInventoryHosts({ kube_nodes, kube_servers, hostvars, kube_addresses }) %>
 
-# The node of this host, if it leaves.
+# This host's node if it is being removed, otherwise null.
 kube_leaving_node: <%= kube_removal.leave.find(node => node.host === inventory_hostname) ?? null %>
 
-# Whether its service still runs, and cannot be stopped since the host does not answer.
+# kube_leaving_runs is true if the node is still Ready but its host is unreachable, so the service cannot be stopped.
 kube_leaving_seen: <%= vars.kube_leaving_down?.seen ?? ' Ready=True' %>
 kube_leaving_runs: <%= vars.kube_leaving_facts?.unreachable === true && kube_leaving_node.ready && kube_leaving_seen.includes(' Ready=True') %>
 
@@ -20,11 +20,11 @@ kube_removal_drains: >-
 # The nodes that an interrupted removal has left cordoned.
 kube_abandoned_names: >-
   <%= (vars.kube_cordons?.results ?? []).filter(result => result.node?.labels['tsplay.dev/cordoned'] === 'removal').map(result => result.item) %>
-# The nodes whose cordon belongs to the removal; others stay as they are.
+# The nodes that the removal cordons. Nodes that were cordoned by someone else are never uncordoned.
 kube_drained_names: <%= kube_removal_drains.filter(node => !node.cordoned || kube_abandoned_names.includes(node.name)).map(node => node.name) %>
 kube_drain_failures: "<%= cluster_remove_force ? [] : (vars.kube_drained?.results ?? []).filter(result => result.failed) %>"
 kube_not_drained: <%= kube_drain_failures.map(result => result.item.name) %>
-# What the step `leave` reported, a line for each node. Check mode expects that all of them leave.
+# The output of the `leave` step, one line per node. Check mode assumes that all removals succeed.
 kube_remove_lines: "<%= ansible_check_mode ? kube_removal.leave.map(node => 'gone ' + node.name) : vars.kube_removed?.stdout_lines ?? [] %>"
 kube_removed_names: <%= kube_remove_lines.filter(line => /^(gone|absent) /.test(line)).map(line => line.split(' ')[1]) %>
 kube_drain_reasons: <%= kube_drain_failures.map(result => result.item.name + ' (' + result.msg.split('\nkubectl printed')[0] + ')') %>
@@ -33,5 +33,5 @@ kube_not_removed_reasons: "<%= [...kube_drain_reasons, ...kube_remove_lines.filt
 # Hosts on which the distribution is still installed.
 kube_not_cleaned: >-
   <%= kube_removed_nodes.map(node => node.host).filter(host => host !== null && hostvars[host].kube_leaving_facts?.unreachable === true) %>
-# The hosts of the cluster after the change. A server without an agent may be down and unknown: it counts.
+# The cluster's hosts after the change. Includes agentless servers, since the API may not list one that is down.
 kube_node_hosts: <%= kubeNodeHosts({ groups, server_group, kube_agents, kube_removed_nodes, hostvars, kube_removal }) %>

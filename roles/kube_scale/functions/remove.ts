@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** Hosts that are no nodes any more and did not answer: they were not cleaned. */
+/** Returns the former nodes that were unreachable, and therefore were not cleaned up. */
 export const kubeNotCleaned = pure(
   ({
     kube_scale: plan,

@@ -4,15 +4,15 @@ import { withReason } from 'tsplay/roles/kube_remove/lib/removal.js'
 
 export interface JoinRequest {
   readonly nodes: readonly ClusterNode[]
-  /** Hosts that are to join. */
+  /** The hosts that will join. */
   readonly join: readonly string[]
   readonly servers: readonly string[]
-  /** The release that they would get; null: not known yet. */
+  /** The release to install on them, or null if it is not known yet. */
   readonly release: Release | null
   readonly externalDatabase: boolean
 }
 
-/** The problem that keeps hosts from joining, with its remedy. */
+/** Returns an error message with a remedy if the hosts cannot join. */
 export function joinProblem(request: JoinRequest): string | undefined {
   const { nodes, join, servers, release, externalDatabase } = request
   const present = nodes.filter(({ server }) => server)
@@ -31,8 +31,8 @@ export function joinProblem(request: JoinRequest): string | undefined {
 }
 
 /**
- * The address that new nodes join through: the endpoint of the inventory, or a server of the cluster where the endpoint is a server
- * that is not in it.
+ * Returns the address that new nodes join through. This is the inventory's endpoint, unless that points to a server that did not
+ * respond; then it is the first server that did.
  */
 export function joinAddress(
   endpoint: string,

@@ -6,7 +6,7 @@ export interface PoolReport extends Pick<PoolRequest, 'groups' | 'serverGroup' |
   readonly nodes: readonly Pick<ClusterNode, 'name' | 'host' | 'ready' | 'cordoned'>[]
 }
 
-/** A line for each pool and one for the servers, or one for a single pool. */
+/** Returns one status line for the servers and one per pool, or only the line of the requested pool. */
 export function reportPools(report: PoolReport): string[] {
   const { groups, serverGroup, agentGroup, pool, nodes } = report
   const pools = poolsOf(report).filter((name) => name !== agentGroup)

@@ -7,11 +7,11 @@ type Node = Pick<ClusterNode, 'name' | 'host' | 'ready' | 'cordoned'>
 
 export interface ReplacementRequest extends PoolRequest {
   readonly sizes: PoolSizes
-  /** Names of hosts and groups. */
+  /** The hosts and groups to replace. */
   readonly old: readonly string[]
 }
 
-/** A pool, divided by the inventory alone. */
+/** A pool split into old and other hosts, based only on the inventory. */
 export interface DividedPool {
   readonly size: number
   readonly old: readonly string[]
@@ -20,11 +20,11 @@ export interface DividedPool {
 
 export interface Replacement {
   readonly old: readonly string[]
-  /** The hosts that are the pool afterwards. */
+  /** The hosts that make up the pool after the replacement. */
   readonly successors: readonly string[]
 }
 
-/** The size is never taken from the cluster: an interrupted run leaves more nodes than the pool had. */
+/** Splits a pool into old and other hosts. The size is never read from the cluster: an interrupted run leaves extra nodes. */
 export function dividePool(request: ReplacementRequest): DividedPool | { problem: string } {
   const { groups, pool, sizes } = request
   if (pool === null || request.old.length === 0)
@@ -56,7 +56,7 @@ export function dividePool(request: ReplacementRequest): DividedPool | { problem
 
 const byHost = (nodes: readonly Node[]) => new Map(nodes.map((node) => [node.host, node]))
 
-/** Nodes keep their places, working ones first. Other hosts fill the rest in inventory order. */
+/** Selects the successors. Existing nodes have priority, healthy ones first, then other hosts in inventory order. */
 export function chooseSuccessors({ size, others }: DividedPool, nodes: readonly Node[]): string[] {
   const nodeOf = byHost(nodes)
   const rank = (host: string) => {
@@ -67,7 +67,7 @@ export function chooseSuccessors({ size, others }: DividedPool, nodes: readonly 
 }
 
 /**
- * Why the successors cannot take the pods of the old nodes.
+ * Returns an error message if the successors cannot take over the pods of the old nodes.
  * @param active the hosts of the run that have not failed
  * @param joined whether all successors should be nodes by now
  */
@@ -94,13 +94,13 @@ export function successorsProblem(
     : undefined
 }
 
-/** The first half of a replacement: the successors join, and no node leaves. */
+/** Plans the first half of a replacement: the successors join, and no node is removed. */
 export function planJoins({ old, successors }: Replacement, nodes: readonly Node[]): ScalePlan {
   const [nodeOf, isOld] = [byHost(nodes), new Set(old)]
   const plan = planScale({ nodes, candidates: successors })
   return {
     ...plan,
-    // The host of an old node that is not Ready may be gone.
+    // Skip old nodes that are not Ready, because their hosts may no longer exist.
     stay: plan.stay.filter((host) => !isOld.has(host) || nodeOf.get(host)!.ready),
     idle: old.filter((host) => !nodeOf.has(host)),
   }

@@ -4,7 +4,7 @@ export interface ScaleRequest {
   readonly nodes: readonly Pick<ClusterNode, 'name' | 'host' | 'ready'>[]
   /** The hosts to choose from, in inventory order: the whole inventory, or one pool. */
   readonly candidates: readonly string[]
-  /** How many of them should be nodes. Default: all. */
+  /** The desired number of nodes. Default: all candidates. */
   readonly replicas?: number | undefined
   /** Hosts beyond the declared size of their pool. */
   readonly unwanted?: readonly string[]
@@ -15,16 +15,16 @@ export interface ScaleRequest {
 /** Hosts, grouped by their scaling action. */
 export interface ScalePlan {
   readonly join: readonly string[]
-  /** In the order in which they are removed. */
+  /** The hosts to remove, in removal order. */
   readonly leave: readonly string[]
   readonly stay: readonly string[]
-  /** Candidates that are not nodes and stay out; an interrupted run may have left an installation there. */
+  /** Candidates that are not nodes and will not join. An interrupted run may have left an installation on them. */
   readonly idle: readonly string[]
   /** Nodes that the inventory does not list. */
   readonly unlisted: readonly string[]
 }
 
-/** Changes as few nodes as possible: members stay, and the last in inventory order leave first. */
+/** Plans the smallest change: existing nodes are preferred, and the last hosts in inventory order are removed first. */
 export function planScale({
   nodes,
   candidates,

@@ -1,4 +1,4 @@
-# Before any host is contacted.
+# Validates the request before any host is contacted.
 - name: Check the pool and its old hosts
   kube_replacement_plan:
     hosts: <%= kube_scale_hosts %>

@@ -18,7 +18,7 @@
   run_once: true
   register: kube_scale
 
-# For later plays: kube_join, kube_leave, kube_stay and kube_idle.
+# Creates the groups kube_join, kube_leave, kube_stay and kube_idle for later plays.
 - name: Group the hosts by what happens to them
   group_by: { key: "kube_<%= kube_scale.action[inventory_hostname] %>" }
   when: kube_scale.action[inventory_hostname] !== undefined

@@ -1,5 +1,5 @@
-# On a host whose node was removed, or on which an interrupted run has left an installation.
-# Of a host that leaves, the facts were gathered when it was checked.
+# Runs on a host whose node was removed, or on which an interrupted run left an installation.
+# Only the latter needs facts here; kube_remove's check-host.yaml has gathered those of a removed host.
 - name: Gather the facts that the removal needs
   setup: {}
   when: vars.kube_idle_files?.stat?.exists === true

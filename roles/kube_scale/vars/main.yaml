@@ -1,8 +1,8 @@
-# Enough to check the pool: it needs no variable of a host.
+# A minimal host list for validating the pool, built without reading host variables.
 kube_scale_hosts: >-
   <%= kube_nodes.map(host => ({ name: host, server: kube_servers.includes(host), agent: true, addresses: [] })) %>
 
-# Nodes to remove: those that leave the pool, and on request those that the inventory does not list.
+# The nodes to remove: those that leave the pool and, with prune, those that are not in the inventory.
 kube_scale_removals: "<%= [...(cluster_scale_prune ? kube_scale.unlisted : []), ...kube_scale.leave] %>"
 
 # Whether the firewalls of the nodes need a change.

@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { Hosts, HostVars, NodeObject, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** The servers that answered, each with its answer. */
+/** Returns the servers that responded, each with its output. */
 export const kubeStatusAnswers = pure(
   (input: {
     kube_status_running: Hosts
@@ -13,7 +13,7 @@ export const kubeStatusAnswers = pure(
     }),
 )
 
-/** The names of the nodes in the answer of a server. */
+/** Parses the node names from a server's output. */
 export const kubeStatusNames = pure(({ kube_status_said: answer }: { kube_status_said?: Text }) => {
   const { items } = JSON.parse(answer ?? '{"items":[]}') as {
     items: readonly (NodeObject & { kind: string })[]
@@ -21,7 +21,7 @@ export const kubeStatusNames = pure(({ kube_status_said: answer }: { kube_status
   return items.filter(({ kind }) => kind === 'Node').map(({ metadata }) => metadata.name)
 })
 
-/** Whether this host runs a registered kubelet. It takes the names of the nodes, or the answer that has them. */
+/** Whether this host runs a registered kubelet. Accepts either the node names or the server output that lists them. */
 export const kubeStatusIsNode = pure(
   (input: {
     kube_status_probe: { stdout: string }
@@ -33,7 +33,7 @@ export const kubeStatusIsNode = pure(
     (input.kube_status_names ?? kubeStatusNames(input)).includes(input.kube_node_name),
 )
 
-/** The argument `hosts` of the module kube_status. */
+/** Builds the `hosts` argument of the module kube_status. */
 export const kubeStatusHosts = pure(
   (input: {
     kube_nodes: Hosts

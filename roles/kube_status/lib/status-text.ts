@@ -1,9 +1,9 @@
 import type { ClusterStatus } from './status.js'
 
-/** These fit a terminal of 80 columns. Values that most hosts share, and problems, are printed below the table. */
+/** The columns fit an 80-column terminal. Problems, and values that most hosts share, are printed below the table. */
 const heading = ['HOST', 'ROLE', 'NODE', 'VERSION', 'ETCD', 'CERTS']
 
-/** The hosts of a status as the rows of a table, the heading first. */
+/** Returns the table rows: the heading, then one row per host. */
 export function statusRows({ hosts }: ClusterStatus): string[][] {
   return [heading, ...hosts.map(rowOf)]
 }
@@ -23,7 +23,7 @@ function rowOf(host: ClusterStatus['hosts'][number]): string[] {
 
 type Reachable = Exclude<ClusterStatus['hosts'][number], { reachable: false }>
 
-/** `firewall: ufw`, or `firewall: ufw on 3 hosts, none on agent-1`. */
+/** Summarizes a value across hosts: `firewall: ufw`, or `firewall: ufw on 3 hosts, none on agent-1`. */
 function common(name: string, hosts: ClusterStatus['hosts'], read: (host: Reachable) => string | null) {
   const byValue = new Map<string, string[]>()
   for (const host of hosts) {
@@ -38,7 +38,7 @@ function common(name: string, hosts: ClusterStatus['hosts'], read: (host: Reacha
   return [`${name}: ${others.length === 0 ? only : all.join(', ')}`]
 }
 
-/** So many problems are named; of the others, how many there are. */
+/** The maximum number of problems to list. The rest are only counted. */
 const most = 20
 
 const firstOf = (lines: readonly string[]): string[] => [
@@ -46,7 +46,7 @@ const firstOf = (lines: readonly string[]): string[] => [
   ...(lines.length > most ? [`  and ${lines.length - most} more`] : []),
 ]
 
-/** The lines below the table. */
+/** Returns the summary lines below the table. */
 export function statusLines(
   status: ClusterStatus,
   options: { distribution: string; asked: boolean; database: boolean; readonly etcd?: boolean },
@@ -55,7 +55,7 @@ export function statusLines(
   const ofPods = pods.map(
     ({ name, state, node }) => `pod ${name}: ${state}${node === null ? '' : ` on ${node}`}`,
   )
-  // Problems of pods come last: they are less specific.
+  // Pod problems come last, because they are less specific.
   const problems = [...status.problems.slice(0, status.problems.length - pods.length), ...ofPods]
   const end = problems.length === 0 ? ['no problems'] : ['problems:', ...firstOf(problems)]
   if (!status.answers)

@@ -10,11 +10,11 @@ export interface HostView {
   readonly look: string | null
   /** The configured node name, if any. */
   readonly nodeName: string | null
-  /** It runs pods: a server without an agent is no node. */
+  /** Whether the host runs pods. False for an agentless server. */
   readonly isNode: boolean
-  /** Digests of the files of the service, as they are and as the running service has read them. */
+  /** Two digests of the service's files: as they are on disk, and as the running service loaded them. */
   readonly digests: readonly string[]
-  /** The release of the inventory. */
+  /** The release set in the inventory. */
   readonly wanted: string | null
   readonly runtime: string
   readonly cgroups: {
@@ -28,7 +28,7 @@ interface Condition {
   readonly status: string
 }
 
-/** The fields of a node or pod that are read. */
+/** The node and pod fields that the status uses. */
 export interface ClusterItem {
   readonly kind: string
   readonly metadata: {
@@ -71,7 +71,7 @@ function nodeOf({ metadata, spec, status }: ClusterItem, { voters, zones }: Stat
   }
 }
 
-/** A pod that is done is as it should be; one that runs is only when its containers are ready. */
+/** Whether a pod is healthy: it has succeeded, or it is running with all containers ready. */
 function isWell({ status }: ClusterItem): boolean {
   if (status?.phase === 'Succeeded') return true
   return status?.phase === 'Running' && (status.containerStatuses ?? []).every(({ ready }) => ready !== false)
@@ -89,7 +89,7 @@ function podOf({ metadata, spec, status }: ClusterItem) {
 
 type Node = ReturnType<typeof nodeOf>
 
-/** Days until the first certificate ends, those of CAs aside; null without certificates. */
+/** Returns the days until the first non-CA certificate expires, or null if there is none. */
 function daysLeft(text: string, now: Date): number | null {
   const pems = text.match(/-----BEGIN CERTIFICATE-----[\s\S]*?-----END CERTIFICATE-----/g) ?? []
   const ends = pems
@@ -151,7 +151,7 @@ function hostOf(
   } as const
 }
 
-/** The question whose answer the status is. */
+/** The input of `statusOf`. */
 export interface StatusRequest {
   readonly cluster: string
   readonly distribution: string
@@ -165,7 +165,7 @@ export interface StatusRequest {
   readonly asked: boolean
   /** Members of etcd that are not nodes. */
   readonly agentless?: readonly { readonly learner: boolean; readonly healthy: boolean }[]
-  /** Whether each node votes in etcd, if its conditions do not tell. */
+  /** Whether each node is an etcd voter. Used for nodes without the condition EtcdIsVoter. */
   readonly voters?: Readonly<Record<string, boolean>>
   /** The label with the zone of a node, and the zones of the etcd servers in the inventory. */
   readonly zones?:
@@ -175,7 +175,7 @@ export interface StatusRequest {
   readonly now: Date
 }
 
-/** The state of a cluster and its differences from the inventory. status.yaml writes it as JSON. */
+/** Computes the state of a cluster and its drift from the inventory. status.yaml writes the result as JSON. */
 export function statusOf(request: StatusRequest) {
   const { cluster, items, asked, now } = request
   const nodes = items?.filter(({ kind }) => kind === 'Node').map((item) => nodeOf(item, request)) ?? null
@@ -220,7 +220,7 @@ export function statusOf(request: StatusRequest) {
   }
 }
 
-/** The zone of each etcd member: the label of its node, or the zone in the inventory if it is no node. */
+/** Returns the zone of each etcd member, from its node's label or, for an agentless server, from the inventory. */
 function memberZones(nodes: readonly Node[], { hosts, agentless = [], zones }: StatusRequest) {
   const etcd = zones?.etcd ?? {}
   const listed = hosts.filter(({ host, look, isNode }) => host in etcd && look !== null && !isNode)

@@ -2,7 +2,7 @@
 kube_status_running: >-
   <%= kube_servers.filter(host => /^state active$/m.test(hostvars[host].kube_status_probe?.stdout ?? '')) %>
 kube_status_first: <%= kube_status_running[0] ?? null %>
-# The server that answered, and its answer.
+# The first server that responded, and its output.
 kube_status_answers: <%= kubeStatusAnswers({ kube_status_running, hostvars }) %>
 kube_status_answered: <%= kube_status_answers[0]?.host ?? null %>
 kube_status_said: <%= kube_status_answers[0]?.text ?? null %>

@@ -14,7 +14,7 @@ import { newSigningRequest } from '../lib/signing-request.js'
 
 type Objects = readonly ClusterObject[]
 
-/** The arguments of the kubectl commands that read what a request depends on. */
+/** Returns the arguments of the kubectl commands that read the objects relevant to a request. */
 export const k3sPersonQueries = pure(({ id, role, namespace }: UserRequest) =>
   [
     ['rolebindings,clusterrolebindings', '--all-namespaces'],
@@ -28,13 +28,13 @@ export const k3sPersonQueries = pure(({ id, role, namespace }: UserRequest) =>
   ].map((words) => ['get', ...words, '--ignore-not-found', '--output=json']),
 )
 
-/** The changes of bindings, the resulting access, and why the request cannot be met. */
+/** Returns the binding changes, the resulting access, and any problems that prevent the request. */
 export const k3sPersonPlan = (request: UserRequest, objects: Objects) => ({
   ...planAccess(request, objects, Date.now()),
   problems: missingObjects(request, objects),
 })
 
-/** The credentials in the kubeconfig if they can stay; otherwise a new key, and the request for its certificate. */
+/** Reuses the kubeconfig's credentials if they are current. Otherwise generates a key and a signing request. */
 export function k3sPersonKey(request: UserRequest, objects: Objects, present: Kubeconfig, name: string) {
   const ca =
     findObject(objects, 'ConfigMap', 'extension-apiserver-authentication')?.data?.['client-ca-file'] ?? ''
@@ -57,7 +57,7 @@ export function k3sPersonKey(request: UserRequest, objects: Objects, present: Ku
 
 export const k3sPersonCredentials = pure(credentialsOf)
 
-/** The record of the user's valid certificates, with this one. */
+/** Builds the ConfigMap that records the user's valid certificates, including this one. */
 export function k3sPersonRecord(request: UserRequest, objects: Objects, certificate: string) {
   const own = { groups: request.groups, expires: expiryOf(certificate) }
   const others = validCertificates(request, objects, Date.now()).filter(
@@ -69,7 +69,7 @@ export function k3sPersonRecord(request: UserRequest, objects: Objects, certific
   )
 }
 
-/** The lines that end a run for a user. */
+/** Returns the summary lines about the user's certificate and access. */
 export const k3sPersonReport = pure(
   (request: UserRequest, access: readonly string[], certificate: string | null) => [
     ...(certificate === null

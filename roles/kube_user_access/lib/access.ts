@@ -1,6 +1,6 @@
 import type { UserRequest } from './request.js'
 
-/** The fields that are read of bindings, ConfigMaps, ClusterRoles and Namespaces. */
+/** The fields that this role reads from bindings, ConfigMaps, ClusterRoles and Namespaces. */
 export interface ClusterObject {
   readonly kind: string
   readonly metadata: { readonly name: string; readonly namespace?: string }
@@ -9,7 +9,7 @@ export interface ClusterObject {
   readonly data?: Readonly<Record<string, string>>
 }
 
-/** A certificate that was issued. Kubernetes deletes its request after an hour, and cannot revoke it. */
+/** The record of an issued certificate. Kubernetes deletes signing requests after an hour, and cannot revoke certificates. */
 export interface Issued {
   readonly groups: readonly string[]
   readonly expires: string
@@ -27,7 +27,7 @@ const metadataOf = ({ id, user }: UserRequest, namespace: string | null) => ({
 export const findObject = (objects: readonly ClusterObject[], kind: string, name: string) =>
   objects.find((object) => object.kind === kind && object.metadata.name === name)
 
-/** The certificates of the user that are still valid. */
+/** Returns the user's recorded certificates that have not expired. */
 export function validCertificates(
   { id }: UserRequest,
   objects: readonly ClusterObject[],
@@ -37,7 +37,7 @@ export function validCertificates(
   return all.filter(({ expires }) => Date.parse(expires) > now)
 }
 
-/** The ConfigMap that lists them. */
+/** Builds the ConfigMap that records the user's certificates. */
 export const recordOf = (request: UserRequest, certificates: readonly Issued[]) => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',
@@ -45,7 +45,7 @@ export const recordOf = (request: UserRequest, certificates: readonly Issued[]) 
   data: { certificates: JSON.stringify(certificates) },
 })
 
-/** What the request names, and the cluster lacks. */
+/** Returns error messages if the requested role or namespace does not exist. */
 export function missingObjects(
   { role, namespace, revoke }: UserRequest,
   objects: readonly ClusterObject[],
@@ -61,7 +61,7 @@ export function missingObjects(
   ].filter((problem) => problem !== false)
 }
 
-/** A user has one binding of tsplay in each namespace, and one for the whole cluster. The role of a binding cannot change. */
+/** Plans the bindings: at most one per namespace and one cluster-wide. `roleRef` is immutable, so a new role recreates one. */
 export function bindingChanges(request: UserRequest, objects: readonly ClusterObject[]) {
   const { user, role, namespace, revoke, id } = request
   const own = objects.filter(({ roleRef, metadata }) => roleRef !== undefined && metadata.name === id)
@@ -78,7 +78,7 @@ export function bindingChanges(request: UserRequest, objects: readonly ClusterOb
   return { deleted: here.filter(({ roleRef }) => roleRef!.name !== role), applied: [binding] }
 }
 
-/** A line for each binding that names the user, or one of these groups. */
+/** Returns one line for each binding whose subject is the user or one of these groups. */
 export function accessLines(
   user: string,
   groups: readonly string[],
@@ -98,7 +98,7 @@ export function accessLines(
   )
 }
 
-/** The bindings to delete and to apply, and the access that the user has afterwards. */
+/** Returns the bindings to delete and to apply, and the user's resulting access. */
 export function planAccess(request: UserRequest, objects: readonly ClusterObject[], now: number) {
   const { user, namespace, revoke } = request
   const { deleted, applied } = bindingChanges(request, objects)

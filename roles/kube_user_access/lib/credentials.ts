@@ -13,19 +13,19 @@ export interface Credentials {
 }
 
 const extensionName = 'tsplay.dev/user'
-/** The entry records what was asked for, because the cluster may sign for a shorter time. */
+/** Serializes the request for the kubeconfig entry. The certificate may have a shorter lifetime than was requested. */
 const requestText = ({ user, groups, seconds }: UserRequest): string =>
   [user, groups.join(), `${seconds}s`].join('/')
 
 const certificateOf = (data: string) => new X509Certificate(Buffer.from(data, 'base64'))
 
-/** When a certificate in base64 expires. */
+/** Returns the expiry time of a base64-encoded certificate. */
 export const expiryOf = (data: string): string =>
   new Date(certificateOf(data).validTo).toISOString().replace('.000', '')
 
-/** @param certificate as the API returns it: PEM in base64 */
+/** @param certificate base64-encoded PEM, as the API returns it */
 export function credentialsOf(request: UserRequest, certificate: string, key: string): Credentials {
-  // A resumed run has the certificate of the former one, whose key was not stored.
+  // A resumed run has the certificate from the earlier run, but that run's key was not stored.
   if (!certificateOf(certificate).checkPrivateKey(createPrivateKey(key)))
     throw new Error('the certificate is for another key: run the playbook again without --resume')
   return {
@@ -35,7 +35,7 @@ export function credentialsOf(request: UserRequest, certificate: string, key: st
   }
 }
 
-/** Whether an entry is for this request and this CA, and has a third of its lifetime left. */
+/** Whether an entry matches this request and CA, and has more than a third of its lifetime left. */
 export function isCurrent(
   entry: Credentials | undefined,
   request: UserRequest,
@@ -60,7 +60,7 @@ export function isCurrent(
   }
 }
 
-/** Whether the cluster has signed for less time than requested. It dates a certificate five minutes back. */
+/** Whether the certificate's lifetime is shorter than requested. The cluster backdates certificates by five minutes. */
 export function isShortened(data: string, { seconds }: UserRequest): boolean {
   const { validFrom, validTo } = certificateOf(data)
   return Date.parse(validTo) - Date.parse(validFrom) < seconds * 1000

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 
-/** What kubeconfig.yaml is to do for a person. */
+/** A validated request to grant or revoke a user's access with kubeconfig.yaml. */
 export interface UserRequest {
   readonly user: string
   readonly groups: readonly string[]
@@ -8,11 +8,11 @@ export interface UserRequest {
   readonly role: string | null
   readonly namespace: string | null
   readonly revoke: boolean
-  /** Names the objects of this user. A user name may have characters that their names cannot. */
+  /** The name of this user's objects. It is a hash, because user names may contain characters that object names cannot. */
   readonly id: string
 }
 
-/** The options of the playbook; null if one is not given. */
+/** The playbook options. An option that is not given is null. */
 export interface UserOptions {
   readonly user: string | null
   readonly user_groups: readonly string[] | null
@@ -41,7 +41,7 @@ function nameProblem(kind: string, name: string): string | false {
   )
 }
 
-/** Why the options cannot be used. */
+/** Validates the options, and returns the error messages. */
 export function optionProblems(options: UserOptions): string[] {
   const { user, lifetime, role, namespace } = options
   const given = (...names: (keyof UserOptions)[]) => names.filter((name) => options[name] !== null)
@@ -74,7 +74,7 @@ export function optionProblems(options: UserOptions): string[] {
   ].filter((problem) => problem !== false)
 }
 
-/** A role without a namespace has always applied to the whole cluster, so it is no error. */
+/** Warns if a role applies cluster-wide without `all_namespaces`. For backward compatibility, this is not an error. */
 export function optionWarnings({ user, role, namespace, all_namespaces: isMeant }: UserOptions): string[] {
   if (role === null || namespace !== null || isMeant) return []
   return [
@@ -82,7 +82,7 @@ export function optionWarnings({ user, role, namespace, all_namespaces: isMeant 
   ]
 }
 
-/** Null without a user: the kubeconfig is then that of the administrator. */
+/** Builds the request. Returns null without a user; the playbook then writes the administrator's kubeconfig. */
 export function userRequest({
   user,
   user_groups: groups,

@@ -1,6 +1,6 @@
 import { createPublicKey, generateKeyPairSync, sign } from 'node:crypto'
 
-/** A value in DER. Node.js cannot write a request for a certificate. */
+/** Encodes a DER value. Node.js has no API for creating certificate signing requests. */
 function der(tag: number, ...parts: readonly Buffer[]): Buffer {
   const body = Buffer.concat(parts)
   const digits = body.length.toString(16)
@@ -16,7 +16,7 @@ const zero = Buffer.from([0])
 const namePart = (type: keyof typeof oids, value: string): Buffer =>
   der(tags.set, der(tags.sequence, oid(type), der(tags.utf8, Buffer.from(value))))
 
-/** A new key, and a request (RFC 2986) for a certificate that names the user and the groups. Both are PEM. */
+/** Generates a key and a signing request (RFC 2986) for the user and groups, both as PEM. */
 export function newSigningRequest(user: string, groups: readonly string[]): { key: string; request: string } {
   const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
   const info = der(

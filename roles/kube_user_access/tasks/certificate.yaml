@@ -46,7 +46,7 @@
 - name: Store the certificate
   when: k3s_person_certificate !== null
   block:
-    # Before the key is written: a withdrawal must know the groups of every certificate that can be used.
+    # Record the certificate before writing the key: revoking access needs the groups of every usable certificate.
     - name: Record the groups and the expiry of the certificate
       k8s_manifest: { definition: "<%= k3sPersonRecord(k3s_person, k3s_person_objects, k3s_person_certificate) %>", kubectl: <%= kube_kubectl %> }
 

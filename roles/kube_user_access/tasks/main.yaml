@@ -1,4 +1,4 @@
-# On a server whose API answers, after options.yaml.
+# Runs on a server whose API responds. Requires options.yaml to have run.
 - name: Read the bindings, the role and the namespace
   command: { argv: "<%= [...k3s_person_kubectl, ...item] %>", expand_argument_vars: false }
   loop: <%= k3sPersonQueries(k3s_person) %>
@@ -25,7 +25,7 @@
 
 - name: Bind the role
   k8s_manifest: { definition: <%= k3s_person_plan.applied %>, kubectl: <%= kube_kubectl %> }
-  # The API refuses another role for a binding that check mode has not deleted.
+  # In check mode the old binding is not deleted, and the API would reject a change of its role.
   when: k3s_person_plan.applied.length > 0 && !(ansible_check_mode && k3s_person_plan.deleted.length > 0)
 
 - name: Show the access

@@ -1,4 +1,4 @@
-# Before any host is contacted.
+# Validates the options before any host is contacted.
 - name: Check the options
   k3s_person_request:
     user: <%= vars.user ?? null %>

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Asks the kubelet of each node through the API. Prints a line for each answer: CHECK NODE EXIT_CODE TEXT
-# ask-kubelets.sh NAMESPACE KUBECTL...   Standard input has a line for each question: CHECK NODE POD
+# Queries the kubelet of each node through the API. Prints one line per query: CHECK NODE EXIT_CODE TEXT
+# Usage: ask-kubelets.sh NAMESPACE KUBECTL...   Reads one query per line from stdin: CHECK NODE POD
 namespace=$1
 shift
 

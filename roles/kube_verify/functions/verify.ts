@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
 
-/** Whether a stage is complete: server pods run, and client pods have ended. */
+/** Whether a stage is complete: the server pods are running, or the client pods have finished. */
 export const kubePodsAreDone = pure(
   ({
     kube_verify_stage: stage,

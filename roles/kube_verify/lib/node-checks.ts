@@ -2,7 +2,7 @@ import { memoryLimit, type NodeCheck, type VerifyCheck } from './objects.js'
 import type { PodObject } from './probes.js'
 import { containerState } from './report.js'
 
-/** A line for each question of ask-kubelets.sh to the nodes of these server pods. */
+/** Returns the input lines of ask-kubelets.sh for the nodes that run these server pods. */
 export const kubeletQuestions = (checks: readonly VerifyCheck[], servers: readonly PodObject[]): string[] =>
   servers.flatMap(({ metadata, spec }) =>
     checks
@@ -10,12 +10,12 @@ export const kubeletQuestions = (checks: readonly VerifyCheck[], servers: readon
       .map((check) => `${check} ${spec.nodeName} ${metadata.name}`),
   )
 
-/** What the run has found out about the nodes. */
+/** The data collected from the nodes. */
 export interface NodeFindings {
   /** The output of ask-kubelets.sh. */
   readonly answers: readonly string[]
   readonly pods: readonly PodObject[]
-  /** The cgroup driver of the runtime of each node that the run has reached; empty if it did not answer. */
+  /** The runtime's cgroup driver for each reachable node, or '' if the runtime did not respond. */
   readonly runtimes: Readonly<Record<string, string>>
 }
 
@@ -26,7 +26,7 @@ interface Evidence {
   readonly runtime: string | undefined
 }
 
-/** How the pod of a check has ended, or why it has not. */
+/** Describes how a test pod terminated, or why it has not finished. */
 function outcome(pod: PodObject | undefined): string {
   const { terminated, waiting } = (pod && containerState(pod)) ?? {}
   if (terminated) return terminated.message?.trim() || `exit code ${terminated.exitCode}`
@@ -36,7 +36,7 @@ function outcome(pod: PodObject | undefined): string {
 const exitCode = (pod: PodObject | undefined) => pod && containerState(pod)?.terminated?.exitCode
 const killed = 128 + 9
 
-/** The problem of a node in each check, or false. The server pod logs and serves the name of its node. */
+/** Each check returns an error message, or false if the node passes. The server pod logs and serves its node's name. */
 const judges: Readonly<Record<NodeCheck, (evidence: Evidence) => string | false>> = {
   logs: ({ node, answer }) =>
     answer.text !== node &&
@@ -67,7 +67,7 @@ const judges: Readonly<Record<NodeCheck, (evidence: Evidence) => string | false>
 
 export const isNodeCheck = (check: VerifyCheck): check is NodeCheck => Object.hasOwn(judges, check)
 
-/** The problems of these nodes, whose server pods run. */
+/** Runs the checks for the nodes whose server pod is running, and returns the problems. */
 export function nodeProblems(
   checks: readonly NodeCheck[],
   nodes: readonly string[],
@@ -90,7 +90,7 @@ export function nodeProblems(
   )
 }
 
-/** The lines for a test without problems. */
+/** Returns the summary lines of a successful test. */
 export function successLines(
   checks: readonly VerifyCheck[],
   nodes: readonly string[],

@@ -8,14 +8,14 @@ export type NodeCheck = Exclude<VerifyCheck, NetworkCheck>
 /** A request of a test pod: its check, target node and URL. */
 export interface Probe {
   readonly check: NetworkCheck
-  /** null: any node may answer. */
+  /** The node that must respond, or null for any node. */
   readonly node: string | null
   readonly url: string
 }
 
 export interface VerifySetup {
   readonly namespace: string
-  /** With a shell, `wget`, `httpd` and `dd`: busybox. */
+  /** An image with a shell, `wget`, `httpd` and `dd`, such as busybox. */
   readonly image: string
 }
 
@@ -23,13 +23,13 @@ const port = 8080
 /** The Service in front of all server pods. */
 export const serviceName = 'server'
 
-/** Logs the name of its node, and answers with it. */
+/** The server script. It logs the node's name and serves it over HTTP. */
 const serve =
   'echo "$NODE" && mkdir -p /tmp/www && printf %s "$NODE" >/tmp/www/index.html && exec httpd -f -p 8080 -h /tmp/www'
 
 /**
- * Makes all requests at once, a failed one again, and writes the failed ones into the termination message, which the API shows
- * even where the node's kubelet cannot be reached. A message holds 4096 bytes.
+ * The client script. It sends the requests in parallel with retries, and writes the failures to the termination message (at most
+ * 4096 bytes), which the API reports even if the node's kubelet is unreachable.
  */
 const probe = `
 try() { # LINE URL EXPECTED
@@ -53,11 +53,11 @@ echo passed >/dev/termination-log`
 /** Copies the file of a Secret to an emptyDir. */
 const useVolumes = 'cp /secret/word /scratch/word && [ "$(cat /scratch/word)" = verify ]'
 
-/** In MiB. runc itself needs half of it to start a container. */
+/** The memory limit of the test pod in MiB. runc needs half of it just to start a container. */
 export const memoryLimit = 32
 const exceedLimit = `exec dd if=/dev/zero of=/dev/null bs=${4 * memoryLimit}M count=1`
 
-/** The namespace with a server pod on each node, and the Service in front of them. */
+/** Builds the namespace, one server pod per node, and the Service in front of them. */
 export function serverObjects(setup: VerifySetup, nodes: readonly string[]): readonly object[] {
   const metadata = { name: serviceName, namespace: setup.namespace, labels: { app: serviceName } }
   const account = { name: 'verify', namespace: setup.namespace }
@@ -79,7 +79,7 @@ export function serverObjects(setup: VerifySetup, nodes: readonly string[]): rea
   ]
 }
 
-/** A pod on each node that makes the requests of the node. */
+/** Builds one client pod per node, which sends that node's requests. */
 export function clientObjects(
   setup: VerifySetup,
   probes: ReadonlyMap<string, readonly Probe[]>,
@@ -90,7 +90,7 @@ export function clientObjects(
   })
 }
 
-/** The pods of the checks `volume` and `memory` on these nodes. */
+/** Builds the pods for the checks `volume` and `memory` on these nodes. */
 export function nodeObjects(
   setup: VerifySetup,
   checks: readonly VerifyCheck[],
@@ -106,7 +106,7 @@ export function nodeObjects(
     { name: 'secret', secret: { secretName: 'volume' } },
     { name: 'scratch', emptyDir: {} },
   ]
-  // Without a request of its own, a full node would refuse the pod.
+  // The request defaults to the limit, so set it to 0: otherwise a full node would reject the pod.
   const resources = { limits: { memory: `${memoryLimit}Mi` }, requests: { memory: '0' } }
   const podsOf = (check: NodeCheck, script: string, extras: Extras) =>
     checks.includes(check) ? nodes.map((node, at) => pod(setup, `${check}-${at}`, node, script, extras)) : []
@@ -120,12 +120,12 @@ export function nodeObjects(
 
 interface Extras {
   readonly env?: readonly object[]
-  /** Each is mounted at /NAME. */
+  /** Each volume is mounted at /NAME. */
   readonly volumes?: readonly { readonly name: string }[]
   readonly resources?: object
 }
 
-/** Placed without the scheduler, so that cordoned and tainted nodes are tested, too. It meets the strictest pod security. */
+/** Builds a test pod that meets the strictest pod security. It bypasses the scheduler to test cordoned and tainted nodes. */
 function pod(
   { namespace, image }: VerifySetup,
   name: string,

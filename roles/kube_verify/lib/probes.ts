@@ -1,7 +1,7 @@
 import type { NetworkCheck, Probe } from './objects.js'
 import { serviceName } from './objects.js'
 
-/** The parts of Kubernetes' objects that a check reads. */
+/** The node fields that the checks read. */
 export interface NodeObject {
   readonly metadata: { readonly name: string; readonly labels?: Readonly<Record<string, string>> }
   readonly status: {
@@ -35,7 +35,7 @@ export interface ServiceObject {
 const isReady = ({ status }: NodeObject): boolean =>
   (status.conditions ?? []).some((condition) => condition.type === 'Ready' && condition.status === 'True')
 
-/** The nodes that can run the check, and those that are not Ready. */
+/** Splits the nodes into Ready and not Ready, ignoring Windows nodes. */
 export function sortNodes(nodes: readonly NodeObject[]): {
   readonly ready: readonly string[]
   readonly notReady: readonly string[]
@@ -52,7 +52,7 @@ export const isRunning = ({ status }: PodObject): boolean =>
 const urlOf = (host: string, port: number): string =>
   `http://${host.includes(':') ? `[${host}]` : host}:${port}/`
 
-/** The requests of each node: to every pod, to the Service by address and by name, and to its port on every node. */
+/** Plans each node's requests: to every pod, to the Service by address and by name, and to its node port on every node. */
 export function planProbes(
   checks: readonly NetworkCheck[],
   { nodes, pods, service, domain }: VerifyTargets,

@@ -16,7 +16,7 @@ const meanings: Readonly<Record<VerifyCheck, string>> = {
 
 export const containerState = ({ status }: PodObject) => status.containerStatuses?.[0]?.state
 
-/** Why no requests can be made to the pods of a check, by node. */
+/** Returns one error message for each server pod that has not started or has no IP address. */
 export function startProblems(pods: readonly PodObject[]): readonly string[] {
   const problems = pods.flatMap((pod) => {
     const node = pod.spec.nodeName
@@ -29,14 +29,14 @@ export function startProblems(pods: readonly PodObject[]): readonly string[] {
   return problems.sort()
 }
 
-/** Whether a pod has made its requests. */
+/** Whether the pod's container has terminated. */
 export const hasEnded = (pod: PodObject): boolean => containerState(pod)?.terminated !== undefined
 
-/** The checks that stay untested if no pod could make a request. */
+/** Returns the message that lists the untested checks, for when no client pod has finished. */
 export const unproven = (checks: readonly VerifyCheck[]): string =>
   `not checked: ${checks.map((check) => meanings[check]).join(', ')}`
 
-/** The requests that failed, as the client pods report them: one sentence for each pair of nodes. */
+/** Returns one error message for each failed request that the client pods report. */
 export function probeProblems(
   clients: readonly PodObject[],
   probes: ReadonlyMap<string, readonly Probe[]>,

@@ -12,19 +12,19 @@
   block:
     - import_tasks: delete.yaml
 
-    # Pods that answer, then pods that ask them.
+    # Start the server pods, then the client pods that connect to them, then evaluate the result.
     - include_tasks: stage.yaml
       loop: [servers, clients, result]
       loop_control: { loop_var: kube_verify_stage }
   always:
-    # Until their namespace is gone, status.yaml would report them as failed.
+    # Otherwise status.yaml would report these pods as failed until the namespace is deleted.
     - name: Delete the pods that exceeded their memory limit
       command: { argv: "<%= [...kube_verify_kubectl, '-n', cluster_verify_namespace, 'delete', 'pods', '-l', 'app=memory', '--wait=false'] %>" }
       changed_when: false
       failed_when: false
       when: cluster_verify_checks.includes('memory')
 
-    # Kubernetes finishes the deletion by itself; the next test waits for it.
+    # Do not wait for the deletion here; the next test waits for it.
     - import_tasks: delete.yaml
       vars: { kube_verify_done: true }
 

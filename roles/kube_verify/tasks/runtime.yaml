@@ -1,4 +1,4 @@
-# On each node. The API does not tell the cgroup driver of a runtime.
+# Runs on each node, because the API does not report the runtime's cgroup driver.
 - name: Read the name of the host
   setup: { gather_subset: "<%= kube_distribution === 'kubeadm' ? ['min', 'kubeadm'] : ['min'] %>" }
   register: kube_verify_host

@@ -28,7 +28,7 @@
     argv: "<%= [...kube_verify_kubectl, '-n', cluster_verify_namespace, 'get', 'pods,services', '-o', 'json'] %>"
   changed_when: false
   failed_when: false
-  # The last attempt does not fail: the next stage tells which pods are late, and why.
+  # The last attempt always succeeds, so that the next stage can report which pods are late and why.
   until: kube_pods_are_ready || kube_verify_state.attempts > kube_verify_retries
   when: kube_verify_stage !== 'result'
   retries: <%= kube_verify_retries %>

@@ -1,11 +1,11 @@
 #!/bin/sh
 # Usage: clean.sh WORK MANIFESTS RUNTIME
-# Removes the container of the test, and the static pods, pods and images that the host has got since start.sh listed them.
+# Removes the test container, and all static pods, pods and images that were added since start.sh listed them.
 set -eu
 work=$1 manifests=$2 runtime=$3
 cri() { crictl --runtime-endpoint "$runtime" --image-endpoint "$runtime" --timeout 60s "$@"; }
 
-# remove_new LIST NOW COMMAND...: runs the command for each line of NOW that the list lacks.
+# remove_new LIST NOW COMMAND...: runs COMMAND for each line of NOW that is not in the file LIST.
 remove_new() {
   list=$work/$1 now=$2
   shift 2

@@ -1,13 +1,13 @@
 #!/bin/sh
 # Usage: start.sh WORK MANIFESTS RUNTIME SECONDS IMAGE [OPTION OF DOCKER RUN]...
-# Lists what the host has, and starts the container of the test.
+# Records the existing pods, images and static pods for clean.sh, and starts the test container.
 set -eu
 work=$1 manifests=$2 runtime=$3 limit=$4 image=$5
 shift 5
 name=tsplay-conformance
 cri() { crictl --runtime-endpoint "$runtime" --image-endpoint "$runtime" --timeout 60s "$@"; }
 
-# The lists of an interrupted run stay: they are from before its pods.
+# Keep the lists of an interrupted run, because they were made before that run created any pods.
 mkdir -p "$work"
 chmod 700 "$work"
 if [ ! -e "$work/listed" ]; then

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Usage: wait.sh WORK
-# Prints "running", or else the exit code of the test or "timeout", and its lines of summary.
-# It waits only briefly: a script of a killed run keeps the lock of the host until it ends.
+# Prints "running" while the test runs. Afterwards, prints its exit code or "timeout", followed by its summary lines.
+# Waits only briefly, because the script of a killed run keeps the host locked until it exits.
 set -eu
 work=$1 name=tsplay-conformance
 

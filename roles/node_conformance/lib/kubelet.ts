@@ -1,4 +1,4 @@
-/** The value of the last `--name=value` or `--name value`. */
+/** Returns the value of the last `--name=value` or `--name value`. */
 export function flagOf(argv: readonly string[], name: string): string | undefined {
   const at = argv.findLastIndex((word) => word === `--${name}` || word.startsWith(`--${name}=`))
   return at < 0 ? undefined : argv[at]!.slice(name.length + 3) || argv[at + 1]
@@ -7,13 +7,13 @@ export function flagOf(argv: readonly string[], name: string): string | undefine
 export interface KubeletFiles {
   readonly argv: readonly string[]
   readonly config: { readonly staticPodPath?: string; readonly containerRuntimeEndpoint?: string }
-  /** The URLs in its kubeconfig. */
+  /** The server URLs in the kubelet's kubeconfig. */
   readonly servers: readonly string[]
-  /** The TCP ports on which something listens. */
+  /** The host's listening TCP ports. */
   readonly listening: readonly number[]
 }
 
-/** Why the kubelet does not wait for the API server that the test starts. */
+/** Returns an error message unless the kubelet points to an unused local port, where the test starts its API server. */
 function serverProblem({ servers, listening }: KubeletFiles): string | undefined {
   if (servers.length === 0)
     return 'the kubelet has no --kubeconfig with a server: give it one for the API server of the test, on 127.0.0.1'
@@ -26,7 +26,7 @@ function serverProblem({ servers, listening }: KubeletFiles): string | undefined
   return undefined
 }
 
-/** The directory of static pods and the socket of the runtime, or why the test cannot use this kubelet. */
+/** Returns the static pod directory and the runtime socket, or the reason why the test cannot use this kubelet. */
 export function readKubelet(
   files: KubeletFiles,
 ): { manifests: string; runtime: string } | { problem: string } {

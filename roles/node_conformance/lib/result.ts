@@ -1,6 +1,6 @@
 /**
- * Judges a test. Ginkgo also exits with 0 if its focus matches no test.
- * @param output of wait.sh: the exit code or `timeout`, then Ginkgo's summary
+ * Evaluates a test run. The exit code is not enough: Ginkgo also exits with 0 if the focus matches no test.
+ * @param output the output of wait.sh: the exit code or `timeout`, then Ginkgo's summary
  */
 export function judge(output: string): { passed: boolean; text: string } {
   const [code] = output.split(/\r?\n/)

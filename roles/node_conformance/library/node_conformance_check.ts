@@ -2,7 +2,7 @@ import { resolve } from 'node:path'
 import { defineControl, z } from 'tsplay'
 import { int, name, text, word } from 'tsplay/kit'
 
-/** Go has flags and named groups of its own, and no lookaround. */
+/** Whether a pattern is a valid Go regular expression. Go has its own syntax for flags and named groups, and no lookaround. */
 function isGoPattern(pattern: string): boolean {
   try {
     new RegExp(pattern.replace(/\(\?(?:[imsU-]+(\))|[imsU-]+:|P<\w+>)/g, '($1'))

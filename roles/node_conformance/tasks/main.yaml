@@ -14,7 +14,7 @@
 - name: Run the test
   when: "!ansible_check_mode"
   block:
-    # Before the test, so that a wrong path does not cost its results.
+    # Create it first, so that an invalid path fails before the test runs.
     - name: Create the directory of the results
       file: { path: <%= conformance_saved %>, state: directory }
       delegate_to: localhost

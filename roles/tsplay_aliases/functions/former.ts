@@ -4,9 +4,9 @@ import { k3sChannelRelease } from 'tsplay/roles/k3s_cluster/functions/release-ch
 import type { HostFacts, PodSecurity, ServiceFile } from 'tsplay/roles/k3s_cluster/lib/types.js'
 import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-// No shipped role calls these: their logic is in vars/. Copies of the roles of earlier releases do.
+// These functions exist for users' copies of older roles. The shipped roles implement the same logic in vars/.
 
-/** The release to run: the requested one, that of the servers, that of the channel, or the installed one. */
+/** Returns the release to run: the requested one, else the servers', else the channel's, else the installed one. */
 export const k3sRelease = pure(
   (input: {
     k3s_version: Text
@@ -22,7 +22,7 @@ export const k3sRelease = pure(
     null,
 )
 
-/** The files of the service, but for config.yaml. */
+/** Returns the service's files, except config.yaml. */
 export const k3sServiceFiles = pure(
   (input: {
     k3s_openrc: boolean
@@ -64,7 +64,7 @@ export const k3sServiceFiles = pure(
   },
 )
 
-/** The files that prepare a host. One without lines is deleted. */
+/** Returns the files that prepare a host. A file without lines is deleted. */
 export const k3sHostFiles = pure(
   (input: {
     node_prep_loadable: readonly string[]
@@ -109,7 +109,7 @@ export const k3sHostFiles = pure(
   },
 )
 
-/** The files of the runtime. Their first line marks them as tsplay's; other files are never deleted. */
+/** Returns the runtime's files. A header line marks them as tsplay's; files without it are never deleted. */
 export const k3sRuntimeFiles = pure(
   (input: {
     container_runtime: string
@@ -140,7 +140,7 @@ export const k3sRuntimeFiles = pure(
   },
 )
 
-/** The settings that a node reads only when it registers. */
+/** Returns the settings that a node reads only when it registers. */
 export const k3sRegistration = pure(
   (input: { k3s_labels: readonly string[]; k3s_node_taints: readonly string[] | null }) => ({
     ...(input.k3s_labels.length === 0 ? {} : { 'node-label+': input.k3s_labels }),

@@ -39,7 +39,7 @@ const former: Readonly<Record<string, string>> = {
   kube_status_retry: 'k3s_says_too',
 }
 
-/** Variables by their present names. An earlier copy of a role defines them by their former ones, also in `hostvars`. */
+/** Wraps `vars` so that current names resolve to the old names that older role copies define, including in `hostvars`. */
 function translate(vars: Readonly<Record<string, unknown>>): unknown {
   const read = (name: string): unknown => {
     if (name === 'hostvars')
@@ -50,7 +50,7 @@ function translate(vars: Readonly<Record<string, unknown>>): unknown {
   return new Proxy({}, { get: (_, name) => read(String(name)) })
 }
 
-/** A function as earlier copies of the roles call it: with `vars`. */
+/** Adapts a function to the calling convention of older role copies, which pass `vars`. */
 const renamed = (call: (input: never) => unknown) =>
   pure((vars: Readonly<Record<string, unknown>>) => call(translate(vars) as never))
 

@@ -2,7 +2,7 @@ import { type defineControl, ModuleFailure, z } from 'tsplay'
 
 type Module = ReturnType<typeof defineControl>
 
-/** A module under its former name. `convert` turns the former arguments into those of the module. */
+/** Defines an alias for a renamed module. `convert` maps the old arguments to the current ones. */
 export function formerModule<Former = object>(
   name: string,
   module: Module,

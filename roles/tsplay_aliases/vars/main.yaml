@@ -1,4 +1,4 @@
-# Former names of variables. Earlier playbooks read them.
+# Old variable names, for users' copies of older playbooks.
 k3s_is_server: <%= kube_is_server %>
 k3s_running_servers: <%= kube_running_servers %>
 k3s_addresses: <%= kube_addresses %>

@@ -1,6 +1,7 @@
-# The record of the cluster's distribution, which defines each of these as DISTRIBUTION_NAME. It is not one mapping, because some
-# values need facts or results of tasks, and a variable is evaluated only when it is read.
-# The first server decides, because the patterns of plays do not see the variables of groups. Inventories may use `distribution` for their own purposes.
+# The distribution's record: each kube_NAME below reads k3s_NAME or kubeadm_NAME. They are separate variables, not one mapping,
+# because some need facts or task results and must be evaluated lazily.
+# `distribution` is read from the first server, because play patterns cannot see group variables. Any value other than kubeadm
+# means k3s, because inventories may use that name for other purposes.
 kube_distribution: "<%= hostvars[groups[server_group]?.[0] ?? '']?.distribution === 'kubeadm' ? 'kubeadm' : 'k3s' %>"
 
 # The servers in upgrade order, the agents without spare hosts, and all hosts including spare ones.
@@ -8,11 +9,11 @@ kube_servers: <%= vars[kube_distribution + '_servers'] %>
 kube_agents: <%= vars[kube_distribution + '_agents'] %>
 kube_nodes: <%= vars[kube_distribution + '_nodes'] %>
 
-# The servers that have an API, and those that store data if the cluster has etcd.
+# The servers that run the API server, and those that run etcd if the cluster uses it.
 kube_api_servers: <%= vars[kube_distribution + '_api_servers'] %>
 kube_etcd_servers: <%= vars[kube_distribution + '_etcd_servers'] %>
 
-# Where the data is. If both are false, one server has it.
+# The datastore. If both are false, a single server stores the data.
 kube_has_etcd: <%= vars[kube_distribution + '_has_etcd'] %>
 kube_external_database: <%= vars[kube_distribution + '_external_database'] %>
 
@@ -25,18 +26,18 @@ kube_kubectl: <%= vars[kube_distribution + '_kubectl'] %>
 kube_kubectl_argv: <%= vars[kube_distribution + '_kubectl_argv'] %>
 kube_kubectl_host: <%= vars[kube_distribution + '_kubectl_host'] %>
 
-# The service of this host, and all services that the distribution may have.
+# This host's service, and all services that the distribution may install.
 kube_unit: <%= vars[kube_distribution + '_unit'] %>
 kube_units: <%= vars[kube_distribution + '_units'] %>
 
-# { config, config_file, bin, host_record, kubeconfig }. They need no facts.
+# { config, config_file, bin, host_record, kubeconfig }. Available without facts.
 kube_paths: <%= vars[kube_distribution + '_paths'] %>
 
 # The data directory, and { bin, conf } of the CNI plugins.
 kube_data_dir: <%= vars[kube_distribution + '_data_dir'] %>
 kube_cni_dirs: <%= vars[kube_distribution + '_cni_dirs'] %>
 
-# Where a server has its CAs: Layout in kube_ca/lib/authorities.ts. It needs no facts.
+# The CA files of a server: see Layout in kube_ca/lib/authorities.ts. Available without facts.
 kube_authorities: <%= vars[kube_distribution + '_authorities'] %>
 
 # The listening ports of this host: NodePorts in lib/ports.ts.
@@ -45,28 +46,28 @@ kube_ports: <%= vars[kube_distribution + '_ports'] %>
 # { pods, services, node_ports, domain, manager_args }
 kube_networks: <%= vars[kube_distribution + '_networks'] %>
 
-# What the user has set for the kubelet: { args, node_ip, external_ip }.
+# The user's kubelet settings: { args, node_ip, external_ip }.
 kube_kubelet: <%= vars[kube_distribution + '_kubelet'] %>
 
-# { query, packages, pause_image }: the command that prints `crictl info` of the distribution's own runtime, the packages of that runtime,
-# and the sandbox image for other runtimes, or ''.
+# { query, packages, pause_image }: the `crictl info` command and the packages of the embedded runtime, and the sandbox image
+# for other runtimes, or ''.
 kube_runtime: <%= vars[kube_distribution + '_runtime'] %>
 
-# The runtime to use: docker, the address of a socket, or '' for the distribution's own.
+# The runtime to use: docker, a socket address, or '' for the embedded runtime.
 kube_runtime_wanted: <%= vars[kube_distribution + '_runtime_wanted'] %>
 
-# The release that the inventory names, or null, and the release that this host gets.
+# The release set in the inventory, or null, and the release to install on this host.
 kube_requested_release: <%= vars[kube_distribution + '_requested_release'] %>
 kube_release: <%= vars[kube_distribution + '_release'] %>
 
-# Files ({ path, mode, lines }) and packages that node_prep adds to its own.
+# Additional files ({ path, mode, lines }) and packages for node_prep to install.
 kube_host_files: <%= vars[kube_distribution + '_host_files'] %>
 kube_host_packages: <%= vars[kube_distribution + '_host_packages'] %>
 
 # Labels that the distribution adds to those of the inventory.
 kube_own_labels: <%= vars[kube_distribution + '_own_labels'] %>
 
-# Taints that the distribution sets (true) or removes (false), whatever the inventory lists.
+# Taints that the distribution sets (true) or removes (false), regardless of the inventory.
 kube_own_taints: <%= vars[kube_distribution + '_own_taints'] %>
 
 # Whether kube_node_list, a result of `kubectl get nodes -o json`, exists and is still valid.

@@ -1,4 +1,4 @@
-# The callers set run_once, but each host must enter its group.
+# The callers set run_once, but each host must be added to its group.
 - import_role: { name: kube_scale }
   run_once: false
 

@@ -1,4 +1,4 @@
-# An include: if the caller skips this file, no skipped task replaces kube_removal.
+# Uses include_tasks, so that kube_removal is not overwritten with a skipped result if the caller skips this file.
 - include_tasks: plan.yaml
 
 - name: Set the former variables of the removal
