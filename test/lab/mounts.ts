@@ -2,7 +2,7 @@ import { readFileSync, rmSync, statSync } from 'node:fs'
 import { LabError } from './errors.js'
 import { must, run, waitFor } from './run.js'
 
-/** The mount points in a /proc/self/mountinfo text at or below `dir`, deepest first (proc(5): field 5, octal escapes). */
+/** Parses /proc/self/mountinfo (proc(5): field 5, octal escapes) for mount points at or below `dir`, deepest first. */
 export const mountsUnder = (mountinfo: string, dir: string): string[] =>
   mountinfo
     .split('\n')
@@ -18,7 +18,7 @@ export const mountsUnder = (mountinfo: string, dir: string): string[] =>
 export const currentMounts = (dir: string): string[] =>
   mountsUnder(readFileSync('/proc/self/mountinfo', 'utf8'), dir)
 
-/** Lays the host's own files over the image: what the host writes lands in `upper` alone. */
+/** Mounts a host's overlay on top of its image, so that all writes go to `upper`. */
 export const mountOverlay = async (
   lower: string,
   layers: { upper: string; work: string; merged: string },
@@ -28,7 +28,7 @@ export const mountOverlay = async (
   await must('mount', ['-t', 'overlay', 'tsplay-lab', '-o', options, merged])
 }
 
-/** Unmounts everything at or below `dir`. @throws LabError when something stays mounted. */
+/** Unmounts everything at or below `dir`. @throws LabError if a mount remains. */
 export const unmountUnder = async (dir: string): Promise<void> => {
   const empty = async (): Promise<boolean> => {
     for (const point of currentMounts(dir)) await run('umount', [point])
@@ -38,13 +38,13 @@ export const unmountUnder = async (dir: string): Promise<void> => {
   throw new LabError(`${currentMounts(dir)[0]} cannot be unmounted: \`fuser -vm\` tells who uses it`)
 }
 
-/** Deletes a folder, never across a mount: everything below is unmounted first, and rm stays on its file system. */
+/** Deletes a directory without crossing mount points. Everything below it is unmounted first. */
 export const removeTree = async (dir: string): Promise<void> => {
   await unmountUnder(dir)
   await must('rm', ['-rf', '--one-file-system', '--', dir], { timeoutMs: 120_000 })
 }
 
-/** Removes what a killed systemd-nspawn leaves in /run: its lock on the folder and its propagation folder. */
+/** Removes the lock and the propagation directory that a killed systemd-nspawn leaves in /run. */
 export const removeNspawnTraces = (machine: string, merged: string): void => {
   const { dev, ino } = statSync(merged, { throwIfNoEntry: false }) ?? { dev: 0, ino: 0 }
   rmSync(`/run/systemd/nspawn/locks/inode-${dev}:${ino}`, { force: true })

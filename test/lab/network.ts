@@ -14,7 +14,7 @@ const linkExists = (name: string): boolean => existsSync(`/sys/class/net/${name}
 
 const macOf = (link: string): string => readFileSync(`/sys/class/net/${link}/address`, 'utf8').trim()
 
-/** @throws LabError when a link of the lab's name exists that the lab did not make. */
+/** @throws LabError if an interface with the bridge's name exists but the lab did not create it. */
 export const refuseForeignBridge = (dir: string, state: LabState | undefined): void => {
   const { bridge } = labNames(dir)
   if (!linkExists(bridge) || (state && macOf(bridge) === state.mac)) return
@@ -37,7 +37,7 @@ const rulesOf = (bridge: string, subnet: string): LabState['rules'] => {
 
 const onMachine = <T>(work: () => Promise<T>): Promise<T> => withLock(join(MACHINE_DIR, 'lock'), 60_000, work)
 
-/** The state of a lab without hosts yet: names, and a subnet that nothing on the machine uses. Written at once. */
+/** Reserves an unused subnet, then writes and returns the initial state of a lab with no hosts. */
 export const claimNetwork = (dir: string): Promise<LabState> =>
   onMachine(async () => {
     const { bridge, mac, seed } = labNames(dir)
@@ -56,7 +56,7 @@ export const claimNetwork = (dir: string): Promise<LabState> =>
     return state
   })
 
-/** Subnets of labs that have claimed one, whether their bridge stands yet or not; records of labs that are gone are dropped. */
+/** Returns the subnets reserved by other labs, even if their bridges do not exist yet. Deletes stale reservations. */
 const otherSubnets = (bridge: string): string => {
   if (!existsSync(LABS)) return ''
   const lines = readdirSync(LABS)
@@ -70,7 +70,7 @@ const otherSubnets = (bridge: string): string => {
   return `\n${lines.join('\n')}`
 }
 
-/** Makes what is missing of the lab's bridge, forwarding and iptables rules. */
+/** Sets up the lab's bridge, forwarding and iptables rules, skipping those that exist. */
 export const networkUp = async (dir: string, state: LabState): Promise<void> => {
   const { bridge, mac, subnet } = state
   await onMachine(async () => {
@@ -86,7 +86,7 @@ export const networkUp = async (dir: string, state: LabState): Promise<void> => 
   }
 }
 
-/** Keeps the hosts from reaching anything but each other and the controller, until the lab goes down. */
+/** Restricts the hosts to reaching each other and the controller, until the lab is taken down. */
 export const isolateNetwork = async (dir: string, state: LabState): Promise<void> => {
   const { bridge } = state
   const rule = [
@@ -110,15 +110,15 @@ export const isolateNetwork = async (dir: string, state: LabState): Promise<void
   await networkUp(dir, isolated)
 }
 
-/** The host's end of its network on the controller, as systemd-nspawn names it. */
+/** Returns the name that systemd-nspawn gives to the controller's end of a host's veth pair. */
 const linkOf = (machine: string): string => `vb-${machine}`
 
-/** Removes a host's link if it is still there: a killed host's network namespace may outlive it for a moment. */
+/** Removes a host's interface if it still exists. The network namespace of a killed host can linger briefly. */
 export const removeLink = async (machine: string): Promise<void> => {
   if (linkExists(linkOf(machine))) await run('ip', ['link', 'delete', linkOf(machine)])
 }
 
-/** Removes the lab's rules and bridge; with the machine's last lab, its settings become what they were. */
+/** Removes the lab's rules and bridge. The last lab on the machine also restores the sysctls. */
 export const networkDown = async (state: LabState): Promise<void> => {
   for (const { table, chain, rule } of state.rules) await removeRule(table, chain, rule)
   if (linkExists(state.bridge)) await must('ip', ['link', 'delete', state.bridge])
@@ -141,6 +141,6 @@ const removeIfEmpty = (dir: string): void => {
   try {
     rmdirSync(dir)
   } catch {
-    // another lab uses it
+    // Another lab still uses the directory.
   }
 }

@@ -2,10 +2,10 @@ import { NODE_ON_HOST } from './paths.js'
 import type { HostRecord } from './state.js'
 
 /**
- * The command that boots a host.
- * - CAP_SYS_TIME is kept from hosts: the clock is the machine's, and a host could move it.
- * - Without systemd on the controller there is nobody to register with or to ask for a control group: the host stays
- *   in the one it was started in (`--keep-unit`), and a reboot ends the command with code 133.
+ * Returns the command that boots a host.
+ * - CAP_SYS_TIME is dropped because the hosts share the machine's clock.
+ * - If the controller does not run systemd, nothing can register the host or allocate a cgroup for it. The host then stays
+ *   in the cgroup that it was started in (`--keep-unit`), and a reboot makes the command exit with code 133.
  */
 export const nspawnCommand = (host: HostRecord, bridge: string, controllerHasSystemd: boolean): string[] => {
   const common = [
@@ -36,8 +36,8 @@ export const nspawnCommand = (host: HostRecord, bridge: string, controllerHasSys
 }
 
 const forKubelet = [
-  // The kernel's log is the machine's: the kubelet looks for processes that ran out of memory in it.
+  // The kubelet reads OOM kills from the kernel log, which belongs to the whole machine.
   '--bind=/dev/null:/dev/kmsg',
-  // runc gives each container a keyring, and with cgroup v2 a program that decides about its devices.
+  // runc creates a keyring for each container and, with cgroup v2, a BPF device filter.
   '--system-call-filter=@keyring bpf',
 ]

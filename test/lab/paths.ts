@@ -6,16 +6,16 @@ import { LabError } from './errors.js'
 
 const CHECKOUT = fileURLToPath(new URL('../../', import.meta.url))
 
-/** Where the images are kept, for every checkout on the machine. */
+/** The image cache, shared by all checkouts on the machine. */
 export const IMAGE_CACHE = '/var/cache/tsplay-lab'
-/** What the labs of one machine know of each other; gone with a reboot, as their bridges are. */
+/** The state shared by all labs on the machine. Like their bridges, it does not survive a reboot. */
 export const MACHINE_DIR = '/run/tsplay-lab'
-/** Where every systemd host sees the controller's Node.js. */
+/** The path at which the controller's Node.js is mounted on every systemd host. */
 export const NODE_ON_HOST = '/opt/tsplay-lab/node'
 
 /**
- * The lab's folder: TSPLAY_LAB_DIR, else `.lab` in the checkout.
- * @throws LabError when its path could not stand in mount options and in ssh's arguments.
+ * Returns the lab directory: TSPLAY_LAB_DIR, or `.lab` in the checkout by default.
+ * @throws LabError if the path has characters that are unsafe in mount options or ssh arguments.
  */
 export const labDir = (): string => {
   const dir = withoutLinks(resolve(process.env.TSPLAY_LAB_DIR || join(CHECKOUT, '.lab')))
@@ -25,7 +25,7 @@ export const labDir = (): string => {
   )
 }
 
-/** The kernel lists mounts under their real paths: through a symbolic link none would be found. */
+/** Resolves symlinks, because the kernel lists mounts by their real paths. */
 const withoutLinks = (path: string): string =>
   existsSync(path) ? realpathSync(path) : join(withoutLinks(dirname(path)), basename(path))
 
@@ -40,24 +40,24 @@ export const labFiles = (dir: string) => ({
   k3s: join(dir, 'k3s'),
 })
 
-/** The folders of a host: overlay layers, mount point, ssh host keys, and the log of its console. */
+/** Returns the paths of a host: overlay layers, mount point, SSH host keys and console log. */
 export const hostFiles = (dir: string, name: string) => {
   const home = join(labFiles(dir).hosts, name)
   return {
     home,
     upper: join(home, 'upper'),
     work: join(home, 'work'),
-    /** What a host that runs the real k3s has as its /var/lib. */
+    /** The /var/lib of a host that runs a real kubelet. */
     disk: join(home, 'disk'),
     merged: join(home, 'merged'),
     keys: join(home, 'keys'),
-    /** Stands when the host has been given what makes it itself. */
+    /** A marker file that exists once the host's identity has been written. */
     seeded: join(home, 'seeded'),
     log: join(labFiles(dir).logs, `${name}.log`),
   }
 }
 
-/** What a lab is called on the machine, derived from its folder: two labs have two names. */
+/** Derives the bridge name, MAC address and subnet seed from the lab's directory, so that they differ between labs. */
 export const labNames = (dir: string): { bridge: string; mac: string; seed: number } => {
   const hash = createHash('sha256').update(dir).digest()
   const octets = [...hash.subarray(2, 7)].map((byte) => byte.toString(16).padStart(2, '0'))

@@ -5,17 +5,17 @@ import type { HostRecord, LabState } from './state.js'
 import { addressOf } from './subnet.js'
 
 /**
- * How many hosts: `nodes` is servers and agents together (default 5), `servers` of them servers, `busybox` beside them.
- * `k3s` is where the real k3s is (default: TSPLAY_LAB_K3S, else none): a folder of releases, or the version that tsplay downloads.
+ * The lab's options. `nodes` counts servers and agents (default 5), `servers` is the share of servers, and `busybox` adds more
+ * hosts. `k3s` selects a real k3s (default: TSPLAY_LAB_K3S): a directory of releases, or a version for tsplay to download.
  */
 export interface LabSize {
   nodes?: number | undefined
   servers?: number | undefined
   busybox?: number | undefined
   k3s?: string | undefined
-  /** Hosts and an inventory for kubeadm. */
+  /** Whether to set up the hosts and the inventory for kubeadm. */
   kubeadm?: boolean | undefined
-  /** The release of Debian that new hosts have (default: TSPLAY_LAB_DEBIAN, else 12). */
+  /** The Debian release of new hosts (default: TSPLAY_LAB_DEBIAN, or 12). */
   debian?: Debian | undefined
 }
 
@@ -25,10 +25,10 @@ export interface Images {
   busybox: string
 }
 
-/** Servers among n nodes when nobody says: three, which survive the loss of one, or one when there are too few nodes. */
+/** Defaults to three servers, which tolerate the loss of one, or to a single server if there are too few nodes. */
 const defaultServers = (nodes: number): number => (nodes >= 4 ? 3 : Math.min(1, nodes))
 
-/** @throws LabError when the numbers make no lab. */
+/** Returns the number of hosts of each kind. @throws LabError if the numbers are invalid. */
 export const counts = (size: LabSize): { server: number; agent: number; busybox: number } => {
   const nodes = size.nodes ?? Math.max(5, size.servers ?? 0)
   const servers = size.servers ?? defaultServers(nodes)
@@ -43,7 +43,7 @@ export const counts = (size: LabSize): { server: number; agent: number; busybox:
 
 const HOST_NAMES = { server: 'server', agent: 'agent', busybox: 'box' } as const
 
-/** The hosts that are wanted and not in the lab yet. */
+/** Returns the requested hosts that are not in the lab yet. */
 export const hostsToMake = (dir: string, state: LabState, size: LabSize, images: Images): HostRecord[] => {
   const known = new Set(state.hosts.map(({ name }) => name))
   return Object.entries(counts(size))
@@ -66,7 +66,7 @@ const newHost = (
     name,
     kind,
     address: addressOf(state.subnet, kind, nth),
-    // Short: with `vb-` before it, it names a network link, and those have 15 characters.
+    // Keep it short: with the prefix `vb-` it is an interface name, which is limited to 15 characters.
     machine: `${state.bridge}-${HOST_NAMES[kind][0]}${nth}`,
     merged: hostFiles(dir, name).merged,
     image: kind === 'busybox' ? images.busybox : images.systemd,

@@ -2,8 +2,8 @@ import { debianOf, systemdImage } from './image.js'
 import { ensureRequirements } from './requirements.js'
 
 /**
- * Makes what the first lab of a machine takes its time for: the packages that it needs, and the image of its hosts. Then that of Debian
- * 13, which later tests need.
+ * Does the slow setup of a machine's first lab in advance: installs the required packages and builds the default host image.
+ * It then builds the Debian 13 image, which later tests need.
  */
 const say = (line: string): void => console.error(`lab: ${line}`)
 await ensureRequirements(say)

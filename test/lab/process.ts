@@ -1,15 +1,15 @@
 import { readdirSync, readFileSync } from 'node:fs'
 
-/** A process named so that a recycled pid is never mistaken for it: pid, start time in clock ticks since boot, boot id. */
+/** Identifies a process despite PID reuse: PID, start time in clock ticks since boot, and boot ID. */
 export interface ProcessRef {
   pid: number
   start: string
   boot: string
 }
 
-/** The state letter and start time of a /proc/PID/stat line (proc(5), fields 3 and 22). */
+/** Parses the state letter and start time from a /proc/PID/stat line (proc(5), fields 3 and 22). */
 export const parseStat = (stat: string): { state: string; start: string } | undefined => {
-  // The command name may itself hold spaces and parentheses: fields are counted after the last one.
+  // The command name may contain spaces and parentheses, so count the fields from the last parenthesis.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
   const [state, start] = [fields[0], fields[19]]
   return state && start && /^\d+$/.test(start) ? { state, start } : undefined
@@ -19,25 +19,25 @@ const read = (path: string): string | undefined => {
   try {
     return readFileSync(path, 'utf8')
   } catch {
-    return undefined // the process ended meanwhile
+    return undefined // the process has exited
   }
 }
 
 const bootId = (): string => (read('/proc/sys/kernel/random/boot_id') ?? '').trim()
 
-/** The reference of a running process; undefined when there is none (a zombie has ended too). */
+/** Returns a reference to a running process, or undefined if it has exited or is a zombie. */
 export const refOf = (pid: number): ProcessRef | undefined => {
   const stat = parseStat(read(`/proc/${pid}/stat`) ?? '')
   return stat && stat.state !== 'Z' ? { pid, start: stat.start, boot: bootId() } : undefined
 }
 
-/** True when exactly this process still runs. */
+/** True if the referenced process is still running. */
 export const isAlive = (ref: ProcessRef | undefined): boolean => {
   const now = ref && refOf(ref.pid)
   return now !== undefined && now.start === ref?.start && now.boot === ref.boot
 }
 
-/** Kills exactly this process, if it still runs. */
+/** Kills the referenced process if it is still running. */
 export const killRef = (ref: ProcessRef | undefined): void => {
   if (ref && isAlive(ref)) kill(ref.pid)
 }
@@ -46,11 +46,11 @@ const kill = (pid: number): void => {
   try {
     process.kill(pid, 'SIGKILL')
   } catch {
-    // it ended meanwhile
+    // The process has already exited.
   }
 }
 
-/** True when a /proc/PID/cgroup text places the process in the host's own control group (or systemd's scope for it). */
+/** True if the contents of /proc/PID/cgroup place the process in the host's cgroup or its systemd scope. */
 export const inCgroupOf = (machine: string, cgroup: string): boolean =>
   cgroup.split('\n').some((line) => {
     const names = line.slice(line.lastIndexOf(':') + 1).split('/')
@@ -58,8 +58,8 @@ export const inCgroupOf = (machine: string, cgroup: string): boolean =>
   })
 
 /**
- * Pids of everything that runs inside a host, systemd-nspawn included. Killing systemd-nspawn alone leaves the
- * host's init alive, re-parented; the control group is what holds them all, and no other process enters it.
+ * Returns the PIDs of all processes of a host, including systemd-nspawn. They are found by cgroup, because killing only
+ * systemd-nspawn leaves the host's init running under a new parent. No other process is in that cgroup.
  */
 export const processesOf = (machine: string): number[] =>
   readdirSync('/proc')
@@ -67,7 +67,7 @@ export const processesOf = (machine: string): number[] =>
     .map(Number)
     .filter((pid) => refOf(pid) !== undefined)
 
-/** Kills everything that runs inside a host; returns how many processes there were. */
+/** Kills all processes of a host and returns their number. */
 export const killProcessesOf = (machine: string): number => {
   const pids = processesOf(machine)
   for (const pid of pids) kill(pid)

@@ -5,12 +5,12 @@ const root = resolve(import.meta.dirname, '../..')
 const folder = '.lab-program'
 
 /**
- * The command for tests that need it as a process of its own, built as it is for users, with the code that V8 made of it:
- * each start of the sources would take seconds.
+ * The path of the CLI for tests that run it as a child process. It is bundled as for a release, with the V8 code cache,
+ * because starting from the sources takes seconds.
  */
 export const program = resolve(root, folder, 'cli.cjs')
 
-/** Once for all test files. */
+/** Builds the bundle. It is called once for all test files. */
 export const buildProgram = async (): Promise<void> => {
   const args = ['--import', 'tsx', 'scripts/bundle/bundle.ts', folder]
   await must(process.execPath, args, { cwd: root, timeoutMs: 600_000 })

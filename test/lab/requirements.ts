@@ -3,7 +3,7 @@ import { delimiter, join } from 'node:path'
 import { LabError } from './errors.js'
 import { commandEnv, must, run } from './run.js'
 
-/** A command (or file) the lab needs, and the Debian package that has it. */
+/** The commands and files that the lab needs, each with the Debian package that provides it. */
 const NEEDS: [need: string, debianPackage: string][] = [
   ['debootstrap', 'debootstrap'],
   ['/usr/share/keyrings/debian-archive-keyring.gpg', 'debian-archive-keyring'],
@@ -56,15 +56,15 @@ const missingRights = (): string[] => {
     reasons.push('the right to mount (CAP_SYS_ADMIN): a privileged container, or none')
   if (lacks(CAP_NET_ADMIN))
     reasons.push('the right to make a network (CAP_NET_ADMIN): a privileged container, or none')
-  // A kernel whose overlay is a module lists it only once it is loaded; modprobe loads it at the first mount.
+  // If overlayfs is a module, it is not listed until the first mount loads it.
   if (!/\boverlay\b/.test(text('/proc/filesystems')) && !existsSync('/lib/modules'))
     reasons.push('overlayfs in the kernel')
   return reasons
 }
 
 /**
- * Why no lab can be brought up here, one reason a line; empty when it can. Changes nothing. Packages that `up` can
- * install itself (as root on Debian or Ubuntu) are no reason.
+ * Returns the reasons why a lab cannot run here, or an empty list. It has no side effects. Missing packages are not
+ * reported if `up` can install them, that is, as root on Debian or Ubuntu.
  */
 export const missingRequirements = (): string[] => {
   const packages = missingPackages()
@@ -72,7 +72,7 @@ export const missingRequirements = (): string[] => {
   return packages.length === 0 || canInstall() ? rights : [...rights, `packages: ${packages.join(' ')}`]
 }
 
-/** Installs missing packages. @throws LabError naming everything that is missing when that is not enough. */
+/** Installs missing packages. @throws LabError that lists any requirements that are still unmet. */
 export const ensureRequirements = async (say: (line: string) => void): Promise<void> => {
   const missing = missingRequirements()
   if (missing.length > 0) throw new LabError(`the lab needs what this machine lacks: ${missing.join('; ')}`)

@@ -14,7 +14,7 @@ import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { connectLabHost, type LabModuleHost } from './hosts.js'
 
-/** What cannot be seen is not absent: neither what may not be looked at, nor what a cut connection did not tell. */
+/** A module must not treat a path as absent when access is denied or the connection is lost. */
 const name = 'agent-2'
 const shut = '/srv/unseen/shut'
 const folder = mkdtempSync(join(tmpdir(), 'tsplay-unseen-'))
@@ -55,7 +55,7 @@ const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0b
 const mounted = { path: '/mnt/a', src: 'a', fstype: 'tmpfs', state: 'present' }
 const apt = '/etc/apt/sources.list.d'
 
-/** What a user asks for who may not look at `shut`, or at a place that the module itself chooses. */
+/** Tasks for a user who cannot access `shut`, or `place` if the module uses a fixed path. */
 const hidden: readonly (readonly [module: string, args: object, place?: string])[] = [
   ['copy', { src: 'text', dest: f }],
   ['copy', { src: f, dest: '/tmp/unseen', remote_src: true }],
@@ -111,7 +111,7 @@ const hidden: readonly (readonly [module: string, args: object, place?: string])
   ['make', { chdir: `${shut}/d` }],
 ]
 
-/** Modules that look at no path, or at none that can be hidden from them here, and why. */
+/** The modules that read no path that this test can make inaccessible, each with the reason. */
 const noPath: Readonly<Record<string, string>> = {
   apk: 'reads a database: test/lab/modules/apk.test.ts breaks it',
   async_status: 'looks at a folder of its user’s own',
@@ -218,7 +218,7 @@ test('file touches a file of another owner that the user may write', async () =>
   expect(await sh('date -r /srv/unseen/shared +%Y')).not.toBe('2020\n')
 })
 
-/** Ends the connection that the script came by, as a network that goes does, before anything is told. */
+/** Simulates a network failure: kills the script's own connection before the script prints anything. */
 const cutOff = `p=$$
 until [ "$p" -le 1 ] || [ "$(cat "/proc/$p/comm")" = sshd ]; do
   p=$(sed 's/.*) . \\([0-9]*\\) .*/\\1/' "/proc/$p/stat") || break
@@ -228,7 +228,7 @@ done
 sleep 2
 `
 
-/** Kinds of questions whose one script is cut off, too. */
+/** Caches the wrapped batched queries, whose combined script also cuts the connection. */
 const cutKinds = new Map<BatchedQuery, BatchedQuery>()
 
 function cutTogether(batch: BatchedQuery): BatchedQuery {
@@ -241,7 +241,7 @@ function cutTogether(batch: BatchedQuery): BatchedQuery {
   return cut
 }
 
-/** Modules whose check needs no answer of the host, and why. */
+/** The modules that do not query the host in check mode, each with the reason. */
 const silent: Readonly<Record<string, string>> = {
   command: 'always runs, unless creates or removes is told',
   shell: 'the same',

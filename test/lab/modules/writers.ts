@@ -1,19 +1,19 @@
-/** Where modules write: a small disk, or a folder. */
+/** The directory that the modules write to. Some tests mount a small disk on it. */
 export const dir = '/srv/faults'
 
-/** What a module writes on the small disk, and where: `f` in the folder unless told. */
+/** A module invocation that writes a file. The file is `f` in `dir` by default. */
 export interface Writer {
   readonly module: string
-  /** What it is, where a module comes twice. */
+  /** Distinguishes several entries for the same module. */
   readonly title?: string
-  /** @param site the address of a web server with `large` and `text` */
+  /** @param site the URL of a web server that serves `large` and `text` */
   readonly args: (site: string) => object
-  /** A folder that the module itself chooses; the small disk stands there, too. */
+  /** The fixed directory that the module writes to. The small disk is mounted there too. */
   readonly folder?: string
   readonly file?: string
-  /** The lines of the old file, if the module refuses to replace other data. */
+  /** The line that fills the old file, for modules that refuse to replace arbitrary data. */
   readonly oldLine?: string
-  /** What it writes is small: not a page is left. */
+  /** True if the new file is so small that the disk must be filled completely. */
   readonly full?: true
 }
 
@@ -96,7 +96,7 @@ export const writers: readonly Writer[] = [
   },
 ]
 
-/** Modules that write in /etc itself, which no other disk can stand in for: what they set there, and what it was. */
+/** The modules that write directly to /etc. `before` is a command that prints their current state. */
 export const inEtc = [
   {
     module: 'hostname',

@@ -25,7 +25,7 @@ const up = () =>
   })
 const down = () => run('env', [`TSPLAY_LAB_DIR=${dir}`, process.execPath, '--import', 'tsx', CLI, 'down'])
 
-/** Everything on the machine that bears the lab's name. */
+/** Lists the processes, mounts, interfaces, rules and files of this lab that exist on the machine. */
 const traces = (): string[] => [
   ...machines.flatMap(processesOf).map((pid) => `process ${pid}`),
   ...currentMounts(dir).map((point) => `mount ${point}`),
@@ -49,7 +49,7 @@ afterAll(async () => {
 })
 
 describe('a second lab beside the first', () => {
-  // Delays from before the first thing is made to after the last.
+  // The delays span the whole of `up`, from before its first step to after its last.
   it.each([300, 450, 600, 750, 900, 1100, 1400, 1800])(
     'killed %i ms into `up`, is taken down without a trace',
     async (ms) => {

@@ -42,11 +42,11 @@ kind: PersistentVolumeClaim
 metadata: { name: data }
 spec: { storageClassName: local-path }
 `
-/** Of kube-apiserver, in a file that a flag of its names. */
+/** Returns an audit policy for kube-apiserver's `audit-policy-file`. */
 const audit = (level: string) => ({ apiVersion: 'audit.k8s.io/v1', kind: 'Policy', rules: [{ level }] })
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex')
 
-/** Everything that the role can be asked for. */
+/** Returns variables that use every feature of the role. */
 const wishes = (): Record<string, unknown> => ({
   cluster_manifests: [
     { file: join(folder, 'local.yaml'), namespace: 'shop' },
@@ -87,7 +87,7 @@ const wishes = (): Record<string, unknown> => ({
   cluster_node_region: 'north',
 })
 
-/** An inventory of one server with etcd and one agent of a pool, with these variables. */
+/** Writes an inventory of one etcd server and one agent with the given variables. */
 const inventoryOf = (vars: Record<string, unknown>, agentVars: Record<string, unknown> = {}): string => {
   const inventory = readInventory(lab)
   const { server, agent } = inventory.k3s_cluster.children
@@ -111,7 +111,7 @@ const labels = async (node: string): Promise<Record<string, string>> =>
 const serviceLb = (all: Record<string, string>) =>
   Object.keys(all).filter((key) => key.startsWith('svccontroller.k3s.cattle.io/'))
 
-/** An etcdctl in a release's layout, with the list of checksums that goes with it. */
+/** Creates a fake etcd release archive that contains etcdctl, and its SHA256SUMS. */
 const makeRelease = async (): Promise<void> => {
   const name = 'etcd-v3.5.21-linux-amd64'
   mkdirSync(join(folder, name), { recursive: true })

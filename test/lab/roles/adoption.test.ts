@@ -23,7 +23,7 @@ async function sh(host: string, script: string): Promise<string> {
   return text.trim()
 }
 
-/** Installs k3s as its install script does: flags in the unit, variables beside it, and no config.yaml. */
+/** Installs k3s like its install script: flags in the unit, variables in an environment file, and no config.yaml. */
 async function install(
   host: string,
   name: string,

@@ -17,8 +17,8 @@ let k3s: K3sHosts
 let releases: Server
 
 /**
- * An etcd-only server, two that use it, one of them without an agent; the release by its channel, from a mirror; agents
- * with a token of their own. The servers stand in the inventory in an order that they cannot be made in.
+ * Writes an inventory of one etcd-only server and two control-plane servers, one of them agentless. The release comes from a
+ * channel and a mirror, and agents have a separate token. The servers are deliberately not listed in installation order.
  */
 const inventoryOf = (vars: Record<string, unknown> = {}, agent: Record<string, unknown> = {}): string => {
   const inventory = readInventory(lab)
@@ -53,7 +53,7 @@ const agentTaints = (): Promise<string> =>
 const started = (name: string) => sh(name, 'systemctl show -P ActiveEnterTimestampMonotonic k3s k3s-agent')
 const isDone = (ran: Played): void => expect(failures(ran)).toBe('')
 
-// A quiet machine takes a tenth of it.
+// An idle machine needs about a tenth of this.
 vi.setConfig({ testTimeout: 300_000, hookTimeout: 600_000 })
 
 beforeAll(async () => {

@@ -126,7 +126,7 @@ describe('a change', () => {
         mirrors: { 'docker.io': { endpoint: ['https://a.example'] } },
       }
       const path = writeInventory(lab, 'registries', inventory)
-      // Of one kernel, so of one clock: when each k3s was ended and when it ran again.
+      // Returns when each k3s last stopped and started. The hosts share a kernel, so their monotonic clocks agree.
       const times = async () =>
         Object.entries(
           await everywhere(

@@ -10,7 +10,7 @@ const database = 'agent-2'
 let lab: Lab
 let k3s: K3sHosts
 
-/** Two servers and an agent, with a database of the servers' own. */
+/** Writes an inventory of two servers and an agent with an external datastore. */
 const inventoryOf = (endpoint: string): string => {
   const inventory = readInventory(lab)
   const { server, agent } = inventory.k3s_cluster.children
@@ -22,7 +22,7 @@ const inventoryOf = (endpoint: string): string => {
 }
 const inventory = (): string => inventoryOf(`http://${k3s.address(database)}:2379`)
 
-/** Names of the tasks that did more than be skipped. */
+/** Returns the names of the tasks that were not skipped. */
 const tasksThatRan = ({ events }: Played): string[] =>
   events.flatMap((event) =>
     event.type === 'host_finished' && event.result.status !== 'skipped' ? [event.task.name] : [],

@@ -2,13 +2,13 @@ import { join } from 'node:path'
 import type { Lab } from '../lab.js'
 import { run } from '../run.js'
 
-/** What a host writes by itself: logs, what systemd, its timers and sudo remember, and where k3s and its pods keep their data. */
+/** The paths that change on their own: logs, the state of systemd, its timers and sudo, and the data of k3s and its pods. */
 const ownWrites =
   /^(var\/tmp\/systemd-private-|var\/lib\/apt\/daily_lock|(var\/(log|backups|lib\/(systemd|private|sudo|dbus|logrotate|rancher|kubelet|cni|containerd|docker))|run|tmp)(\/|$))/
 
 /**
- * All that hosts have written, by `host path`: kind, mode and owner; of what is not a directory also its size and when content and inode
- * were last changed. A folder changes with what is in it.
+ * Returns the type, mode and ownership of every file that the hosts have written, keyed by `host path`. Size, mtime and ctime
+ * are included too, except for directories, where they change with the contents.
  */
 const disks = async (lab: Lab, names: readonly string[]): Promise<Map<string, string>> => {
   const listed = await Promise.all(
@@ -28,8 +28,8 @@ const disks = async (lab: Lab, names: readonly string[]): Promise<Map<string, st
 }
 
 /**
- * Looks at the disks of hosts from outside, now and when the function it returns is called: that tells what was made, changed or
- * deleted on them since, as `host path`, but for what hosts write by themselves.
+ * Takes a snapshot of the hosts' disks from the controller. The returned function lists the paths created, changed or deleted
+ * since then, as `host path`, ignoring those that match `ownWrites`.
  */
 export const watchDisks = async (lab: Lab, names: readonly string[]): Promise<() => Promise<string[]>> => {
   const before = await disks(lab, names)

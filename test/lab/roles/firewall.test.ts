@@ -6,7 +6,7 @@ import { ourLabDir } from '../ours.js'
 import { run } from '../run.js'
 import { changes, failures, type Played, play, readInventory, writeInventory } from './play.js'
 
-// Three servers with a firewall of each kind, an agent with one that is off; and the controller, who is no node.
+// Three servers, each with a different firewall, and an agent whose firewall is off. The controller acts as an outsider.
 const servers = { ufw: 'server-1', firewalld: 'server-2', nftables: 'agent-1' }
 const agent = 'agent-2'
 const nodes = [...Object.values(servers), agent]
@@ -27,7 +27,7 @@ const inventoryOf = (agents: readonly string[], vars: Record<string, unknown> = 
   return writeInventory(lab, 'firewall', inventory)
 }
 
-/** Runs the role alone, or some tasks of it. */
+/** Runs one task file of the firewall role. */
 const runRole = (inventory: string, tasks = 'main', ...args: string[]): Promise<Played> => {
   const path = join(lab.dir, 'firewall-play.yaml')
   const role = { import_role: { name: 'firewall', tasks_from: tasks } }
@@ -45,7 +45,7 @@ const udp=new Promise(r=>{const u=dgram.createSocket('udp4');const again=setInte
 const end=v=>{clearInterval(again);r(v);try{u.close()}catch{}};u.on('message',()=>end('8472u'));setTimeout(end,2500)});
 Promise.all([...ports.map(tcp),udp]).then(all=>console.log(all.filter(Boolean).join(' ')))`
 
-/** The ports of a host that answer somebody, of all that listen there; or a pod of somebody. */
+/** Returns the ports of `to` that are reachable from the host `from`, or from its pod. */
 const reached = async (from: string, to: string, pod = false): Promise<string> => {
   const words = `'${ask.replaceAll("'", `'\\''`)}' ${addressOf(to)} ${tcp.join(' ')}`
   const inside = pod ? 'sudo ip netns exec pod ' : ''
@@ -53,7 +53,7 @@ const reached = async (from: string, to: string, pod = false): Promise<string> =
     return (await lab.exec(from, `${inside}/opt/tsplay-lab/node -e ${words}`)).stdout.trim()
   return (await run(process.execPath, ['-e', ask, addressOf(to), ...tcp.map(String)])).stdout.trim()
 }
-/** The same, from somebody to the server of each kind of firewall. */
+/** Returns the ports that `from` can reach on each server, keyed by firewall. */
 const reachedBy = async (from: string): Promise<Record<string, string>> =>
   Object.fromEntries(
     await Promise.all(
@@ -62,14 +62,14 @@ const reachedBy = async (from: string): Promise<Record<string, string>> =>
         .map(async ([kind, name]) => [kind, await reached(from, name)]),
     ),
   )
-/** The same, from a pod of each of them: to its own node, and through it to the one that has no firewall. */
+/** Returns the ports that each server's pod can reach on `to`, which defaults to the pod's own node. */
 const reachedByPods = async (to?: string): Promise<Record<string, string>> =>
   Object.fromEntries(
     await Promise.all(
       Object.entries(servers).map(async ([kind, name]) => [kind, await reached(name, to ?? name, true)]),
     ),
   )
-/** Gives a host another address, from which its packets come then; or takes it away. */
+/** Adds a second address to a host and makes it the source address, or removes it again. */
 const secondAddress = (name: string, given: boolean): Promise<string> => {
   const [own, second] = [addressOf(name), gateway().replace(/1$/, '200')]
   const from = (address: string) =>
@@ -78,7 +78,7 @@ const secondAddress = (name: string, given: boolean): Promise<string> => {
   const there = `ip address add ${second}/24 dev host0; ${from(second)}`
   return sudo(name, given ? there : `${from(own)}; ip address del ${second}/24 dev host0`)
 }
-/** A pod as k3s's network makes one: an address of cluster-cidr behind the host. */
+/** Returns a script that simulates a pod: a network namespace behind the host with an address in cluster-cidr. */
 const makePod = (nth: number): string =>
   [
     `ip netns add pod; ip link add cni0 type veth peer name eth0 netns pod; sysctl -qw net.ipv4.ip_forward=1`,
@@ -153,7 +153,7 @@ describe('a firewall of each kind', () => {
     const everything = '22 2379 2380 5001 6443 10250 30080 9999 8472u'
     const [own, through] = await Promise.all([reachedByPods(), reachedByPods(agent)])
     expect(own).toEqual(alike(everything))
-    // With ufw it is flannel that lets them pass, by rules of its own in the same tables.
+    // With ufw, forwarding relies on the iptables rules that flannel adds.
     expect(through).toEqual({ ...alike(everything), ufw: '' })
   })
 
@@ -183,7 +183,7 @@ describe('a firewall of each kind', () => {
   })
 
   it('lets in whom the inventory names, and no longer a node that left', async () => {
-    // From here on, ufw is a program that starts it: its rules go one by one.
+    // From here on, ufw is a wrapper script, so its rules are applied one at a time.
     const wrapper = '"#!/bin/sh" "exec /usr/sbin/ufw \\"\\$@\\""'
     const path = '/usr/local/sbin/ufw'
     await sudo(servers.ufw, `printf "%s\\n" ${wrapper} >${path}; chmod 755 ${path}`)

@@ -30,7 +30,7 @@ function tryPlay(content: object, vars: object): Promise<Played> {
 
 const tryRole = (role: string, vars: object): Promise<Played> => tryPlay({ roles: [role] }, vars)
 
-/** Returns the number of changes. */
+/** Runs a role, expects success and returns the number of changes. */
 async function runRole(role: string, vars: object = {}): Promise<number | undefined> {
   const run = await tryRole(role, vars)
   expect(failures(run)).toBe('')
@@ -141,7 +141,7 @@ it('the packages of Docker stay when containerd is the runtime', async () => {
     printf "Package: docker-ce\\n$about"'Depends: containerd.io\\n' >ce/DEBIAN/control
     dpkg-deb -b io; dpkg-deb -b ce; dpkg -i io.deb ce.deb`)
   const vars = { container_runtime: 'containerd' }
-  // Without its program, the package does not count as a runtime.
+  // Without its binary, the package is not recognized as a runtime.
   expect(failures(await tryRole('container_runtime', vars))).toMatch(/remove/i)
   await sh(`ln -s /bin/true /usr/bin/containerd
     printf '[Service]\\nExecStart=/bin/sleep infinity\\n[Install]\\nWantedBy=multi-user.target\\n' >/etc/systemd/system/containerd.service`)
@@ -159,7 +159,7 @@ it('node_prep_swap_off disables a line of fstab, also while swap is off', async 
 })
 
 it('airgap_dir gives an external containerd the pause image of the archive', async () => {
-  // Like Ubuntu's, the package then has no /etc/containerd.
+  // Mimic Ubuntu's package, which has no /etc/containerd.
   await sh("echo 'path-exclude=/etc/containerd*' >/etc/dpkg/dpkg.cfg.d/no-settings")
   for (const role of ['container_runtime', 'cgroup_driver'])
     await runRole(role, { container_runtime: 'containerd' })

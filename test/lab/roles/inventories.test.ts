@@ -12,7 +12,7 @@ import { changes, failures, play } from './play.js'
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 const tsplay = (...args: string[]) => run(process.execPath, [program, ...args], { cwd: root })
 
-// A quiet machine takes a tenth of it.
+// An idle machine needs about a tenth of this.
 vi.setConfig({ testTimeout: 300_000 })
 
 describe('the inventories that ship', () => {
@@ -28,7 +28,7 @@ describe('the inventories that ship', () => {
 })
 
 const release = 'v1.31.12+k3s1'
-/** What the sample of k3s-ansible has in comments, with the values that it names. */
+/** The optional variables that are commented out in the k3s-ansible sample, with its values. */
 const optional = `
     extra_server_args: ""
     extra_agent_args: ""
@@ -43,7 +43,7 @@ const optional = `
     k3s_server_wait_etcd_voters: false
     extra_manifests: []
 `
-/** The sample of k3s-ansible, in what it sets: hosts and token filled in, and nothing else. */
+/** Returns the k3s-ansible sample inventory with only the hosts and the token filled in. */
 const sample = (server: string, agents: readonly string[], optionals: string): string => `---
 k3s_cluster:
   children:
@@ -70,7 +70,7 @@ describe('an inventory made for k3s-ansible', () => {
     const inventory = join(lab.dir, 'sample.yaml')
     writeFileSync(inventory, sample(server!, agents, ''))
     await buildStandIns(join(lab.dir, 'k3s'), [release])
-    // How the lab is reached, and where its k3s comes from.
+    // The lab's connection settings and k3s release.
     const here = {
       ansible_ssh_private_key_file: join(lab.dir, 'id_ed25519'),
       ansible_ssh_common_args: `-o UserKnownHostsFile=${join(lab.dir, 'known_hosts')}`,
@@ -80,7 +80,7 @@ describe('an inventory made for k3s-ansible', () => {
     expect(failures(made)).toBe('')
     const { stdout } = await lab.exec('server-1', 'sudo k3s kubectl get nodes --no-headers')
     expect(stdout.match(/ Ready /g)).toHaveLength(3)
-    // Its optional variables mean the same: with the values that are its defaults, nothing changes.
+    // The optional variables have the same defaults in tsplay, so setting them changes nothing.
     writeFileSync(inventory, sample(server!, agents, optional))
     const again = await play(inventory, 'cluster', '-e', JSON.stringify(here))
     expect(failures(again)).toBe('')

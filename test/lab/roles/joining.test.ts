@@ -12,7 +12,7 @@ let k3s: K3sHosts
 const used = ['server-1', 'server-2', 'agent-1']
 const freshHosts = () => Promise.all(used.map((name) => lab.fresh(name)))
 
-/** Some hosts of the lab, with more variables. */
+/** Writes an inventory with some of the lab's hosts and extra variables. */
 const inventoryOf = (
   { servers = ['server-1'], agents = ['agent-1'] } = {},
   vars: Record<string, unknown> = {},
@@ -27,7 +27,7 @@ const inventoryOf = (
   return writeInventory(lab, file, inventory)
 }
 const isDone = (ran: Played): void => expect(failures(ran)).toBe('')
-/** Seconds that a run took, and what failed in it. */
+/** Returns the duration of a run in seconds, its exit code and its failures. */
 const timed = async (run: Promise<Played>) => {
   const start = Date.now()
   const ran = await run
@@ -136,7 +136,7 @@ describe('a join that cannot succeed is reported at once', () => {
   })
 
   it('where the agent is told the token of another cluster', async () => {
-    // First the host: its agent, which still tries to join, would register the node again.
+    // Reset the host first, or its running agent would register the node again.
     await lab.fresh('agent-1')
     await k3s.kubectl('server-1', 'delete node agent-1')
     const wrong = { agent_config_yaml: 'token: K10000::node:wrong\n' }

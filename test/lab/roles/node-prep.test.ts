@@ -11,7 +11,7 @@ const nodes = ['agent-1', 'agent-2']
 let lab: Lab
 let k3s: K3sHosts
 
-/** The role on a host, of which something is said that no host of the lab is. */
+/** Runs node_prep on a host, with variables that simulate hardware or an OS that the lab does not have. */
 const prepares = (name: string, vars: Record<string, unknown>): Promise<Played> => {
   const path = join(lab.dir, `node-prep-${name}.yaml`)
   const tasks = [{ include_role: { name: 'node_prep' }, vars }]
@@ -23,7 +23,7 @@ const prepares = (name: string, vars: Record<string, unknown>): Promise<Played> 
 }
 const bootOf = async (name: string): Promise<string> =>
   (await k3s.sh(name, 'cat /proc/sys/kernel/random/boot_id')).text.trim()
-/** How often a run rebooted its host. */
+/** Returns the number of reboots in a run. */
 const reboots = ({ events }: Played): number =>
   events.filter(
     (event) =>
@@ -41,7 +41,7 @@ it('a Raspberry Pi is rebooted once for its boot file, and not again where that 
   const file = '/boot/firmware/cmdline.txt'
   k3s.write('agent-1', file, 'console=tty1 root=PARTUUID=1 rootwait\n', 0o644)
   const before = await bootOf('agent-1')
-  // As firmware has it that heeds the file, and as one that does not.
+  // Simulate firmware that honours the file, and firmware that ignores it.
   const heeds = { node_prep_is_pi: true, node_prep_counts_memory: `<%= facts.boot_id !== '${before}' %>` }
   const ignores = {
     node_prep_is_pi: true,
@@ -93,7 +93,7 @@ it('nm-cloud-setup of an old RHEL goes, with one reboot', async () => {
 })
 
 it('swap goes where that is wished', async () => {
-  // The kernel's own tables say that there is none: others are put over them, and the program that ends it takes them away.
+  // The machine has no swap, so mount fake files over /proc/swaps and /proc/meminfo. A fake swapoff unmounts them.
   const swaps = 'Filename Type Size Used Priority\n/dev/sdz partition 1048576 0 -2\n'
   k3s.write('agent-2', '/root/swaps', swaps)
   const swapoff = '#!/bin/sh\numount /proc/swaps /proc/meminfo && echo "$@" >/root/off\n'

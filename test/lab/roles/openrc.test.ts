@@ -16,7 +16,7 @@ const inventory = (): string => {
   one.k3s_cluster.children.agent.hosts = {}
   return writeInventory(lab, 'openrc', one)
 }
-/** Parts of roles, with OpenRC beside the systemd that is the lab's init. */
+/** Writes a playbook that runs the tasks with OpenRC, which is installed alongside the host's systemd. */
 const partsOf = (...tasks: object[]): string => {
   const path = join(lab.dir, 'openrc-playbook.yaml')
   const module_defaults = { service: { use: 'openrc' } }

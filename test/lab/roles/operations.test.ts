@@ -13,7 +13,7 @@ import { describeSingle } from './operations/single.js'
 import { describeStatus } from './operations/status.js'
 import { failures } from './play.js'
 
-// Several runs of a playbook each; as `play` itself bounds them.
+// Each test runs several playbooks, and `play` applies a timeout to each.
 vi.setConfig({ testTimeout: 300_000 })
 
 const cluster = operatedCluster()

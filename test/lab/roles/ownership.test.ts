@@ -12,14 +12,14 @@ const hosts = ['server-1', 'server-2', 'server-3', 'agent-1', 'agent-2']
 
 function inventoryOf(servers: readonly string[], agents: readonly string[], vars: object = {}): string {
   const { k3s_cluster: cluster } = readInventory(lab)
-  // replace.yaml needs a second agent. The runs that have it are refused before they use it.
+  // replace.yaml needs a second agent. Runs that list `successor` are refused before they use it.
   const group = (names: readonly string[]) => ({
     hosts: Object.fromEntries(
       names.map((name) => [name, { ansible_host: k3s.address(name === 'successor' ? 'agent-1' : name) }]),
     ),
   })
   return writeInventory(lab, 'ownership', {
-    // Both clusters have one token: it must not count as their identity.
+    // Both clusters share a token, to show that the token does not identify a cluster.
     k3s_cluster: {
       children: { server: group(servers), agent: group(agents) },
       vars: { ...cluster.vars, token: 'changeme!', ...vars },
@@ -27,7 +27,7 @@ function inventoryOf(servers: readonly string[], agents: readonly string[], vars
   })
 }
 
-/** The services and the configuration of each host. A running cluster writes to its data, so that only has to exist. */
+/** Returns each host's service state and configuration. Data is only checked for existence, since a running cluster changes it. */
 const fingerprints = (names: readonly string[]) =>
   Promise.all(
     names.map(async (name) => {
@@ -59,7 +59,7 @@ const optionsOf = (host: string): Record<string, string[]> => ({
   verify: [],
 })
 const playbooks = Object.keys(optionsOf(''))
-/** These never touch an agent, or only a node of the cluster. */
+/** The playbooks that never touch an agent, or only one that is a node of the cluster. */
 const ofServers = ['backup', 'kubeconfig', 'secrets-encryption', 'snapshots', 'verify', 'remove-node']
 const onlyK3s = ['secrets-encryption', 'snapshots', 'start', 'stop', 'token']
 
@@ -202,7 +202,7 @@ describe('with k3s', () => {
   })
 })
 
-// The rule reads only files, and refuses before any step of kubeadm.
+// No real cluster is needed: the check only reads files and runs before any kubeadm step.
 describe('with kubeadm', () => {
   const foreign = {
     'server-2': /server-2 belongs to another cluster, so it is left alone/,

@@ -28,7 +28,7 @@ const summaryOf = ({ events }: Played) =>
 const stepsOf = (played: Played): string[] =>
   (summaryOf(played).data as Plan).steps.map(({ action, nodes }) => `${action} ${nodes.join(' ')}`)
 
-/** The process of k3s on each host, as systemd reports it. */
+/** Returns the PID of k3s on each host. */
 const processes = () => Promise.all(hosts.map((host) => sh(host, 'systemctl show -P MainPID k3s k3s-agent')))
 
 beforeAll(freshHosts)
@@ -44,7 +44,7 @@ it('a new cluster is planned, and its run ends with the commands for kubectl', a
 
 describe('the plan names exactly the nodes that the run restarts, and no secret', () => {
   const release = lab.releases[1]!
-  // Each edit stays for the next ones.
+  // The edits accumulate from row to row.
   it.each<[string, Record<string, unknown>, Record<string, unknown>, string[], string]>([
     [
       'a setting of servers',

@@ -16,16 +16,16 @@ export const root = fileURLToPath(new URL('../../..', import.meta.url))
 
 deferIncludes(inject('includes'))
 
-/** How a run of a playbook ended. */
+/** The result of a playbook run. */
 export interface Played {
   code: number
-  /** Everything that it showed. */
+  /** The combined stdout and stderr. */
   output: string
   events: RunEvent[]
   stats: Record<string, HostStats>
 }
 
-/** An inventory as data, so that tests can change the lab's. */
+/** A parsed inventory that tests can edit. */
 export interface ClusterInventory {
   k3s_cluster: {
     children: Record<'server' | 'agent', { hosts: Record<string, Record<string, unknown>> }>
@@ -33,34 +33,34 @@ export interface ClusterInventory {
   }
 }
 
-/** The lab's inventory, to be changed and written with `writeInventory`. */
+/** Reads the lab's inventory, to be edited and saved with `writeInventory`. */
 export const readInventory = (lab: Lab): ClusterInventory => {
   const { k3s_cluster } = parse(readFileSync(lab.inventoryPath, 'utf8')) as ClusterInventory
   return { k3s_cluster }
 }
 
-/** Writes an inventory beside the lab's. Returns its path. */
+/** Writes an inventory into the lab's directory and returns its path. */
 export const writeInventory = (lab: Lab, name: string, inventory: ClusterInventory): string => {
   const path = join(lab.dir, `${name}.yaml`)
   writeFileSync(path, stringify(inventory), { mode: 0o600 })
   return path
 }
 
-/** What a test does while a playbook runs. */
+/** Hooks for observing and interrupting a run. */
 export interface Watching {
-  /** Called with every event when it happens. */
+  /** Called for each event as it happens. */
   onEvent?: (event: RunEvent) => void
-  /** Ctrl-C, once and twice. */
+  /** `stop` simulates the first Ctrl-C and `abort` the second. */
   stop?: AbortSignal
   abort?: AbortSignal
 }
 
-/** A run that has not ended after this long is killed, as by a second Ctrl-C, and tells so by its exit code. */
+/** The timeout of a run. It aborts the run like a second Ctrl-C, with the same exit code. */
 const boundMs = 280_000
 
 /**
- * Runs a playbook of the project, or one that a path names, as the command line does, but in this process: a run costs
- * its own time and not that of starting Node.js and reading the sources again. Never rejects.
+ * Runs a shipped playbook by name, or any playbook by absolute path. It behaves like the CLI but runs in this process, which
+ * avoids starting Node.js and loading the sources each time. Never rejects.
  */
 export const playWatched = async (
   inventory: string,
@@ -101,15 +101,15 @@ export const playWatched = async (
   return { code, output, events, stats: { ...last?.stats } }
 }
 
-/** Runs a playbook to its end. Never rejects. */
+/** Runs a playbook without hooks. Never rejects. */
 export const play = (inventory: string, playbook: string, ...args: string[]): Promise<Played> =>
   playWatched(inventory, playbook, args)
 
-/** How many changes each host had. */
+/** Returns the number of changes on each host. */
 export const changes = ({ stats }: Played): Record<string, number> =>
   Object.fromEntries(Object.entries(stats).map(([host, counted]) => [host, counted.changed]))
 
-/** The tasks that changed something, each once. */
+/** Returns the distinct names of the tasks that changed something. */
 export const changedTasks = ({ events }: Played): string[] => [
   ...new Set(
     events.flatMap((event) =>
@@ -118,7 +118,7 @@ export const changedTasks = ({ events }: Played): string[] => [
   ),
 ]
 
-/** What went wrong, in words, for the message of an assertion; not what the playbook puts up with. */
+/** Describes the failures of a run for an assertion message, or returns '' if there are none. Skips ignored errors. */
 export const failures = ({ events, output, code }: Played): string =>
   events
     .flatMap((event) =>

@@ -11,7 +11,7 @@ import { batches, hosts, none, type OperatedCluster, servers } from './cluster.j
 const tls = '/var/lib/rancher/k3s/server/tls'
 
 export const describeCertificates = (cluster: OperatedCluster): void => {
-  /** An empty directory for CAs. */
+  /** Creates an empty directory for CA files. */
   const emptyFolder = (below = ''): string => {
     const folder = join(cluster.lab.dir, 'ca')
     rmSync(folder, { recursive: true, force: true })
@@ -27,13 +27,13 @@ export const describeCertificates = (cluster: OperatedCluster): void => {
     return folder
   }
   const read = async (file: string): Promise<string> => (await cluster.k3s.sh('server-1', `cat ${file}`)).text
-  /** The CA that each node has taken. */
+  /** Returns the distinct server CAs that the nodes use. */
   const taken = async (): Promise<string[]> => {
     const file = '/var/lib/rancher/k3s/agent/server-ca.crt'
     const found = await cluster.everywhere(`cat ${tls}/server-ca.crt 2>/dev/null || cat ${file}`)
     return [...new Set(Object.values(found))]
   }
-  /** The parts of tokens that name a CA, wherever nodes are told one. */
+  /** Returns the distinct CA hashes in the tokens on all nodes. */
   const named = async (): Promise<string[]> => {
     const files = '/etc/rancher/k3s/config.yaml /var/lib/rancher/k3s/server/token'
     const found = await cluster.everywhere(`grep -oh "K10[0-9a-f]*" ${files} 2>/dev/null`)
@@ -70,7 +70,7 @@ export const describeCertificates = (cluster: OperatedCluster): void => {
     it('takes CAs that the present root has signed, server by server, and goes on where a server did not start', async () => {
       const root = { cert: await read(`${tls}/server-ca.crt`), key: await read(`${tls}/server-ca.key`) }
       const below = issue({ commonName: 'below the root', ca: root, isCa: true, days: 300 })
-      // Where k3s's own script puts them: the directory is the one above.
+      // k3s's own script writes the files to tls/, so ca_dir is the parent directory.
       const folder = join(folderOf({ 'server-ca': { ...below, cert: below.cert + root.cert } }, 'tls'), '..')
       const before = await named()
       await foretell(cluster, 'certificates', [`ca_dir=${folder}`])
@@ -83,7 +83,7 @@ export const describeCertificates = (cluster: OperatedCluster): void => {
       expect(failures(ran)).toBe('')
       expect(batches(ran).slice(0, 3)).toEqual(servers)
       expect(await taken()).toEqual([(below.cert + root.cert).trim()])
-      // The hash in the tokens is the one that k3s has computed.
+      // The tokens now contain the new CA hash that k3s computed.
       expect(await named()).not.toEqual(before)
       await settled()
       const again = await cluster.run('certificates', '-e', `ca_dir=${folder}`)

@@ -5,7 +5,7 @@ import { watchDisks } from '../disks.js'
 import { failures, type Played } from '../play.js'
 import { hosts, type OperatedCluster } from './cluster.js'
 
-/** What each playbook is given so that it has something to do; what needs files of its own is foretold beside its test. */
+/** The variables that give each playbook work to do. Playbooks that need input files are checked in their own tests. */
 const playbooks: Record<string, string[]> = {
   backup: [],
   certificates: ['rotate=true'],
@@ -21,7 +21,7 @@ const playbooks: Record<string, string[]> = {
   reset: ['confirm=yes'],
 }
 
-/** Runs a playbook that would change something in check mode: it must come to its end and write nothing, nor restart k3s. */
+/** Runs a playbook in check mode, and expects it to succeed without writing anything or restarting k3s. */
 export const foretell = async (
   cluster: OperatedCluster,
   name: string,

@@ -8,36 +8,36 @@ export const hosts = [...servers, 'agent-1']
 export const none = Object.fromEntries(hosts.map((name) => [name, 0]))
 
 const bin = '/var/lib/rancher/k3s/data/lab/bin'
-/** Starts what containerd leaves behind, two shims with processes below them, one of an odd name; and a process of others. */
+/** Starts two fake containerd shims, whose children have a name that is hard to parse, and one unrelated process. */
 export const startPods = `mkdir -p ${bin} && cp /bin/dash ${bin}/containerd-shim-runc-v2 && cp /bin/sleep '${bin}/1) S 1 (x'
 echo "'${bin}/1) S 1 (x' \\$1; :" >${bin}/below
 for time in 6001 6002; do
   setsid ${bin}/containerd-shim-runc-v2 -c 'sh ${bin}/below $0 & wait' $time >/dev/null 2>&1 &
 done
 setsid sleep 6003 >/dev/null 2>&1 & sleep 0.3`
-/** What of it runs. */
+/** Prints which processes of `startPods` are still running. */
 export const podsLeft = "ps -eo args= | grep -o ' 600[123]$' | sort -u | tr -d '\\n'"
 
-/** The cluster that all tests of operations share: three servers and an agent, whose Secrets are encrypted. */
+/** The cluster shared by all operations tests: three servers and an agent, with secrets encryption. */
 export interface OperatedCluster {
   lab: Lab
   k3s: K3sHosts
-  /** What the inventory says beside the lab's: tests change it, as an operator would. */
+  /** Extra inventory variables. The tests edit them as an operator would. */
   vars: Record<string, unknown>
-  /** Writes the inventory; its path. */
+  /** Writes the inventory and returns its path. */
   inventory(): string
-  /** Runs a playbook on it. */
+  /** Runs a playbook with that inventory. */
   run(playbook: string, ...args: string[]): Promise<Played>
   kubectl(words: string): Promise<string>
-  /** The nodes that are Ready, as a server says that is not the first. */
+  /** Returns the Ready nodes, as reported by server-2. */
   ready(): Promise<string[]>
   /** Runs a command on every host. */
   everywhere(command: string): Promise<Record<string, string>>
-  /** When k3s was started, on every host. */
+  /** Returns the start time of k3s on each host. */
   started(): Promise<Record<string, string>>
   /**
-   * Keeps k3s on a host from starting, or from starting fast, until what this returns is called. By default with an error that stays
-   * however often k3s is started, which ends a run at once.
+   * Makes k3s fail or start slowly on a host until the returned function is called. The default fault is a permanent
+   * error, which fails a run immediately.
    */
   breakStart(name: string, fault?: Record<string, unknown>): () => Promise<unknown>
 }
@@ -48,7 +48,7 @@ export function operatedCluster(): OperatedCluster {
   const lab = openLab(ourLabDir())
   const k3s = k3sHosts(lab)
   const vars: Record<string, unknown> = {
-    // On a machine that is busy, an answer takes its time.
+    // Responses can be slow on a busy machine.
     k3s_health_timeout: 60,
     token: 'the-token-of-the-inventory',
     server_config_yaml: 'secrets-encryption: true\n',
@@ -84,6 +84,6 @@ export function operatedCluster(): OperatedCluster {
   }
 }
 
-/** The batches of a run, as lists of hosts. */
+/** Returns the batches of a run, each as a space-separated list of hosts. */
 export const batches = ({ events }: Played): string[] =>
   events.flatMap((event) => (event.type === 'batch_started' ? [event.hosts.join(' ')] : []))

@@ -7,7 +7,7 @@ import type { OperatedCluster } from './cluster.js'
 const host = 'agent-2'
 const data = '/srv/k3s'
 
-/** A cluster beside the others: one server with etcd, whose data, port and snapshots are not where k3s has them by default. */
+/** Tests a separate cluster: one etcd server with a custom data directory, port and snapshot directory. */
 export const describeElsewhere = ({ lab, k3s }: OperatedCluster): void => {
   describe('a cluster with other directories and another port', () => {
     const folder = join(lab.dir, 'elsewhere')

@@ -11,7 +11,7 @@ interface Kubeconfig {
   clusters: { name: string; cluster: Record<string, string> }[]
   users: { name: string; user: Record<string, string> }[]
 }
-/** What somebody has already: a cluster of their own, and fields that only they know. */
+/** A user's existing kubeconfig, with another cluster and custom fields. */
 const mine: Kubeconfig & Record<string, unknown> = {
   'current-context': 'mine',
   contexts: [{ name: 'mine', context: { cluster: 'c', user: 'u', namespace: 'n' } }],

@@ -4,11 +4,11 @@ import { changes, failures, type Played } from '../play.js'
 import { hosts, type OperatedCluster, podsLeft, servers, startPods } from './cluster.js'
 
 const boot = '/boot/firmware/cmdline.txt'
-/** What the role that prepares hosts wrote on them. */
+/** Prints the files and the sysctl that node_prep set. */
 const prepared =
   'ls /etc/sysctl.d/90-tsplay-k3s.conf /etc/modules-load.d/tsplay-k3s.conf 2>/dev/null; sysctl -n net.ipv4.ip_forward'
 
-/** The end of the cluster. Before it was made, agent-1 did not forward packets. */
+/** Tests reset.yaml, which destroys the cluster. IP forwarding was off on agent-1 before the installation. */
 export const describeReset = (cluster: OperatedCluster): void => {
   const { lab, k3s } = cluster
   const reset = (...words: string[]): Promise<Played> => cluster.run('reset', '-e', 'confirm=yes', ...words)
@@ -57,7 +57,7 @@ export const describeReset = (cluster: OperatedCluster): void => {
       `iptables -A INPUT -m comment --comment "KUBE-ROUTER rule to explicitly ACCEPT traffic" -j ACCEPT`,
       'iptables -A INPUT -p tcp --dport 9999 -m comment --comment "like KUBE-LEFT and CNI-" -j ACCEPT',
     ]
-    /** A volume whose server does not answer: whoever detaches it hangs. */
+    /** Simulates a volume whose server is down, so that unmounting it hangs. */
     const hangs = [
       'mkdir -p /var/lib/kubelet/pods/z/far',
       'mount -t tmpfs tmpfs /var/lib/kubelet/pods/z/far',

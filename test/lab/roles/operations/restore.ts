@@ -9,7 +9,7 @@ import { batches, hosts, type OperatedCluster, servers } from './cluster.js'
 
 const server = '/var/lib/rancher/k3s/server'
 
-/** Makes of a backup what earlier releases made of it where k3s compresses its snapshots. */
+/** Converts a backup to the zipped format that earlier releases wrote when k3s compressed its snapshots. */
 const compress = async (backup: string): Promise<void> => {
   await must('zip', ['-q', '-m', 'snapshot.zip', 'snapshot'], { cwd: backup })
   const sha256 = createHash('sha256')
@@ -21,10 +21,10 @@ const compress = async (backup: string): Promise<void> => {
   writeFileSync(join(backup, 'manifest.json'), JSON.stringify(manifest))
 }
 
-/** A cluster whose servers all answer goes back to a backup: what they did since is not wanted any more. */
+/** Tests rolling a healthy cluster back to a backup, which discards all later changes. */
 export const describeRestore = (cluster: OperatedCluster): void => {
   describe('restore.yaml', () => {
-    /** Two interrupts kill a run while it is at a task of a host. */
+    /** Runs restore.yaml and aborts it with two interrupts when `task` starts on `host`. */
     const killedAt = async (args: readonly string[], task: string, host: string): Promise<Played> => {
       const [stop, abort] = [new AbortController(), new AbortController()]
       return playWatched(cluster.inventory(), 'restore', args, {
@@ -47,10 +47,10 @@ export const describeRestore = (cluster: OperatedCluster): void => {
       const backup = `backup=${join(folder, 'tsplay-lab', taken)}`
       const words = ['-e', backup]
       await cluster.kubectl('create namespace after-backup')
-      // What a change of the token or of the encryption key leaves on every server: newer than the backup.
+      // Rotating the token or the encryption key leaves a file like this, newer than the backup, on every server.
       await cluster.k3s.sh('server-2', `mkdir -p ${server}/cred && echo newer >${server}/cred/passwd`)
       await foretell(cluster, 'restore', [backup, 'confirm=tsplay-lab'])
-      // That it is meant is said once: what was begun has to come to its end.
+      // Only the first run needs the confirmation, because a started restore must be finished.
       const cuts: [string, string, string[]][] = [
         ['Reset etcd to the restored data', 'server-1', ['-e', 'confirm=tsplay-lab']],
         ['Join the cluster', 'server-2', []],
@@ -68,9 +68,9 @@ export const describeRestore = (cluster: OperatedCluster): void => {
       expect(namespaces).not.toContain('after-backup')
       const again = await cluster.run('cluster')
       expect(failures(again)).toBe('')
-      // Which is a copy, of before the CA was replaced.
+      // The user's kubeconfig is a copy from before the CA was replaced.
       expect(changedTasks(again).filter((name) => name !== 'Write the kubeconfig of the user')).toEqual([])
-      // With it, the real k3s would not have started.
+      // The real k3s would refuse to start with the newer file.
       expect((await cluster.k3s.sh('server-2', `cat ${server}/cred/passwd`)).text).not.toBe('newer\n')
       const left = await cluster.everywhere('ls -A /etc/rancher/k3s /var/lib/rancher/k3s/server 2>/dev/null')
       expect(Object.values(left).join()).not.toMatch(/before-2|tsplay-restore/)

@@ -5,7 +5,7 @@ import { watchDisks } from '../disks.js'
 import { changes, failures } from '../play.js'
 import { hosts, none, type OperatedCluster, servers } from './cluster.js'
 
-/** What a cluster keeps secret: its token, and the key of its Secrets. */
+/** Tests the playbooks for the cluster token and the secrets encryption key. */
 export const describeSecrets = (cluster: OperatedCluster): void => {
   describe('token.yaml', () => {
     it('gives every node the new token, which is not shown, and leaves nothing to do for cluster.yaml', async () => {
@@ -22,7 +22,7 @@ export const describeSecrets = (cluster: OperatedCluster): void => {
       expect(failures(rotated)).toBe('')
       const token = readFileSync(path, 'utf8').trim()
       expect(failed.output + rotated.output).not.toContain(token)
-      // Names of files are no secret.
+      // The path of the token file is not secret.
       expect(rotated.output).toMatch(/set the new token in the inventory.*k3s\/server\/token on server-/)
       expect(await cluster.ready()).toEqual([...hosts].sort())
       const written = await watchDisks(cluster.lab, hosts)

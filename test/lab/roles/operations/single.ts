@@ -12,12 +12,12 @@ import { look } from './status.js'
 
 const host = 'agent-2'
 
-/** The lab's k3s starts so fast that systemd would soon refuse to start it again. */
+/** Disables systemd's start rate limit, which the fast k3s stand-in would hit. */
 const startOften = `mkdir -p /etc/systemd/system/k3s.service.d
 printf '[Unit]\\nStartLimitIntervalSec=0\\n' >/etc/systemd/system/k3s.service.d/often.conf
 systemctl daemon-reload`
 
-/** A cluster beside the others: one server, which keeps its data in SQLite. */
+/** Tests a separate cluster: one server with SQLite. */
 export const describeSingle = ({ lab, k3s }: OperatedCluster): void => {
   describe('a cluster of one server without etcd', () => {
     const folder = join(lab.dir, 'backups')
@@ -58,7 +58,7 @@ export const describeSingle = ({ lab, k3s }: OperatedCluster): void => {
         const ran = await run('backup', `backup_dir=${folder}`, 'sqlite=stop', `keep=${keep}`)
         expect(failures(ran)).toBe('')
         expect(taken()).toHaveLength(kept!)
-        await sleep(1000) // backups are named by the second
+        await sleep(1000) // backup names have a resolution of one second
       }
       expect((await k3s.sh(host, 'ls -A /var/lib/rancher/k3s')).text).not.toContain('tsplay-backup')
     })
@@ -92,7 +92,7 @@ export const describeSingle = ({ lab, k3s }: OperatedCluster): void => {
           `${host}: k3s is inactive`,
         ]),
       )
-      // k3s lists its snapshots in S3 only while it runs.
+      // k3s itself can only list S3 snapshots while it is running.
       const key = '<Key>shop/etcd-snapshot-old-1790000000</Key><Size>2097152</Size>'
       const bucket = createServer((request, response) =>
         response.end(request.url!.startsWith('/b?') ? `<Contents>${key}</Contents>` : ''),
@@ -117,7 +117,7 @@ export const describeSingle = ({ lab, k3s }: OperatedCluster): void => {
 
     it('comes back from the backup on a new disk, as it was then', async () => {
       await kubectl('create namespace after-backup')
-      // An interrupted backup has left an incomplete one, whose name is hidden.
+      // Skip the hidden, incomplete backup that an interrupted run left.
       const backup = join(folder, 'small', taken().find((name) => !name.startsWith('.'))!)
       const written = await watchDisks(lab, [host])
       const refused = await run('restore', `backup=${backup}`)

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { changes, failures, type Played, play, readInventory, writeInventory } from '../play.js'
 import { hosts, none, type OperatedCluster } from './cluster.js'
 
-/** What status.yaml writes, as far as tests look at it. */
+/** The fields of the status.yaml report that the tests read. */
 export interface Status {
   problems: string[]
   etcd: { members: number; voting: number; quorum: number } | null
@@ -23,7 +23,7 @@ export interface Status {
   nodes_not_in_inventory: string[]
 }
 
-/** Runs status.yaml; `run` plays it on an inventory. */
+/** Runs status.yaml through `run` and returns the parsed report. */
 export const look = async (
   folder: string,
   run: (...words: string[]) => Promise<Played>,
@@ -63,7 +63,7 @@ export const describeStatus = (cluster: OperatedCluster): void => {
     it('names what differs from the inventory, and fails where that is asked for', async () => {
       await cluster.kubectl('cordon agent-1')
       const mine = '/etc/rancher/k3s/config.yaml.d/mine.yaml'
-      // Written, and not in force: kubelet has not been started with it.
+      // The setting is written but not in effect, because the kubelet has not been restarted.
       await k3s.sh('agent-1', `printf 'kubelet-arg:\\n- cgroup-driver=cgroupfs\\n' >${mine}`)
       const wrong = readInventory(lab)
       const { server, agent } = wrong.k3s_cluster.children
