@@ -26,7 +26,7 @@ const sh = async (command: string, on = host) =>
 const play = (name: string, args: unknown, apply: boolean, on = host) => runOn(on, name, args, apply)
 const converges = (name: string, args: unknown, on = host) => convergesOn(on, name, args)
 
-test('the name of the host, on both kinds', async () => {
+test('sets the hostname on systemd and busybox hosts', async () => {
   await converges('hostname', { name: 'lab-renamed.example' })
   expect(await sh('uname -n; cat /etc/hostname')).toBe('lab-renamed.example\nlab-renamed.example')
   await converges('hostname', { name: 'lab-box' }, box)
@@ -35,14 +35,14 @@ test('the name of the host, on both kinds', async () => {
   await converges('hostname', { name: 'box-1' }, box)
 })
 
-test('the time zone', async () => {
+test('sets the time zone', async () => {
   await converges('timezone', { name: 'Asia/Tokyo' })
   expect(await sh('date +%Z; cat /etc/timezone')).toBe('JST\nAsia/Tokyo')
   const missing = await play('timezone', { name: 'No/Where' }, false)
   expect(missing.change?.requires).toEqual(['file:/usr/share/zoneinfo/No/Where'])
 })
 
-test('mounts, now and at boot', async () => {
+test('manages mounts and their fstab entries', async () => {
   const at = '/mnt/a b'
   await converges('mount', { path: at, src: 'lab', fstype: 'tmpfs', opts: 'size=1m', state: 'mounted' })
   expect(await sh("grep -c '/mnt/a.040b' /proc/mounts; grep a.040b /etc/fstab")).toBe(
@@ -61,7 +61,7 @@ test('mounts, now and at boot', async () => {
   )
 })
 
-test('keys of an account', async () => {
+test('adds and removes an authorized key', async () => {
   const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyZ lab'
   await sh('useradd -m lab-k')
   await converges('authorized_key', { user: 'lab-k', key })
@@ -72,7 +72,7 @@ test('keys of an account', async () => {
 })
 
 describe('cron', () => {
-  test('a table of its own, and a file', async () => {
+  test('manages jobs in a crontab and in /etc/cron.d', async () => {
     await play('apt', { name: 'cron', update_cache: true }, true)
     await converges('cron', { name: 'lab', minute: 5, job: "echo 'it is $HOME' %" })
     await converges('cron', { name: 'lab', minute: 6, job: 'true' })
@@ -91,7 +91,7 @@ chmod 755 /usr/local/bin/crontab`)
   })
 })
 
-test('alternatives', async () => {
+test('adds, selects and removes alternatives', async () => {
   await sh('printf "#!/bin/sh\\n" >/opt/one; cp /opt/one /opt/two; chmod +x /opt/one /opt/two')
   const group = { name: 'lab-alt', link: '/usr/local/bin/lab-alt' }
   await converges('alternatives', { ...group, path: '/opt/one' })
@@ -106,7 +106,7 @@ test('alternatives', async () => {
 describe('reboot', () => {
   afterAll(() => lab.exec('server-1', 'sudo ln -sf dash /bin/sh'))
   test.each(shellNames)(
-    'one that does not go down is not back; the host is back with another boot id, and what it wrote is there, under %s',
+    'times out if the host never goes down, and otherwise waits for a new boot ID, under %s',
     async (shell) => {
       await host.close()
       host = await connectWithShell(lab, 'server-1', shell)

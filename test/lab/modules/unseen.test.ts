@@ -179,7 +179,7 @@ const noPath: Readonly<Record<string, string>> = {
   zypper: 'as dnf',
 }
 
-test('every module is here', () => {
+test('every module has a case or an exemption', () => {
   const here = new Set([...hidden.map(([module]) => module), ...Object.keys(noPath)])
   expect(Object.keys(modules).filter((module) => !here.has(module))).toEqual([])
   expect([...here].filter((module) => !Object.hasOwn(modules, module))).toEqual([])
@@ -187,7 +187,7 @@ test('every module is here', () => {
 
 const asked = hidden.map(([module, args, place]) => ({ module, args, place }))
 
-test.each(asked)('$module $args: what may not be looked at is a failure', async ({ module, args, place }) => {
+test.each(asked)('$module $args fails on an inaccessible path', async ({ module, args, place }) => {
   if (place) await sh(`mkdir -p ${place}; stat -c %a ${place} >/srv/unseen/mode && chmod go= ${place}`)
   try {
     const { address } = lab.hosts.find((one) => one.name === name)!
@@ -200,14 +200,14 @@ test.each(asked)('$module $args: what may not be looked at is a failure', async 
   }
 })
 
-test('find returns the directories that it may not read, and searches the others', async () => {
+test('find reports unreadable directories and searches the others', async () => {
   await sh('touch /srv/unseen/open')
   const args = { paths: '/srv/unseen', recurse: true, patterns: 'open' }
   const { fields } = await runModule(findModule('find')!, args, { host: user } as never, false)
   expect(fields).toMatchObject({ matched: 1, skipped_paths: { [shut]: 'Permission denied' } })
 })
 
-test('file touches a file of another owner that the user may write', async () => {
+test('file touches a writable file that another user owns', async () => {
   await sh('touch -t 202001010000 /srv/unseen/shared && chmod 666 /srv/unseen/shared')
   await runModule(
     findModule('file')!,
@@ -253,7 +253,7 @@ const silent: Readonly<Record<string, string>> = {
   wait_for_connection: 'is what waits until there is an answer',
 }
 
-test('a connection that is cut in the middle of a probe, of any module, tells no state', async () => {
+test('no module reports a state when the connection is cut during its probe', async () => {
   const waiting = [...new Map(validArguments().map((one) => [one.module.name, one])).values()]
   const told: Record<string, string> = {}
   const worker = async () => {

@@ -48,10 +48,10 @@ afterAll(async () => {
   rmSync(dir, { recursive: true })
 })
 
-describe('a second lab beside the first', () => {
+describe('a second lab on the same machine', () => {
   // The delays span the whole of `up`, from before its first step to after its last.
   it.each([300, 450, 600, 750, 900, 1100, 1400, 1800])(
-    'killed %i ms into `up`, is taken down without a trace',
+    'is removed completely after `up` is killed at %i ms',
     async (ms) => {
       const child = up()
       await Promise.race([sleep(ms), once(child, 'exit')])
@@ -62,13 +62,13 @@ describe('a second lab beside the first', () => {
     },
   )
 
-  it('is taken down where nothing but the lock of a killed `up` was made', async () => {
+  it('is removed when a killed `up` left only its lock', async () => {
     symlinkSync(JSON.stringify({ pid: 1, start: '0', boot: 'of another boot' }), join(dir, 'lock'))
     expect((await down()).code).toBe(0)
     expect(traces()).toEqual([])
   })
 
-  it('is finished by another `up` after it was killed', async () => {
+  it('is completed by a second `up` after the first is killed', async () => {
     const child = up()
     await sleep(900)
     child.kill('SIGKILL')
@@ -79,7 +79,7 @@ describe('a second lab beside the first', () => {
     expect(traces()).not.toEqual([])
   })
 
-  it('has a subnet of its own, and leaves the first as it was when it goes', async () => {
+  it('has its own subnet, and its removal does not affect the first lab', async () => {
     const first = stateOf(ourLabDir())
     expect(stateOf(dir).subnet).not.toBe(first.subnet)
     expect((await down()).code).toBe(0)

@@ -15,14 +15,14 @@ const bootIdOf = async (name: string): Promise<string> =>
 const everywhere = (command: string): Promise<string[]> =>
   Promise.all(SYSTEMD.map(async (name) => (await lab.exec(name, command)).stdout.trim()))
 
-describe('a lab that is up', () => {
-  it('stays as it is when brought up again', async () => {
+describe('a running lab', () => {
+  it('is unchanged by a second `up`', async () => {
     const before = stateOf(lab.dir)
     await labUp({ nodes: 5, busybox: 1 })
     expect(stateOf(lab.dir)).toEqual(before)
   })
 
-  it('holds its key, its inventory and its state from other users', () => {
+  it('makes its key, inventory and state readable only by the owner', () => {
     for (const file of ['id_ed25519', 'inventory.yaml', 'state.json']) {
       const mode = execFileSync('stat', ['-c', '%a', join(lab.dir, file)], { encoding: 'utf8' })
       expect(`${file} ${mode.trim()}`).toBe(`${file} 600`)
@@ -31,7 +31,7 @@ describe('a lab that is up', () => {
 })
 
 describe('a systemd host', () => {
-  it('runs systemd, lets debian become root without a password, and shows the controller its files', async () => {
+  it('runs systemd, allows passwordless sudo, and exposes its files to the controller', async () => {
     const { stdout } = await lab.exec(
       'server-1',
       'hostname; sudo -n id -u; systemctl is-active dbus; sudo touch /etc/seen',
@@ -40,7 +40,7 @@ describe('a systemd host', () => {
     expect(existsSync(join(lab.hosts[0]?.root ?? '', 'etc/seen'))).toBe(true)
   })
 
-  it("is itself: machine id, host key and control groups are not another host's", async () => {
+  it('has its own machine ID, host key and cgroups', async () => {
     for (const command of ['cat /etc/machine-id', 'cat /etc/ssh/ssh_host_ed25519_key.pub']) {
       expect(new Set(await everywhere(command)).size).toBe(SYSTEMD.length)
     }
@@ -56,11 +56,11 @@ describe('a systemd host', () => {
     expect((await lab.exec('agent-1', '/opt/tsplay-lab/node -v')).stdout.trim()).toBe(process.version)
   })
 
-  it('cannot move the clock of the machine', async () => {
+  it('cannot set the machine clock', async () => {
     expect((await lab.exec('agent-1', 'sudo date -s 2001-01-01')).code).not.toBe(0)
   })
 
-  it('refuses passwords', async () => {
+  it('has SSH password authentication disabled', async () => {
     const { stdout } = await lab.exec(
       'server-1',
       'sudo sshd -T | grep -i -E "^(password|kbdinteractive)authentication"',
@@ -76,7 +76,7 @@ describe('a systemd host', () => {
     expect(code).toBe(0)
   })
 
-  it('has a firewall of its own', async () => {
+  it('has its own firewall', async () => {
     const enable = 'sudo ufw allow 22/tcp && sudo ufw --force enable && sudo ufw status'
     expect((await lab.exec('agent-2', enable)).stdout).toMatch(/Status: active[\s\S]*22\/tcp\s+ALLOW/)
     expect((await lab.exec('agent-2', 'echo still here')).stdout).toBe('still here\n')
@@ -85,8 +85,8 @@ describe('a systemd host', () => {
   })
 })
 
-describe('the life of a host', () => {
-  it('reboots by itself, with another boot id and the same files', async () => {
+describe('the host life cycle', () => {
+  it('a reboot changes the boot ID and keeps the files', async () => {
     const before = await bootIdOf('agent-1')
     await lab.exec('agent-1', 'touch ~/kept; sudo systemctl reboot')
     const rebooted = async (): Promise<boolean> => ![before, ''].includes(await bootIdOf('agent-1'))
@@ -94,7 +94,7 @@ describe('the life of a host', () => {
     expect((await lab.exec('agent-1', 'ls ~')).stdout).toBe('kept\n')
   })
 
-  it('stays down after poweroff, until it is booted', async () => {
+  it('a host stays down after poweroff until it is booted', async () => {
     await lab.exec('agent-1', 'sudo systemctl poweroff')
     const isDown = (): boolean => {
       const supervisor = stateOf(lab.dir).hosts.find(({ name }) => name === 'agent-1')?.supervisor
@@ -105,7 +105,7 @@ describe('the life of a host', () => {
     expect((await lab.exec('agent-1', 'echo up')).stdout).toBe('up\n')
   })
 
-  it('is cut off at once, and booted again with what was on its disk', async () => {
+  it('`cut` stops a host immediately and keeps its disk', async () => {
     await lab.exec('agent-2', 'echo written >~/disk; sync')
     await lab.cut('agent-2')
     expect((await lab.exec('agent-2', 'true')).code).toBe(255)
@@ -113,7 +113,7 @@ describe('the life of a host', () => {
     expect((await lab.exec('agent-2', 'cat ~/disk')).stdout).toBe('written\n')
   })
 
-  it('is as new after fresh, under the same ssh host key', async () => {
+  it('`fresh` resets a host and keeps its SSH host key', async () => {
     await lab.exec('agent-2', 'sudo touch /etc/leftover')
     const before = await lab.exec('agent-2', 'cat /etc/machine-id')
     await lab.fresh('agent-2')
@@ -122,19 +122,19 @@ describe('the life of a host', () => {
     expect(after.stdout).not.toBe(before.stdout)
   })
 
-  it('is reported by name when there is no such host', () => {
+  it('an unknown host name is reported with the valid names', () => {
     expect(() => lab.exec('server-9', 'true')).toThrow(/no host server-9 in the lab: it has server-1, /)
   })
 })
 
 describe('a busybox host', () => {
-  it('has a POSIX shell and nothing beside it', async () => {
+  it('has only the busybox tools', async () => {
     const missing =
       'for tool in bash python3 perl sudo apt-get systemctl; do command -v $tool; done; readlink -f /bin/sh; readlink -f /bin/ls'
     expect((await lab.exec('box-1', missing)).stdout).toBe('/usr/bin/busybox\n/usr/bin/busybox\n')
   })
 
-  it('sees its own processes and address alone, and reboots', async () => {
+  it('has its own processes and address, and can reboot', async () => {
     const { stdout } = await lab.exec(
       'box-1',
       'id -u; hostname; tr "\\0" " " </proc/1/cmdline; ip -o -4 address show host0',
@@ -147,7 +147,7 @@ describe('a busybox host', () => {
   })
 })
 
-describe('what another made', () => {
+describe('a bridge that the lab did not create', () => {
   const dir = mkdtempSync(join(tmpdir(), 'tsplay-lab-'))
   const { bridge } = labNames(dir)
 
@@ -157,7 +157,7 @@ describe('what another made', () => {
     rmSync(dir, { recursive: true })
   })
 
-  it('is refused and not touched', async () => {
+  it('is reported and left untouched', async () => {
     vi.stubEnv('TSPLAY_LAB_DIR', dir)
     execFileSync('ip', ['link', 'add', 'name', bridge, 'type', 'bridge'])
     const address = readFileSync(`/sys/class/net/${bridge}/address`, 'utf8')

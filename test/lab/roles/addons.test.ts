@@ -140,13 +140,13 @@ afterAll(async () => {
 })
 
 describe('addons', () => {
-  it('are foretold where there is no cluster yet', async () => {
+  it('are predicted in check mode before the cluster exists', async () => {
     const foretold = await play(inventoryOf(wishes()), 'cluster', '--check')
     expect(failures(foretold)).toBe('')
     expect(foretold.output).toContain('helm.cattle.io/v1 HelmChart kube-system/rancher-logging')
   })
 
-  it('come with the cluster, and a second run changes nothing', async () => {
+  it('are installed with the cluster, and a second run changes nothing', async () => {
     const inventory = inventoryOf(wishes(), { k3s_servicelb_pool: 'edge', k3s_network_policy_log: true })
     expect(failures(await play(inventory, 'cluster'))).toBe('')
     const again = await play(inventory, 'cluster')
@@ -154,7 +154,7 @@ describe('addons', () => {
     expect(changes(again)).toEqual(none)
   })
 
-  it('are objects of the cluster', async () => {
+  it('create the requested Kubernetes objects', async () => {
     const chart = await object('helmchart rancher-logging -n kube-system')
     expect(chart.spec).toMatchObject({
       chart: 'rancher-logging',
@@ -180,7 +180,7 @@ describe('addons', () => {
     expect((await object('crons.lab.example nightly')).spec).toEqual({ at: 2 })
   })
 
-  it('are labels of nodes: places, pools and those that a node may not give itself', async () => {
+  it('set topology, pool and restricted labels on the nodes', async () => {
     const [server, agent] = [await labels('server-1'), await labels('agent-1')]
     expect(agent).toMatchObject({
       'topology.kubernetes.io/zone': 'b',
@@ -196,7 +196,7 @@ describe('addons', () => {
     expect(told.stdout).not.toContain('node-role')
   })
 
-  it('are what the API server asks of pods', async () => {
+  it('configure Pod Security admission in the API server', async () => {
     const { stdout } = await lab.exec(
       'server-1',
       'sudo stat -c %a /etc/rancher/k3s/psa.yaml; sudo cat /etc/rancher/k3s/psa.yaml /etc/rancher/k3s/config.yaml',
@@ -208,7 +208,7 @@ describe('addons', () => {
     )
   })
 
-  it('are tools of the hosts', async () => {
+  it('install etcdctl and network policy logging on the hosts', async () => {
     const told = await lab.exec('server-1', 'sudo k3s-etcdctl member list; k3s-etcdctl version')
     expect(told.stdout.trim()).toBe('/var/lib/rancher/k3s/server/tls/etcd/client.crt')
     expect(told.stderr).toMatch(/denied/i)
@@ -219,7 +219,7 @@ describe('addons', () => {
     expect(log.stdout).toMatch(/group=100\n(.*\n)*active\nno etcd$/m)
   })
 
-  it('are files that flags name: k3s reads them anew when they change, and who is asked for none has none', async () => {
+  it('write k3s_files, restart k3s when they change, and remove files that are no longer listed', async () => {
     const look = async () =>
       Promise.all(
         hosts.map(async (name) => {
@@ -244,7 +244,7 @@ describe('addons', () => {
     expect(Number(started(anew))).toBeGreaterThan(Number(started(server)))
   })
 
-  it('go when nobody asks for them any more, but for what holds data', async () => {
+  it('are removed when no longer requested, except for objects that store data', async () => {
     const { cluster_charts: _, k3s_traefik_values: __, cluster_manifests, ...others } = wishes()
     const left = { ...others, cluster_manifests: [(cluster_manifests as unknown[])[2]] }
     const fewer = inventoryOf(left)
@@ -271,7 +271,7 @@ describe('addons', () => {
     expect(await kubectl('get persistentvolumeclaims,services -n shop -o name')).toBe('')
   })
 
-  it('are refused where they are not what was pinned, before anything is applied', async () => {
+  it('are rejected on a checksum mismatch, before anything is applied', async () => {
     cpSync(join(folder, 'local.yaml'), join(folder, 'other.yaml'))
     const wrong = inventoryOf({
       cluster_manifests: [join(folder, 'other.yaml'), { url: `${address}/crons.yaml`, sha256: sha256('x') }],

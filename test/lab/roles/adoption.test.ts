@@ -125,14 +125,14 @@ it('scale.yaml refuses a server that would deploy a disabled component', async (
   expect(failures(refused)).toContain('server-2 would deploy traefik, which server-1 disables')
 })
 
-it('status.yaml and upgrade.yaml use the settings of the hosts, and restart nothing for the same release', async () => {
+it('status.yaml and upgrade.yaml use the settings on the hosts, and restart nothing if the release is unchanged', async () => {
   const before = await processes()
   expect(failures(await play(minimal(), 'status'))).toBe('')
   expect(failures(await play(minimal({ k3s_version: oldVersion }), 'upgrade'))).toBe('')
   expect(await processes()).toEqual(before)
 })
 
-it('upgrade.yaml changes only the release, after a snapshot of etcd', async () => {
+it('upgrade.yaml takes an etcd snapshot and changes only the release', async () => {
   k3s.write('server-1', '/etc/rancher/k3s/config.yaml.d/90-own.yaml', 'kubelet-arg+: [fail-cgroupv1=false]\n')
   const before = await units()
   expect(failures(await play(minimal({ k3s_version: newVersion }), 'upgrade', ...releases))).toBe('')
@@ -143,7 +143,7 @@ it('upgrade.yaml changes only the release, after a snapshot of etcd', async () =
   )
 })
 
-it('init --from writes an inventory with which cluster.yaml takes the nodes over', async () => {
+it('init --from writes an inventory that lets cluster.yaml adopt the nodes', async () => {
   rmSync(written, { force: true })
   const login = [
     '--private-key',
@@ -185,14 +185,14 @@ it('init --from writes an inventory with which cluster.yaml takes the nodes over
   expect(changes(await play(written, 'cluster'))).toEqual({ 'server-1': 0, worker: 0 })
 })
 
-it('a server of tsplay keeps its data directory', async () => {
+it('cluster.yaml refuses to change the data directory of an adopted server', async () => {
   const refused = await play(minimal(), 'cluster', '--limit', 'server-1')
   expect(failures(refused)).toMatch(
     /with an empty datastore:\n {2}data-dir: \/srv\/k3s → \/var\/lib\/rancher\/k3s/,
   )
 })
 
-it('a key that k3s does not know is refused before any restart', async () => {
+it('cluster.yaml rejects an unknown k3s setting before any restart', async () => {
   const before = await processes()
   const refused = await play(
     written,
@@ -204,7 +204,7 @@ it('a key that k3s does not know is refused before any restart', async () => {
   expect(await processes()).toEqual(before)
 })
 
-it('a restore installs the release of the data, also if the kept binary was overwritten in place', async () => {
+it('restore.yaml installs the release of the snapshot, even if the saved binary was overwritten', async () => {
   await sh('server-1', `cp /usr/local/bin/k3s-${newVersion} /usr/local/bin/k3s-${oldVersion}`)
   const snapshot = await sh('server-1', 'ls /srv/k3s/server/db/snapshots')
   expect(
@@ -216,7 +216,7 @@ it('a restore installs the release of the data, also if the kept binary was over
   expect(await identity()).toEqual(original)
 })
 
-it('facts and status.yaml give the release of a binary that was overwritten in place', async () => {
+it('facts and status.yaml report the version of a binary that was overwritten in place', async () => {
   await sh(
     'agent-1',
     `cp /usr/local/bin/k3s-${newVersion} /usr/local/bin/k3s; touch /etc/rancher/k3s/.tsplay-loaded`,
@@ -228,7 +228,7 @@ it('facts and status.yaml give the release of a binary that was overwritten in p
   expect(failures(await play(written, playbook))).toBe('')
 })
 
-it('discard_settings accepts the loss', async () => {
+it('discard_settings allows existing settings to be dropped', async () => {
   await install('agent-1', 'k3s-agent', 'agent', ['--node-name', 'worker', '--snapshotter', 'native'], '')
   const accepted = await play(
     written,
@@ -243,7 +243,7 @@ it('discard_settings accepts the loss', async () => {
   expect(accepted.output).toContain('snapshotter: native → (not set)')
 })
 
-it('reset.yaml wipes the data directory of the host, and names the data that it leaves', async () => {
+it('reset.yaml wipes a custom data directory and lists the data that it keeps', async () => {
   await sh(
     'server-1',
     'mkdir -p /var/lib/rancher/k3s/server/db; touch /var/lib/rancher/k3s/server/db/state.db',

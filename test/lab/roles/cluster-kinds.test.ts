@@ -79,7 +79,7 @@ afterAll(async () => {
   await new Promise((resolve) => releases.close(resolve))
 })
 
-describe('a cluster of servers of several kinds', () => {
+describe('a cluster with dedicated server roles', () => {
   const labels = { pool: 'gpu', [zone]: 'a' }
   const agent = {
     cluster_node_labels: labels,
@@ -87,7 +87,7 @@ describe('a cluster of servers of several kinds', () => {
     k3s_join_token_ttl: '1h',
   }
 
-  it('comes up from a channel, and does not change on a second run', async () => {
+  it('installs from a channel, and a second run changes nothing', async () => {
     const unknown = await play(inventoryOf({ k3s_channel: 'v1.3' }), 'cluster', '--limit', 'server-1')
     expect(failures(unknown)).toMatch(/has no channel v1.3/)
     isDone(await play(inventoryOf({}, agent), 'cluster'))
@@ -99,7 +99,7 @@ describe('a cluster of servers of several kinds', () => {
     expect(changes(again)).toEqual(none)
   })
 
-  it('tells each server what it is', async () => {
+  it('configures each server for its role', async () => {
     const told = (name: string) => sh(name, 'cat /etc/rancher/k3s/config.yaml')
     const [etcd, plane, agentless] = await Promise.all(['server-1', 'server-2', 'server-3'].map(told))
     expect(etcd).toMatch(/^cluster-init: true$/m)
@@ -112,7 +112,7 @@ describe('a cluster of servers of several kinds', () => {
     }
   })
 
-  it('knows a server without an agent, although it is no node', async () => {
+  it('recognizes an agentless server although it has no Node object', async () => {
     const scaled = await play(inventoryOf({}, agent), 'scale')
     isDone(scaled)
     expect(changes(scaled)).toEqual(none)
@@ -121,12 +121,12 @@ describe('a cluster of servers of several kinds', () => {
     isDone(looked)
   })
 
-  it('lets an agent in by a token of its own that expires', async () => {
+  it('joins an agent with an expiring bootstrap token', async () => {
     const text = await sh('agent-1', 'cat /etc/rancher/k3s/config.yaml')
     expect(text).toMatch(/^token: (K10[0-9a-f]{64}::)?[a-z0-9]{6}\.[a-z0-9]{16}$/m)
   })
 
-  it('gives nodes the labels and taints of the inventory, now and later, and restarts nobody for it', async () => {
+  it('sets and updates labels and taints without a restart', async () => {
     expect(await agentLabels()).toMatch(/pool=gpu.*zone=a|zone=a.*pool=gpu/)
     expect(await agentTaints()).toBe('gpu')
     const before = await started('agent-1')
@@ -143,7 +143,7 @@ describe('a cluster of servers of several kinds', () => {
     expect(changes(await play(inventoryOf({}, later), 'cluster'))).toEqual(none)
   })
 
-  it('says why a node does not come up, in time', async () => {
+  it('times out and reports the likely cause when a node does not start', async () => {
     await sh('agent-1', 'systemctl stop k3s-agent; iptables -I OUTPUT -p tcp --dport 6443 -j REJECT')
     const stuck = await play(inventoryOf({ k3s_start_timeout: 8 }, agent), 'cluster', '--limit', 'agent-1')
     await sh('agent-1', 'iptables -D OUTPUT -p tcp --dport 6443 -j REJECT')

@@ -33,8 +33,8 @@ beforeAll(async () => {
 
 afterAll(freshHosts)
 
-describe('the first cluster', () => {
-  it('is foretold on fresh hosts, and nothing is written', async () => {
+describe('a new cluster', () => {
+  it('is predicted in check mode without writing to the hosts', async () => {
     const touched = await watchDisks(lab, nodes)
     const foretold = await play(
       lab.inventoryPath,
@@ -51,7 +51,7 @@ describe('the first cluster', () => {
     expect(await touched()).toEqual([])
   })
 
-  it('comes up, every node Ready', async () => {
+  it('comes up with every node Ready', async () => {
     const made = await play(lab.inventoryPath, 'cluster')
     expect(failures(made)).toBe('')
     expect(made.code).toBe(0)
@@ -68,7 +68,7 @@ describe('the first cluster', () => {
     expect([check.code, changes(check)]).toEqual([0, none])
   })
 
-  it('copies a file of the release again after it was altered on a host', async () => {
+  it('restores a release file that was modified on a host', async () => {
     await lab.exec(
       'agent-1',
       "sudo sh -c 'printf X | dd conv=notrunc of=$(ls /var/lib/rancher/k3s/agent/images/*)'",
@@ -76,14 +76,14 @@ describe('the first cluster', () => {
     expect(changes(await play(lab.inventoryPath, 'cluster'))).toEqual({ ...none, 'agent-1': 1 })
   })
 
-  it('is started again where all servers are stopped', async () => {
+  it('is started again when all servers are stopped', async () => {
     await everywhere('sudo systemctl stop k3s k3s-agent 2>/dev/null')
     const started = await play(lab.inventoryPath, 'cluster')
     expect(failures(started)).toBe('')
     expect(await ready()).toEqual([...nodes].sort())
   })
 
-  it('keeps its token where only root reads it', async () => {
+  it('keeps the token out of command lines and readable only by root', async () => {
     const readable = `sudo grep -rls ${token} /etc /usr/local /home /var/lib/rancher/k3s/server/token | xargs -r sudo stat -c %a | sort -u`
     expect(await everywhere(readable)).toEqual(Object.fromEntries(nodes.map((name) => [name, '600'])))
     const argv = await everywhere(
@@ -93,19 +93,19 @@ describe('the first cluster', () => {
     for (const name of nodes) expect(argv[name]).not.toContain(token)
   })
 
-  it('gives joiners the form of the token that names the CA', async () => {
+  it('gives joining nodes the secure token with the CA hash', async () => {
     const { stdout } = await lab.exec('server-2', 'sudo grep ^token: /etc/rancher/k3s/config.yaml')
     expect(stdout).toMatch(/^token: K10[0-9a-f]{64}::server:/)
   })
 
-  it('lets the user who logs in use kubectl on a server', async () => {
+  it('lets the login user run kubectl on a server', async () => {
     const { stdout } = await lab.exec('server-1', 'KUBECONFIG=~/.kube/config kubectl get nodes --no-headers')
     expect(stdout.trim().split('\n')).toHaveLength(5)
   })
 })
 
-describe('a change', () => {
-  it('restarts only the node whose files differ from what its k3s has read', async () => {
+describe('a configuration change', () => {
+  it('restarts only the node whose files changed since k3s started', async () => {
     const started = 'systemctl show -P ActiveEnterTimestampMonotonic k3s k3s-agent | tr "\\n" " "'
     const before = await everywhere(started)
     await lab.exec(
@@ -120,7 +120,7 @@ describe('a change', () => {
   })
 
   if (isNightly)
-    it('of the registries goes through the nodes, one server at a time', async () => {
+    it('to the registries restarts one server at a time, then the agents', async () => {
       const inventory = readInventory(lab)
       inventory.k3s_cluster.vars.registries_config_yaml = {
         mirrors: { 'docker.io': { endpoint: ['https://a.example'] } },
@@ -152,7 +152,7 @@ describe('a change', () => {
     })
 
   if (isNightly)
-    it('that keeps k3s from starting fails in time, with the journal, and the other servers stay', async () => {
+    it('that breaks k3s fails with the journal and leaves the other servers running', async () => {
       const inventory = readInventory(lab)
       inventory.k3s_cluster.vars.server_config_yaml = 'flannel-backend: nonsense\n'
       const failed = await play(writeInventory(lab, 'broken', inventory), 'cluster')
@@ -168,14 +168,14 @@ describe('a change', () => {
 })
 
 describe('the firewall', () => {
-  it('opens etcd between servers and to nobody else', async () => {
+  it('opens the etcd ports only between servers', async () => {
     expect(await reaches('server-2', 'server-1', 2380)).toBe(true)
     expect(await reaches('agent-1', 'server-1', 2380)).toBe(false)
     expect(await reaches('agent-1', 'server-1', 6443)).toBe(true)
     expect(await reaches('agent-1', 'agent-2', 10250)).toBe(true)
   })
 
-  it('closes what a node that left had, and keeps what is not its own', async () => {
+  it('removes the rules for a departed node and keeps the rules of the user', async () => {
     const inventory = readInventory(lab)
     delete inventory.k3s_cluster.children.agent.hosts['agent-2']
     const left = await play(writeInventory(lab, 'left', inventory), 'cluster')
@@ -186,15 +186,15 @@ describe('the firewall', () => {
     expect(rules.stdout).toContain('# mine')
   })
 
-  it('closes nothing when it sees only some of the nodes', async () => {
+  it('removes no rules in a run with --limit', async () => {
     const limited = await play(lab.inventoryPath, 'cluster', '--limit', 'agent-1')
     expect(failures(limited)).toBe('')
     expect((await lab.exec('agent-1', 'sudo ufw status')).stdout).toContain(addressOf('server-3'))
   })
 })
 
-describe('the reset', () => {
-  it('goes on neither without an answer nor with a wrong one', async () => {
+describe('reset.yaml', () => {
+  it('stops if the confirmation is missing or wrong', async () => {
     const silent = await play(lab.inventoryPath, 'reset')
     expect([silent.code, silent.events.map(({ type }) => type)]).toEqual([1, ['message']])
     const wrong = await play(lab.inventoryPath, 'reset', '-e', 'confirm=another')
@@ -202,7 +202,7 @@ describe('the reset', () => {
     expect(await ready()).toEqual([...nodes].sort())
   })
 
-  it('leaves nothing behind, and what is not ours alone', async () => {
+  it('removes all of k3s and nothing else', async () => {
     const foreign = [
       'mkdir -p /srv/data /var/lib/kubelet/pods/x/volume && echo precious >/srv/data/file',
       'mount --bind /srv/data /var/lib/kubelet/pods/x/volume',
@@ -231,7 +231,7 @@ describe('the reset', () => {
     expect(changes(await play(lab.inventoryPath, 'reset', '-e', 'confirm=tsplay-lab'))).toEqual(none)
   })
 
-  it('is followed by a new cluster, on hosts that shards have prepared', async () => {
+  it('allows a new cluster on hosts that were prepared in shards', async () => {
     const shards = await Promise.all(
       ['1/2', '2/2'].map((shard) => play(lab.inventoryPath, 'prepare', '--shard', shard)),
     )
@@ -250,23 +250,26 @@ describe('a first server that lost its disk', () => {
   it.each([
     ['server-1', 'server-2', 'server-3'],
     ['server-2', 'server-1', 'server-3'],
-  ])('makes no second cluster, and is told to leave etcd first, with %s listed first', async (...order) => {
-    await lab.fresh('server-1')
-    const inventory = readInventory(lab)
-    const { server } = inventory.k3s_cluster.children
-    server.hosts = Object.fromEntries(order.map((name) => [name, server.hosts[name]!]))
-    const refused = await play(writeInventory(lab, 'reinstalled', inventory), 'cluster')
-    expect(refused.code).toBe(2)
-    expect(failures(refused)).toContain(
-      'etcd still has its member: run remove-node.yaml -e node=server-1, and then scale.yaml',
-    )
-    expect(changedTasks(refused)).toEqual([])
-    expect((await lab.exec('server-1', 'systemctl is-active k3s')).code).not.toBe(0)
-  })
+  ])(
+    'does not create a second cluster and must first be removed from etcd, with %s listed first',
+    async (...order) => {
+      await lab.fresh('server-1')
+      const inventory = readInventory(lab)
+      const { server } = inventory.k3s_cluster.children
+      server.hosts = Object.fromEntries(order.map((name) => [name, server.hosts[name]!]))
+      const refused = await play(writeInventory(lab, 'reinstalled', inventory), 'cluster')
+      expect(refused.code).toBe(2)
+      expect(failures(refused)).toContain(
+        'etcd still has its member: run remove-node.yaml -e node=server-1, and then scale.yaml',
+      )
+      expect(changedTasks(refused)).toEqual([])
+      expect((await lab.exec('server-1', 'systemctl is-active k3s')).code).not.toBe(0)
+    },
+  )
 })
 
 describe('a new cluster whose first server does not become Ready', () => {
-  it('starts no other node', async () => {
+  it('does not start the other nodes', async () => {
     await freshHosts()
     const faults = JSON.stringify({ faults: { 'node-ready': { mode: 'fail' } } })
     await k3sHosts(lab).sh(

@@ -49,8 +49,8 @@ beforeAll(async () => {
 })
 afterAll(freshHosts)
 
-describe('servers with a database of their own', () => {
-  it('keep its address to themselves', async () => {
+describe('servers with an external datastore', () => {
+  it('keep the datastore password out of the output', async () => {
     const foretold = await play(
       inventoryOf('postgres://k3s:hunter22@192.0.2.5:5432/k3s'),
       'cluster',
@@ -63,7 +63,7 @@ describe('servers with a database of their own', () => {
     expect(foretold.output).not.toContain('hunter22')
   })
 
-  it('are a cluster in an etcd of Debian’s, and keep none themselves', async () => {
+  it('form a cluster on Debian’s etcd without a local database', async () => {
     const made = await play(inventory(), 'cluster')
     expect(failures(made)).toBe('')
     const known = await k3s.kubectl('server-2', 'get nodes --no-headers')
@@ -90,7 +90,7 @@ describe('servers with a database of their own', () => {
     expect(changes(again)).toEqual(none)
   })
 
-  it('do without one of two, which may be taken out: they need no majority', async () => {
+  it('tolerate the loss and removal of one of two servers, since they need no quorum', async () => {
     await lab.cut('server-1')
     await expect
       .poll(() => k3s.kubectl('server-2', 'create namespace alone'), { timeout: 30_000, interval: 500 })

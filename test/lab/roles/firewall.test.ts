@@ -132,8 +132,8 @@ beforeAll(async () => {
 
 afterAll(() => Promise.all(nodes.map((name) => lab.fresh(name))))
 
-describe('a firewall of each kind', () => {
-  it('lets nodes do what the table of ports says, and nobody else anything', async () => {
+describe('the firewall role with ufw, firewalld and nftables', () => {
+  it('opens the cluster ports to the nodes only', async () => {
     const made = await runRole(inventoryOf([agent]))
     expect(failures(made)).toBe('')
     expect(changes(made)).toMatchObject({ [agent]: 0 })
@@ -149,7 +149,7 @@ describe('a firewall of each kind', () => {
     expect(outside).toEqual(alike('22'))
   })
 
-  it('lets pods reach their node, and pass through it', async () => {
+  it('lets pods reach their node and route through it', async () => {
     const everything = '22 2379 2380 5001 6443 10250 30080 9999 8472u'
     const [own, through] = await Promise.all([reachedByPods(), reachedByPods(agent)])
     expect(own).toEqual(alike(everything))
@@ -163,7 +163,7 @@ describe('a firewall of each kind', () => {
     expect(changes(again)).toEqual(none)
   })
 
-  it('lets a node in as before that a run does not see', async () => {
+  it('keeps the rules for a node that --limit excludes', async () => {
     await secondAddress(agent, true)
     const seen = await runRole(inventoryOf([agent]))
     expect(failures(seen)).toBe('')
@@ -175,14 +175,14 @@ describe('a firewall of each kind', () => {
     await secondAddress(agent, false)
   })
 
-  it('lets in the networks of nodes, but not to etcd', async () => {
+  it('allows firewall_node_networks, except on the etcd ports', async () => {
     const inventory = inventoryOf([], { firewall_node_networks: [gateway().replace(/1$/, '0/24')] })
     expect(failures(await runRole(inventory))).toBe('')
     expect(await reachedBy(agent)).toEqual(alike('22 6443 10250 8472u'))
     expect(Object.values(changes(await runRole(inventory)))).toEqual([0, 0, 0])
   })
 
-  it('lets in whom the inventory names, and no longer a node that left', async () => {
+  it('allows the sources in the inventory, and blocks a node that has left', async () => {
     // From here on, ufw is a wrapper script, so its rules are applied one at a time.
     const wrapper = '"#!/bin/sh" "exec /usr/sbin/ufw \\"\\$@\\""'
     const path = '/usr/local/sbin/ufw'
@@ -207,7 +207,7 @@ describe('a firewall of each kind', () => {
     expect(saved.match(/jump tsplay-k3s-input/g)).toHaveLength(1)
   })
 
-  it('is given back as it was', async () => {
+  it('restores the original rules on removal', async () => {
     const gone = await runRole(inventoryOf([]), 'remove')
     expect(failures(gone)).toBe('')
     expect(await reachedBy(agent)).toEqual(alike('22'))
@@ -224,7 +224,7 @@ describe('a firewall of each kind', () => {
     )
   })
 
-  it('is switched on only where that is asked for, and SSH stays open', async () => {
+  it('enables a firewall only on request, and keeps SSH open', async () => {
     const on = await runRole(
       inventoryOf([agent]),
       'main',

@@ -59,7 +59,7 @@ it('reset empties the disks of k3s, keeps volumes and shares, and removes the in
   await sh(`umount ${disks}; ip link delete lxcbr0`)
 })
 
-it('IPv6 forwarding keeps router advertisements where the kernel handled them, until a reset', async () => {
+it('enabling IPv6 forwarding preserves router advertisements, and reset restores the settings', async () => {
   const accepted = 'cd /proc/sys/net/ipv6/conf; cat up.7/accept_ra managed/accept_ra all/forwarding | xargs'
   await sh(`sysctl -qw net.ipv6.conf.all.forwarding=0; ip link add up.7 type veth peer name managed
     sysctl -qw net.ipv6.conf.up/7.accept_ra=1 net.ipv6.conf.managed.accept_ra=0`)
@@ -74,7 +74,7 @@ it('IPv6 forwarding keeps router advertisements where the kernel handled them, u
   expect(await sh(accepted)).toBe('1 0 0')
 })
 
-it('preflight refuses a read-only directory for the binary, and a node address of one family for two', async () => {
+it('preflight rejects a read-only binary directory, and a single-stack node address in a dual-stack cluster', async () => {
   await sh('mkdir /srv/usr; mount -t tmpfs -o ro none /srv/usr')
   const refused = await tryRole('preflight', {
     k3s_bin_dir: '/srv/usr/bin',
@@ -88,7 +88,7 @@ it('preflight refuses a read-only directory for the binary, and a node address o
   )
 })
 
-it('airgap_dir brings the images of the user for the architecture of the host', async () => {
+it('airgap_dir uploads the custom images that match the architecture of the host', async () => {
   const folder = temporaryFolder({
     [`${version}/k3s`]: binary,
     [`${version}/app.tar`]: '',
@@ -101,7 +101,7 @@ it('airgap_dir brings the images of the user for the architecture of the host', 
 })
 
 it.each(['host', 'controller'])(
-  'a download by the %s from a mirror with tags survives a broken transfer',
+  'a download by the %s from a mirror with {tag} is retried after a broken transfer',
   async (by) => {
     let transfers = 0
     const mirror = createServer(({ url = '' }, response) => {
@@ -124,7 +124,7 @@ it.each(['host', 'controller'])(
   },
 )
 
-it('firewall_enable opens the tables that nftables loads at its start, in one run', async () => {
+it('firewall_enable opens the tables that nftables loads on startup in the same run', async () => {
   await sh(
     `printf '%s\\n' 'flush ruleset' 'table inet filter {' 'chain forward { type filter hook forward priority 0; policy drop; }' '}' >/etc/nftables.conf`,
   )
@@ -134,7 +134,7 @@ it('firewall_enable opens the tables that nftables loads at its start, in one ru
   expect(await runRole('firewall', vars)).toBe(0)
 })
 
-it('the packages of Docker stay when containerd is the runtime', async () => {
+it('Docker’s packages are kept when containerd is the runtime', async () => {
   await sh(`cd "$(mktemp -d)"; mkdir -p io/DEBIAN ce/DEBIAN
     about='Version: 1\\nArchitecture: all\\nMaintainer: test\\nDescription: empty\\n'
     printf "Package: containerd.io\\n$about"'Provides: containerd\\nConflicts: containerd\\n' >io/DEBIAN/control
@@ -152,13 +152,13 @@ it('the packages of Docker stay when containerd is the runtime', async () => {
   )
 })
 
-it('node_prep_swap_off disables a line of fstab, also while swap is off', async () => {
+it('node_prep_swap_off disables an fstab entry even if swap is already off', async () => {
   await sh("echo '/dev/sdz none swap sw 0 0' >>/etc/fstab")
   await runRole('node_prep', { node_prep_swap_off: true })
   expect(await sh('grep sdz /etc/fstab')).toBe('# /dev/sdz none swap sw 0 0')
 })
 
-it('airgap_dir gives an external containerd the pause image of the archive', async () => {
+it('airgap_dir configures an external containerd with the pause image from the archive', async () => {
   // Mimic Ubuntu's package, which has no /etc/containerd.
   await sh("echo 'path-exclude=/etc/containerd*' >/etc/dpkg/dpkg.cfg.d/no-settings")
   for (const role of ['container_runtime', 'cgroup_driver'])
@@ -169,7 +169,7 @@ it('airgap_dir gives an external containerd the pause image of the archive', asy
 })
 
 it.each([0, 1])(
-  'a kubelet that does not answer has an empty cgroup driver, with %i retries',
+  'the cgroup driver is empty if the kubelet does not answer, with %i retries',
   async (retries) => {
     const tasks = [
       { include_role: { name: 'cgroup_driver', tasks_from: 'effective' } },

@@ -15,7 +15,7 @@ const tsplay = (...args: string[]) => run(process.execPath, [program, ...args], 
 // An idle machine needs about a tenth of this.
 vi.setConfig({ testTimeout: 300_000 })
 
-describe('the inventories that ship', () => {
+describe('the example inventories', () => {
   it.each(readdirSync(`${root}/inventories`).filter((name) => name.endsWith('.yaml')))(
     '%s has hosts for every playbook',
     async (name) => {
@@ -61,8 +61,8 @@ ${agents.map((agent) => `        ${agent}:\n`).join('')}
     api_endpoint: "{{ hostvars[groups['server'][0]]['ansible_host'] | default(groups['server'][0]) }}"
 ${optionals}`
 
-describe('an inventory made for k3s-ansible', () => {
-  it('builds its cluster as it is', async () => {
+describe('an inventory written for k3s-ansible', () => {
+  it('builds a cluster without modification', async () => {
     const lab = openLab(ourLabDir())
     const hosts = ['server-1', 'agent-1', 'agent-2']
     await Promise.all(hosts.map((name) => lab.fresh(name)))

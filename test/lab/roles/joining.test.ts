@@ -42,7 +42,7 @@ beforeAll(async () => {
 afterAll(freshHosts)
 
 describe('an inventory that works with k3s-ansible', () => {
-  it('comes up without ansible_user, with settings of servers alone, and arguments on several lines', async () => {
+  it('works without ansible_user, with server-only variables and with multi-line arguments', async () => {
     const inventory = readInventory(lab)
     const { server, agent } = inventory.k3s_cluster.children
     const { ansible_user: _, ...vars } = inventory.k3s_cluster.vars
@@ -72,7 +72,7 @@ describe('an inventory that works with k3s-ansible', () => {
     expect((await lab.exec('server-1', 'test -s ~/.kube/config')).code).toBe(0)
   })
 
-  it('may list a server among the agents: the server stays what it is', async () => {
+  it('may list a server among the agents without turning it into one', async () => {
     const both = inventoryOf({ servers: ['server-1'], agents: ['agent-1', 'server-1'] })
     isDone(await play(both, 'cluster'))
     expect(await k3s.sh('server-1', 'systemctl is-active k3s')).toMatchObject({ text: 'active\n' })
@@ -81,8 +81,8 @@ describe('an inventory that works with k3s-ansible', () => {
   })
 })
 
-describe('an agent that another playbook made, as k3s-node.service', () => {
-  it('is taken over as the node that it is', async () => {
+describe('an agent that another playbook installed as k3s-node.service', () => {
+  it('is adopted and keeps its Node object', async () => {
     const unit = `[Service]
 Type=notify
 ExecStart=/usr/local/bin/k3s agent --server https://${k3s.address('server-1')}:6443 --token ${(await k3s.sh('server-1', 'cat /var/lib/rancher/k3s/server/token')).text.trim()}
@@ -111,8 +111,8 @@ WantedBy=multi-user.target
   })
 })
 
-describe('a join that cannot succeed is reported at once', () => {
-  it('where nothing answers at api_endpoint', async () => {
+describe('a join that cannot succeed fails fast', () => {
+  it('when nothing answers at api_endpoint', async () => {
     const unserved = `${k3s.address('server-1').replace(/\d+$/, '')}250`
     const inventory = inventoryOf(
       { agents: ['agent-1', 'server-2'] },
@@ -127,7 +127,7 @@ describe('a join that cannot succeed is reported at once', () => {
     await lab.fresh('server-2')
   })
 
-  it('where a machine has the name of a node that is still in the cluster', async () => {
+  it('when the node name is already registered in the cluster', async () => {
     await k3s.sh('agent-1', 'systemctl stop k3s-agent; rm -rf /etc/rancher/node')
     const failed = await timed(play(inventoryOf(), 'cluster'))
     expect(failed.text).toMatch(/could not (re)?start k3s-agent\.service because it.*remove-node\.yaml/s)
@@ -135,7 +135,7 @@ describe('a join that cannot succeed is reported at once', () => {
     expect(failed.seconds).toBeLessThan(90)
   })
 
-  it('where the agent is told the token of another cluster', async () => {
+  it('when the agent has the token of another cluster', async () => {
     // Reset the host first, or its running agent would register the node again.
     await lab.fresh('agent-1')
     await k3s.kubectl('server-1', 'delete node agent-1')

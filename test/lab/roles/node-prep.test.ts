@@ -37,7 +37,7 @@ beforeAll(async () => {
 })
 afterAll(() => Promise.all(nodes.map((name) => lab.fresh(name))))
 
-it('a Raspberry Pi is rebooted once for its boot file, and not again where that was of no use', async () => {
+it('reboots a Raspberry Pi once after changing cmdline.txt, and not again if that had no effect', async () => {
   const file = '/boot/firmware/cmdline.txt'
   k3s.write('agent-1', file, 'console=tty1 root=PARTUUID=1 rootwait\n', 0o644)
   const before = await bootOf('agent-1')
@@ -66,7 +66,7 @@ it('a Raspberry Pi is rebooted once for its boot file, and not again where that 
   expect(reboots(useless)).toBe(0)
 })
 
-it('nm-cloud-setup of an old RHEL goes, with one reboot', async () => {
+it('disables nm-cloud-setup on an old RHEL and reboots once', async () => {
   const unit = '[Service]\nType=oneshot\nExecStart=/bin/true\n[Install]\nWantedBy=multi-user.target\n'
   k3s.write('agent-2', '/etc/systemd/system/nm-cloud-setup.service', unit, 0o644)
   k3s.write(
@@ -92,7 +92,7 @@ it('nm-cloud-setup of an old RHEL goes, with one reboot', async () => {
   expect([failures(again), changes(again)]).toEqual(['', { 'agent-2': 0 }])
 })
 
-it('swap goes where that is wished', async () => {
+it('turns swap off on request', async () => {
   // The machine has no swap, so mount fake files over /proc/swaps and /proc/meminfo. A fake swapoff unmounts them.
   const swaps = 'Filename Type Size Used Priority\n/dev/sdz partition 1048576 0 -2\n'
   k3s.write('agent-2', '/root/swaps', swaps)

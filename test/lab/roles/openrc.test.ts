@@ -50,7 +50,7 @@ beforeAll(async () => {
 afterAll(() => lab.fresh('server-1'))
 
 describe('an upgrade of a server with SQLite, under OpenRC', () => {
-  it('starts k3s again if the copy of its database fails', async () => {
+  it('restarts k3s if copying the database fails', async () => {
     const pid = async () =>
       (await k3s.sh('server-1', 'rc-service k3s status >/dev/null && cat /run/k3s-lab.pid')).text
     const before = await pid()

@@ -78,7 +78,7 @@ const unchanged = (run: Played) => expect(Object.values(changes(run)).filter(Boo
 
 afterAll(() => Promise.all(hosts.map((name) => lab.fresh(name))))
 
-it('the table has every playbook that works on a cluster', () => {
+it('the table covers every playbook that operates on a cluster', () => {
   const others = ['prepare', 'reset', 'status', 'conformance', 'docker', 'rootless', 'unlock']
   const shipped = readdirSync(`${root}/playbooks`).flatMap((name) => /^(.*)\.yaml$/.exec(name)?.[1] ?? [])
   expect(shipped.sort()).toEqual([...playbooks, ...others].sort())
@@ -104,17 +104,14 @@ describe('with k3s', () => {
     before = await fingerprints(hosts)
   })
 
-  it.each(playbooks)(
-    '%s.yaml refuses a server of another cluster, or an unreadable one',
-    async (playbook) => {
-      unchanged(
-        await expectRefusal(inventoryOf(['server-1', ...names], ['agent-1', 'successor']), playbook, foreign),
-      )
-    },
-  )
+  it.each(playbooks)('%s.yaml refuses a foreign or unreadable server', async (playbook) => {
+    unchanged(
+      await expectRefusal(inventoryOf(['server-1', ...names], ['agent-1', 'successor']), playbook, foreign),
+    )
+  })
 
   it.each([...playbooks.filter((name) => !ofServers.includes(name) && name !== 'replace')])(
-    '%s.yaml refuses such an agent',
+    '%s.yaml refuses a foreign or unreadable agent',
     async (playbook) => {
       unchanged(await expectRefusal(inventoryOf(['server-1'], ['agent-1', ...names]), playbook, foreign))
     },
@@ -125,18 +122,18 @@ describe('with k3s', () => {
     unchanged(await expectRefusal(inventoryOf(['server-1'], ['agent-1', name]), 'replace', reason))
   })
 
-  it('prepare.yaml refuses each of them by itself', async () => {
+  it('prepare.yaml refuses each foreign or unreadable host separately', async () => {
     const run = await play(inventoryOf(['server-1'], names), 'prepare', '--limit', names.join())
     expect(failures(run).match(/so it is left alone/g)).toHaveLength(3)
   })
 
-  it('a limit does not hide the identity of the cluster', async () => {
+  it('--limit does not bypass the cluster identity check', async () => {
     const run = await play(inventoryOf(['server-1'], ['agent-1', 'server-2']), 'stop', '--limit', 'server-2')
     expect(failures(run)).toMatch(foreign['server-2'])
   })
 
   it.each(['scale', 'cluster', 'status'])(
-    '%s.yaml leaves such hosts alone while they are spare',
+    '%s.yaml leaves foreign hosts alone while they are spares',
     async (playbook) => {
       const run = await play(
         inventoryOf(['server-1'], ['agent-1', ...names], { cluster_pool_sizes: { agent: 1 } }),
@@ -149,12 +146,12 @@ describe('with k3s', () => {
     },
   )
 
-  it('status.yaml names them', async () => {
+  it('status.yaml reports foreign hosts', async () => {
     const run = await play(inventoryOf(['server-1'], ['agent-1', ...names]), 'status')
     for (const reason of Object.values(foreign)) expect(run.output).toMatch(reason)
   })
 
-  it('none of these runs has touched a host', async () => {
+  it('the refused runs have not changed any host', async () => {
     expect(await fingerprints(hosts)).toEqual(before)
   })
 
@@ -189,7 +186,7 @@ describe('with k3s', () => {
     expect(await fingerprints(['agent-1'])).toEqual(moved)
   })
 
-  it('reset.yaml names each cluster before it asks, and then wipes all of them', async () => {
+  it('reset.yaml lists each cluster before asking for confirmation, then wipes them all', async () => {
     const inventory = inventoryOf(['server-1', 'server-2'], ['agent-1', 'agent-2'])
     const asked = await play(inventory, 'reset', '-e', 'confirm=no')
     expect(asked.output).toMatch(
@@ -233,21 +230,18 @@ describe('with kubeadm', () => {
     await k3s.install('server-3', 'server', '')
   })
 
-  it.each(ofKubeadm)(
-    '%s.yaml refuses a server of another cluster, or an unreadable one',
-    async (playbook) => {
-      unchanged(
-        await expectRefusal(
-          inventoryOf(['server-1', ...names], ['agent-1', 'successor'], vars),
-          playbook,
-          foreign,
-        ),
-      )
-    },
-  )
+  it.each(ofKubeadm)('%s.yaml refuses a foreign or unreadable server', async (playbook) => {
+    unchanged(
+      await expectRefusal(
+        inventoryOf(['server-1', ...names], ['agent-1', 'successor'], vars),
+        playbook,
+        foreign,
+      ),
+    )
+  })
 
   it.each(ofKubeadm.filter((name) => ![...ofServers, 'scale', 'replace'].includes(name)))(
-    '%s.yaml refuses such an agent',
+    '%s.yaml refuses a foreign or unreadable agent',
     async (playbook) => {
       unchanged(
         await expectRefusal(inventoryOf(['server-1'], ['agent-1', ...names], vars), playbook, foreign),

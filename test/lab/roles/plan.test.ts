@@ -34,7 +34,7 @@ const processes = () => Promise.all(hosts.map((host) => sh(host, 'systemctl show
 beforeAll(freshHosts)
 afterAll(freshHosts)
 
-it('a new cluster is planned, and its run ends with the commands for kubectl', async () => {
+it('plans a new cluster, and prints the kubectl commands after creating it', async () => {
   await sh('agent-2', 'echo mine >/usr/local/bin/k3s-killall.sh')
   expect(stepsOf(await run('cluster', '--check'))).toEqual(['create server-1', 'join agent-1 agent-2'])
   expect(summaryOf(await run('cluster')).lines.join('\n')).toMatch(
@@ -42,7 +42,7 @@ it('a new cluster is planned, and its run ends with the commands for kubectl', a
   )
 })
 
-describe('the plan names exactly the nodes that the run restarts, and no secret', () => {
+describe('the plan lists exactly the nodes that the run restarts, and hides secrets', () => {
   const release = lab.releases[1]!
   // The edits accumulate from row to row.
   it.each<[string, Record<string, unknown>, Record<string, unknown>, string[], string]>([
@@ -121,14 +121,14 @@ it('--diff shows config.yaml, with the token masked', async () => {
   expect(output).toMatch(/"before":"[^"]*token: \*\*\*[^"]*debug: true[^"]*","after":"[^"]*debug: false/)
 })
 
-it('removals are planned, and reset needs no confirmation for that', async () => {
+it('plans removals, and reset needs no confirmation in check mode', async () => {
   const leaves = (nodes: string) => [`drain ${nodes}`, `leave ${nodes}`, `wipe ${nodes}`]
   expect(stepsOf(await run('remove-node', '--check', '-e', 'node=agent-1'))).toEqual(leaves('agent-1'))
   expect(stepsOf(await run('scale', '--check', '-e', 'pool=agent replicas=1'))).toEqual(leaves('agent-2'))
   expect(stepsOf(await run('reset', '--check'))).toEqual([`wipe ${hosts.join(' ')}`])
 })
 
-it('k3s-killall.sh keeps the data, the uninstall script does not, and a script of the user stays', async () => {
+it('k3s-killall.sh keeps the data, the uninstall script deletes it, and a user’s script is not overwritten', async () => {
   expect(await sh('agent-2', 'cat /usr/local/bin/k3s-killall.sh')).toBe('mine')
   const state =
     'systemctl is-active k3s-agent; iptables-save | grep -c KUBE-; ls /var/lib/rancher/k3s/agent/client-ca.crt'

@@ -46,14 +46,14 @@ export const describeCertificates = (cluster: OperatedCluster): void => {
   }
 
   describe('certificates.yaml', () => {
-    it('only looks by default, and fails below the days that are asked for', async () => {
+    it('changes nothing by default, and fails if a certificate expires within min_days', async () => {
       const looked = await cluster.run('certificates', '-e', 'min_days=400')
       expect(looked.code).toBe(2)
       expect(failures(looked)).toMatch(/expire within 400 days[\s\S]*rotate=true/)
       expect(changes(looked)).toEqual(none)
     })
 
-    it('refuses a CA of another root, of whichever kind, until it is said that it is meant', async () => {
+    it('rejects any CA from a different root unless confirmed', async () => {
       const present = { cert: await read(`${tls}/server-ca.crt`), key: await read(`${tls}/server-ca.key`) }
       const folder = folderOf({
         'server-ca': present,
@@ -67,7 +67,7 @@ export const describeCertificates = (cluster: OperatedCluster): void => {
       expect(await written()).toEqual([])
     })
 
-    it('takes CAs that the present root has signed, server by server, and goes on where a server did not start', async () => {
+    it('installs CAs signed by the current root one server at a time, and continues after a failed restart', async () => {
       const root = { cert: await read(`${tls}/server-ca.crt`), key: await read(`${tls}/server-ca.key`) }
       const below = issue({ commonName: 'below the root', ca: root, isCa: true, days: 300 })
       // k3s's own script writes the files to tls/, so ca_dir is the parent directory.
@@ -90,7 +90,7 @@ export const describeCertificates = (cluster: OperatedCluster): void => {
       expect([failures(again), changes(again)]).toEqual(['', none])
     })
 
-    it('takes a CA of another root, all servers at once, where that is meant', async () => {
+    it('installs a CA from a different root on all servers at once when confirmed', async () => {
       const other = issue({ commonName: 'another', days: 300 })
       const folder = folderOf({ 'server-ca': other })
       const meant = ['-e', `ca_dir=${folder}`, '-e', 'force=true', '-e', 'confirm=tsplay-lab']
@@ -108,7 +108,7 @@ export const describeCertificates = (cluster: OperatedCluster): void => {
       return [...new Set(found.map(({ text }) => text))]
     }
 
-    it('makes a new key for service accounts, which keeps the present one, and goes on after an interruption', async () => {
+    it('adds a service account key, keeps the current one, and continues after an interruption', async () => {
       const [before = ''] = await serviceKeys()
       const repair = cluster.breakStart('server-3')
       const failed = await cluster.run('certificates', '-e', 'service_account_key=true')
@@ -125,7 +125,7 @@ export const describeCertificates = (cluster: OperatedCluster): void => {
       await settled()
     })
 
-    it('installs a service account key alone', async () => {
+    it('installs a service account key without any CA', async () => {
       const [before = ''] = await serviceKeys()
       const folder = emptyFolder()
       const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
@@ -135,7 +135,7 @@ export const describeCertificates = (cluster: OperatedCluster): void => {
       expect(await serviceKeys()).toEqual([key])
     })
 
-    it('makes new certificates for all nodes, and keeps no old keys', async () => {
+    it('rotates the certificates of all nodes and deletes the old keys', async () => {
       const file = '/var/lib/rancher/k3s/agent/client-kubelet.crt'
       const before = await cluster.everywhere(`sha256sum <${file}`)
       const ran = await cluster.run('certificates', '-e', 'rotate=true')

@@ -39,18 +39,15 @@ export const foretell = async (
 
 export const describeCheck = (cluster: OperatedCluster): void => {
   describe('check mode', () => {
-    it.each(Object.entries(playbooks))(
-      'of %s.yaml comes to its end and writes nothing',
-      async (name, words) => {
-        const folder = join(cluster.lab.dir, 'checked')
-        const given = [
-          `backup_dir=${folder}`,
-          `kubeconfig=${folder}`,
-          `airgap_dir=${join(cluster.lab.dir, 'k3s/v1.34.2+k3s1')}`,
-        ]
-        await foretell(cluster, name, [...given, ...words])
-        expect(existsSync(folder)).toBe(false)
-      },
-    )
+    it.each(Object.entries(playbooks))('%s.yaml succeeds and writes nothing', async (name, words) => {
+      const folder = join(cluster.lab.dir, 'checked')
+      const given = [
+        `backup_dir=${folder}`,
+        `kubeconfig=${folder}`,
+        `airgap_dir=${join(cluster.lab.dir, 'k3s/v1.34.2+k3s1')}`,
+      ]
+      await foretell(cluster, name, [...given, ...words])
+      expect(existsSync(folder)).toBe(false)
+    })
   })
 }

@@ -9,7 +9,7 @@ const data = '/srv/k3s'
 
 /** Tests a separate cluster: one etcd server with a custom data directory, port and snapshot directory. */
 export const describeElsewhere = ({ lab, k3s }: OperatedCluster): void => {
-  describe('a cluster with other directories and another port', () => {
+  describe('a cluster with custom directories and a custom port', () => {
     const folder = join(lab.dir, 'elsewhere')
     const run = (playbook: string, ...words: string[]): Promise<Played> => {
       const inventory = readInventory(lab)
@@ -33,7 +33,7 @@ export const describeElsewhere = ({ lab, k3s }: OperatedCluster): void => {
       return play(path, playbook, ...words.flatMap((word) => ['-e', word]))
     }
 
-    it('is backed up, gets a new token, certificates and keys, and is restored to before them', async () => {
+    it('can be restored from a backup taken before its token, certificates and keys were rotated', async () => {
       rmSync(folder, { recursive: true, force: true })
       mkdirSync(folder)
       await lab.fresh(host)
@@ -55,7 +55,7 @@ export const describeElsewhere = ({ lab, k3s }: OperatedCluster): void => {
       expect([namespaces.includes('before'), namespaces.includes('after')]).toEqual([true, false])
     })
 
-    it('is removed, and files of others beside its data stay', async () => {
+    it('is reset without deleting unrelated files in its data directory', async () => {
       await k3s.sh(host, `echo precious >${data}/mine`)
       expect(failures(await run('reset', 'confirm=yes'))).toBe('')
       const left = await k3s.sh(host, `ls ${data}; cat /srv/mine`)

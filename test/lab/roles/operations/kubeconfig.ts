@@ -22,7 +22,7 @@ const mine: Kubeconfig & Record<string, unknown> = {
 
 export const describeKubeconfig = (cluster: OperatedCluster): void => {
   describe('kubeconfig.yaml', () => {
-    it('adds the cluster to a kubeconfig, once, leaves all else, and keeps the file from before', async () => {
+    it('merges the cluster into a kubeconfig idempotently, keeps other entries, and makes a backup', async () => {
       const folder = join(cluster.lab.dir)
       const path = join(folder, 'kubeconfig.yaml')
       const backups = () => readdirSync(folder).filter((name) => name.startsWith('kubeconfig.yaml.'))

@@ -6,8 +6,8 @@ const active = 'systemctl is-active k3s k3s-agent | grep -c "^active"'
 const all = (value: string) => Object.fromEntries(hosts.map((name) => [name, value]))
 
 export const describePower = (cluster: OperatedCluster): void => {
-  describe('the cluster as a whole', () => {
-    it('is stopped, with its pods where that is asked for, and started; a repetition finds nothing to do', async () => {
+  describe('stop.yaml, start.yaml and reboot.yaml', () => {
+    it('stop and start the cluster idempotently, and kill pods only on request', async () => {
       await cluster.k3s.sh('agent-1', startPods)
       expect(failures(await cluster.run('stop'))).toBe('')
       expect(await cluster.everywhere(active)).toEqual(all('0'))
@@ -20,7 +20,7 @@ export const describePower = (cluster: OperatedCluster): void => {
       expect(changes(await cluster.run('start'))).toEqual(none)
     })
 
-    it('is rebooted one server at a time, and a run that was cut goes on with the others', async () => {
+    it('reboot one server at a time, and continue with the remaining hosts after an interrupt', async () => {
       const boots = () => cluster.everywhere('cat /proc/sys/kernel/random/boot_id')
       const before = await boots()
       const stop = new AbortController()

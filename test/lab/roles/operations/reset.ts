@@ -14,7 +14,7 @@ export const describeReset = (cluster: OperatedCluster): void => {
   const reset = (...words: string[]): Promise<Played> => cluster.run('reset', '-e', 'confirm=yes', ...words)
 
   describe('a reset of some hosts', () => {
-    it('is refused for nodes of a cluster that goes on', async () => {
+    it('is refused for nodes that still belong to the remaining cluster', async () => {
       const touched = await watchDisks(lab, hosts)
       for (const name of ['server-2', 'agent-1']) {
         const refused = await reset('--limit', name)
@@ -25,7 +25,7 @@ export const describeReset = (cluster: OperatedCluster): void => {
       expect(await cluster.ready()).toEqual([...hosts].sort())
     })
 
-    it('is done for one that was removed while it was away, and puts the host back to what it was', async () => {
+    it('works for a node that was deleted from the cluster, and restores its original settings', async () => {
       const files = `mkdir -p /boot/firmware; echo before >${boot}.before-tsplay; echo after >${boot}`
       const record = `echo "boot ${boot} $(sha256sum <${boot} | cut -d ' ' -f 1)" >>/etc/rancher/k3s/.tsplay-host`
       expect((await k3s.sh('agent-1', `${files}; ${record}; ${prepared}`)).text).toMatch(/sysctl\.d.*\n1\n$/)
@@ -40,7 +40,7 @@ export const describeReset = (cluster: OperatedCluster): void => {
     })
   })
 
-  describe('a reset of all', () => {
+  describe('a reset of all hosts', () => {
     /** The unit of an agent that another playbook has installed. */
     const older = '/etc/systemd/system/k3s-node.service'
     const foreign = [
@@ -66,7 +66,7 @@ export const describeReset = (cluster: OperatedCluster): void => {
       'chmod +x /usr/local/sbin/umount',
     ]
 
-    it('wants switches that it knows', async () => {
+    it('rejects an unknown item in k3s_reset_keep', async () => {
       const refused = await reset('-e', '{"k3s_reset_keep":["log"]}')
       expect(failures(refused)).toContain(
         'unknown items in k3s_reset_keep or k3s_reset_also: log. Nothing was removed',
@@ -74,7 +74,7 @@ export const describeReset = (cluster: OperatedCluster): void => {
       expect(await cluster.ready()).toEqual(servers)
     })
 
-    it('keeps the data below a mount, even one in use, and what others made, and tells by kind what it could not remove', async () => {
+    it('keeps mounted data and unrelated files, and lists the leftovers by category', async () => {
       expect((await k3s.sh('server-2', foreign.join(' && '))).text).toBe('')
       await k3s.sh('server-2', startPods)
       expect((await k3s.sh('server-3', hangs.join(' && '))).text).toBe('')
@@ -106,7 +106,7 @@ export const describeReset = (cluster: OperatedCluster): void => {
       expect((await k3s.sh('server-2', service)).text).toMatch(/^inactive\nls: [^\n]*\n$/)
     })
 
-    it('is completed by a second run, and a third changes nothing, unless more is asked for', async () => {
+    it('is completed by a second run, after which only k3s_reset_also changes anything', async () => {
       expect(failures(await reset())).toBe('')
       expect(Math.max(...Object.values(changes(await reset())))).toBe(0)
       const more = await reset('-e', '{"k3s_reset_also":["cni"]}')

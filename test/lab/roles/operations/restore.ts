@@ -38,7 +38,7 @@ export const describeRestore = (cluster: OperatedCluster): void => {
       })
     }
 
-    it('brings all servers back to a backup, and the same command goes on wherever it is cut', async () => {
+    it('restores all servers from a backup, and continues on a rerun after each interruption', async () => {
       const folder = join(cluster.lab.dir, 'operations-backups')
       rmSync(folder, { recursive: true, force: true })
       expect(failures(await cluster.run('backup', '-e', `backup_dir=${folder}`))).toBe('')
@@ -76,7 +76,7 @@ export const describeRestore = (cluster: OperatedCluster): void => {
       expect(Object.values(left).join()).not.toMatch(/before-2|tsplay-restore/)
     })
 
-    it('restores a snapshot that k3s took by itself, which snapshots.yaml lists', async () => {
+    it('restores a k3s snapshot that snapshots.yaml lists', async () => {
       const saved = await cluster.k3s.sh('server-2', 'k3s etcd-snapshot save --name scheduled')
       const name = /scheduled-server-2-\d+/.exec(saved.text)![0]
       await cluster.kubectl('create namespace after-snapshot')

@@ -8,7 +8,7 @@ import { hosts, none, type OperatedCluster, servers } from './cluster.js'
 /** Tests the playbooks for the cluster token and the secrets encryption key. */
 export const describeSecrets = (cluster: OperatedCluster): void => {
   describe('token.yaml', () => {
-    it('gives every node the new token, which is not shown, and leaves nothing to do for cluster.yaml', async () => {
+    it('gives every node the new token without printing it, and leaves nothing for cluster.yaml to change', async () => {
       const path = join(cluster.lab.dir, 'token')
       const repair = cluster.breakStart('server-3')
       const failed = await cluster.run('token', '-e', `save_token=${path}`)
@@ -40,7 +40,7 @@ export const describeSecrets = (cluster: OperatedCluster): void => {
   })
 
   describe('secrets-encryption.yaml', () => {
-    it('turns encryption on where it was turned off, also after a server that did not start, and all have loaded the same', async () => {
+    it('re-enables encryption on all servers, even after a failed restart', async () => {
       expect((await cluster.k3s.sh('server-1', 'k3s secrets-encrypt disable')).text).toContain('disabled')
       await Promise.all(servers.map((name) => cluster.k3s.sh(name, 'systemctl restart k3s')))
       const written = await watchDisks(cluster.lab, hosts)

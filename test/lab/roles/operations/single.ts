@@ -39,7 +39,7 @@ export const describeSingle = ({ lab, k3s }: OperatedCluster): void => {
     const taken = (): string[] => readdirSync(join(folder, 'small')).sort()
     const kubectl = (words: string): Promise<string> => k3s.kubectl(host, words)
 
-    it('is backed up where it may be stopped for a moment, and old backups go', async () => {
+    it('is backed up only with sqlite=stop, and old backups are pruned', async () => {
       rmSync(folder, { recursive: true, force: true })
       await lab.fresh(host)
       expect(failures(await run('cluster'))).toBe('')
@@ -64,7 +64,7 @@ export const describeSingle = ({ lab, k3s }: OperatedCluster): void => {
     })
 
     it.each(['Copy the data', 'Copy the files to the controller'])(
-      'runs again after a backup that Ctrl-C ended at "%s", and keeps no copy of its secrets',
+      'is restarted and keeps no copy of its secrets when Ctrl-C interrupts a backup at "%s"',
       async (task) => {
         const stop = new AbortController()
         const words = ['-e', `backup_dir=${folder}`, '-e', 'sqlite=stop']
@@ -82,7 +82,7 @@ export const describeSingle = ({ lab, k3s }: OperatedCluster): void => {
       },
     )
 
-    it('is told of without a server that answers, and started again', async () => {
+    it('reports its status and S3 snapshots while stopped, and starts again', async () => {
       await k3s.sh(host, 'systemctl stop k3s')
       const { played, status } = await look(lab.dir, (...words) => play(inventory(), 'status', ...words))
       expect(failures(played)).toBe('')
@@ -115,7 +115,7 @@ export const describeSingle = ({ lab, k3s }: OperatedCluster): void => {
       expect([failures(started), changes(started)]).toEqual(['', { [host]: 1 }])
     })
 
-    it('comes back from the backup on a new disk, as it was then', async () => {
+    it('is restored from the backup onto a fresh host', async () => {
       await kubectl('create namespace after-backup')
       // Skip the hidden, incomplete backup that an interrupted run left.
       const backup = join(folder, 'small', taken().find((name) => !name.startsWith('.'))!)

@@ -38,7 +38,7 @@ export const describeStatus = (cluster: OperatedCluster): void => {
   const now = (...more: string[]) => look(lab.dir, (...words) => cluster.run('status', ...more, ...words))
 
   describe('status.yaml', () => {
-    it('shows nodes, roles, versions, voters, certificates, cgroup drivers and firewalls, and that nothing is wrong', async () => {
+    it('shows the nodes, roles, versions, voters, certificates, cgroup drivers and firewalls of a healthy cluster', async () => {
       const { played, status } = await now('-e', 'strict=true')
       expect(failures(played)).toBe('')
       expect(changes(played)).toEqual(none)
@@ -60,7 +60,7 @@ export const describeStatus = (cluster: OperatedCluster): void => {
       expect(played.output).toContain('etcd: 3 of 3 members vote (quorum: 2)')
     })
 
-    it('names what differs from the inventory, and fails where that is asked for', async () => {
+    it('reports drift from the inventory, and fails with strict=true', async () => {
       await cluster.kubectl('cordon agent-1')
       const mine = '/etc/rancher/k3s/config.yaml.d/mine.yaml'
       // The setting is written but not in effect, because the kubelet has not been restarted.
@@ -87,7 +87,7 @@ export const describeStatus = (cluster: OperatedCluster): void => {
       expect(failures(played)).toMatch(/agent-1: cordoned/)
     })
 
-    it('is told with a host that is dead', async () => {
+    it('reports an unreachable host', async () => {
       await lab.cut('agent-1')
       const { played, status } = await now('--timeout', '3')
       await lab.boot('agent-1')
