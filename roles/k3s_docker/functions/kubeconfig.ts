@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { Kubeconfig, NamedEntry } from 'tsplay/roles/kube_kubeconfig/lib/kubeconfig.js'
 
-/** A kubeconfig without the cluster, user and context of that name; null if it has none of them. */
+/** Returns the kubeconfig without this cluster's cluster, user and context entries, or null if it has none of them. */
 export const k3sDockerOtherContexts = pure(
   (input: { k3s_kubeconfig_old: Kubeconfig; k3s_docker_context: string }): Kubeconfig | null => {
     const { k3s_kubeconfig_old: present, k3s_docker_context: name } = input

@@ -7,7 +7,7 @@ export const settingsLabel = 'tsplay.k3s.settings'
 
 const isLoopback = (address: string): boolean => /^(?:127\.|localhost$)/.test(address)
 
-/** The arguments of `docker` that start a node. Addresses are fixed, because etcd and flannel need the same ones after a restart. */
+/** Returns the `docker` arguments that start a node. IPs are static, because etcd and flannel need the same ones after a restart. */
 export function runArguments(cluster: string, subnet: string, settings: Settings, node: NodeSpec): string[] {
   const { address, port, publish, image, servers } = settings
   const isFirst = node.name === firstServer(cluster)

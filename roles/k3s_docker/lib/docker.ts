@@ -6,7 +6,7 @@ import type { Settings } from './request.js'
 
 const command = shellScript('k3s-docker', 'apply', ['words'], 'eval "docker $words" </dev/null')
 
-// The token is never an argument, and does not leave the host.
+// The token is passed in the environment, so it never appears on a command line or leaves the host.
 const joining = shellScript(
   'k3s-docker-join',
   'apply',
@@ -34,7 +34,10 @@ done`,
 
 const clock = shellScript('k3s-docker-clock', 'probe', [], 'date +%s')
 
-/** Runs docker, and returns the lines that it prints. @param doing what failed, for the message */
+/**
+ * Runs docker and returns its output lines.
+ * @param doing the action to name in the error message
+ */
 export async function docker(host: ProbeHost, doing: string, words: readonly string[]): Promise<string[]> {
   const script = command({ words: joinWords(words) }, { timeoutMs: 1_800_000 })
   return outputLines((await mustRun(host, script, doing)).stdout)
@@ -50,7 +53,7 @@ export const runJoining = (host: ProbeHost, cluster: string, name: string, words
     `start ${name}`,
   )
 
-/** Waits until the API has an object, and fails early if the container that should bring it crashes. */
+/** Waits until an API object exists. Fails early if the container that should create it keeps crashing. */
 export function awaitObject(
   host: ProbeHost,
   cluster: string,
@@ -62,7 +65,7 @@ export function awaitObject(
   return mustRun(host, waiting(values, { timeoutMs: (limit + 60) * 1000 }), `start ${container}`)
 }
 
-/** Seconds since 1970 on the host. */
+/** Returns the host's current Unix time in seconds. */
 export const timeOf = async (host: ProbeHost): Promise<number> =>
   Number(outputText((await host.query(clock({}))).stdout))
 
@@ -110,7 +113,7 @@ export async function readNetwork(host: ProbeHost, name: string): Promise<Found[
   }
 }
 
-/** Reads containers and network. It does not ask the cluster. */
+/** Reads the containers and the network from Docker, without querying the cluster's API. */
 export async function readHost(host: ProbeHost, cluster: string): Promise<Found> {
   const words = joinWords(['ps', '--all', `--format=${containerFormat}`])
   const { code, stdout, stderr } = await host.run(command({ words }, { timeoutMs: 60_000 }))

@@ -2,40 +2,40 @@ import { givenSettings, type Request, refusal, type Settings } from './request.j
 
 export interface Container {
   readonly name: string
-  /** As Docker names it. `created`: it has never started. */
+  /** The Docker container state. `created` means that it has never started. */
   readonly state: string
-  /** Empty if tsplay has not made it. */
+  /** The cluster label, or an empty string if tsplay did not create the container. */
   readonly cluster: string
-  /** Its TCP ports on the host. */
+  /** The TCP ports published on the host. */
   readonly ports: readonly number[]
 }
 
-/** What a Docker host has. */
+/** The current state of a Docker host. */
 export interface Found {
   readonly containers: readonly Container[]
-  /** The network with the name of the cluster. It has no settings until its subnet is fixed. */
+  /** The Docker network named after the cluster. `settings` is missing until the network is recreated with an explicit subnet. */
   readonly network: { readonly cluster: string; readonly subnet: string; readonly settings?: Settings } | null
-  /** The nodes of the cluster, with their status as kubectl shows it; null if the API does not answer. */
+  /** The status of each node as shown by kubectl, or null if the API does not respond. */
   readonly nodes: ReadonlyMap<string, string> | null
 }
 
 export interface NodeSpec {
   readonly name: string
   readonly role: 'server' | 'agent'
-  /** From 1. */
+  /** The 1-based index among the nodes of this role. */
   readonly number: number
 }
 
 export interface Plan {
   readonly settings: Settings
-  /** No container has run yet, so the network is recreated. */
+  /** True if no container has run yet, in which case the network is recreated. */
   readonly fresh: boolean
   readonly wanted: readonly NodeSpec[]
-  /** Containers that an interrupted run has made, and not started. */
+  /** Containers that an interrupted run created but never started. */
   readonly discard: readonly string[]
   readonly start: readonly Container[]
   readonly create: readonly NodeSpec[]
-  /** Agents beyond the wanted number, the last first. */
+  /** Agents in excess of the requested count, highest number first. */
   readonly surplus: readonly string[]
   /** Nodes without a container. */
   readonly stale: readonly string[]
@@ -51,7 +51,10 @@ const specs = (cluster: string, role: NodeSpec['role'], length: number): NodeSpe
 
 const numberOf = (name: string): number => Number(/-agent-(\d+)$/.exec(name)?.[1] ?? 0)
 
-/** A new container has another node password, so k3s accepts it only after its former node is deleted. Nodes of other machines stay. */
+/**
+ * Returns the nodes whose container no longer exists, ignoring nodes on other machines. A recreated container has a new node
+ * password, so k3s accepts it only after the old node is deleted.
+ */
 export function staleNodes(
   cluster: string,
   nodes: Iterable<string>,
@@ -74,7 +77,7 @@ function settingsOf(request: Request, { network }: Found, fresh: boolean): Setti
   if (stored === undefined) throw refusal(`the network ${request.name} is gone: ${recreate}`)
   const differing = (Object.keys(given) as (keyof Settings)[])
     .filter((key) => JSON.stringify(given[key]) !== JSON.stringify(stored[key]))
-    // Arguments may be secret.
+    // Do not print arguments, which may contain secrets.
     .map((key) => (key.endsWith('_args') ? `other ${key}` : `${key} ${JSON.stringify(stored[key])}`))
   if (differing.length > 0)
     throw refusal(
@@ -83,7 +86,7 @@ function settingsOf(request: Request, { network }: Found, fresh: boolean): Setti
   return stored
 }
 
-/** @throws ModuleFailure if the request is not possible on this host */
+/** @throws ModuleFailure if the request conflicts with the containers or networks on this host */
 export function planCluster(request: Request, found: Found): Plan {
   const { name } = request
   if (found.network !== null && found.network.cluster !== name)

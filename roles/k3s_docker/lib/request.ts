@@ -4,7 +4,7 @@ import { int, isCommand, port, splitShellWords, text, word } from 'tsplay/kit'
 
 const maxAgents = 200
 
-/** What all containers are made from. It cannot change later. */
+/** The settings that all containers are created with. They cannot be changed afterwards. */
 export interface Settings {
   readonly image: string
   readonly servers: number
@@ -66,7 +66,7 @@ export type Request = z.output<typeof requestArgument>
 export const refusal = (problem: string): ModuleFailure =>
   new ModuleFailure(`${problem}. Nothing was changed`)
 
-/** Options that the role sets itself, or relies on. */
+/** Reserved options, which the role sets itself or depends on. */
 const ownOfK3s =
   /^(?:-[tsd]|--(?:token|token-file|agent-token|server|node-name|with-node-id|data-dir|https-listen-port|disable-agent|write-kubeconfig))(?:=|$)/
 const ownOfDocker = /^(?:-[hp]|--(?:name|hostname|net|network|ip|rm|restart|publish|init))(?:=|$)/
@@ -93,7 +93,10 @@ function imageOf({ image, version }: Request): string | undefined {
   return image
 }
 
-/** The settings that the request names. @throws ModuleFailure if they contradict each other or the role */
+/**
+ * Returns the settings that the request sets explicitly.
+ * @throws ModuleFailure if they contradict each other or use a reserved option
+ */
 export function givenSettings(request: Request): Partial<Settings> {
   const { servers, address, port, publish } = request
   const all = {

@@ -22,7 +22,7 @@ export async function deleteNodes(
   if (names.length > 0) await docker(host, `delete the nodes ${names.join(', ')}`, words)
 }
 
-/** Docker gives fixed addresses only in a subnet that the user names. So a first network finds a free one. */
+/** Docker allows static IPs only in an explicit subnet, so a temporary network is created first to find a free subnet. */
 async function createNetwork(host: ApplyHost, name: string, settings: Settings): Promise<void> {
   const create = (...options: string[]) =>
     docker(host, `create the network ${name}`, [
@@ -37,7 +37,7 @@ async function createNetwork(host: ApplyHost, name: string, settings: Settings):
   await create(`--subnet=${network!.subnet}`, `--label=${settingsLabel}=${JSON.stringify(settings)}`)
 }
 
-/** Starts and creates the containers of a plan, and waits until each has a node. Surplus agents stay. */
+/** Starts or creates the planned containers and waits until each has registered a node. Does not remove surplus agents. */
 export async function bringUp(host: ApplyHost, cluster: string, plan: Plan, limit: number): Promise<void> {
   const { settings, fresh, wanted, create, start, surplus } = plan
   const { image } = settings
@@ -46,7 +46,7 @@ export async function bringUp(host: ApplyHost, cluster: string, plan: Plan, limi
   await removeContainers(host, plan.discard)
   if (fresh) await createNetwork(host, cluster, settings)
   const { subnet } = (await readNetwork(host, cluster))!
-  // All at once: etcd needs its majority.
+  // Start all containers before waiting for any, because etcd needs a quorum.
   for (const { name, state } of start)
     await docker(host, `start ${name}`, [state === 'paused' ? 'unpause' : 'start', name])
   if (fresh)

@@ -21,7 +21,7 @@ const works = (name: string, { nodes, containers }: Found): boolean =>
   /^Ready\b/.test(nodes?.get(name) ?? '') &&
   containers.some((each) => each.name === name && each.state === 'running')
 
-/** @param since when stopped containers were started */
+/** @param since the time at which stopped containers were started */
 const fieldsOf = ({ cluster }: Args, found: Found, plan: Plan, since?: number) => ({
   url: serverUrl(plan.settings.address, plan.settings.port),
   kubectl: ['docker', ...kubectl(cluster.name)].join(' '),
@@ -76,7 +76,7 @@ export const k3sDockerClusterModule = defineModule({
     const since = await timeOf(host)
     await bringUp(host, name, plan, args.timeout)
     if (args.shrink) {
-      // The container first: its kubelet would register again.
+      // Remove the container first, or its kubelet would register the node again.
       await removeContainers(host, plan.surplus)
       await deleteNodes(host, name, plan.surplus, args.timeout)
     }

@@ -1,8 +1,8 @@
-# Before the kubeconfig is read: later output hides all that it contains.
+# Print this before reading the kubeconfig, because its values are redacted from all later output.
 - name: Show the context
   debug: { msg: "kubectl --kubeconfig <%= kubeconfig %> --context <%= k3s_docker_context %>" }
 
-# Early, so that a damaged file stops the run before a change.
+# Read the kubeconfig early, so that a corrupt file stops the run before any change.
 - import_role: { name: kube_kubeconfig, tasks_from: read }
 
 - name: Check the kubeconfig of the controller
@@ -38,7 +38,7 @@
       no_log: true
       register: k3s_docker_admin
 
-    # Again: minutes may have passed.
+        # Read the kubeconfig again, because it may have changed while the cluster was starting.
     - import_role: { name: kube_kubeconfig, tasks_from: read }
 
     - name: Add the cluster to the kubeconfig

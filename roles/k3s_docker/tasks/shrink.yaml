@@ -1,6 +1,6 @@
 - name: Remove the surplus agents
   block:
-    # All of them first: pods that leave one node must not move to the next.
+        # Cordon all nodes before draining any, so that evicted pods do not move to another surplus node.
     - name: Cordon the nodes
       k8s_node: { name: <%= item %>, schedulable: false, uncordon_if_killed: <%= k3s_docker.to_cordon %>, kubectl: <%= k3s_docker.kubectl %> }
       loop: <%= k3s_docker.to_cordon %>

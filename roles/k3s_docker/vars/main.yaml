@@ -16,5 +16,5 @@ k3s_docker_request:
   agent_args: <%= k3s_docker_agent_args %>
   run_args: <%= k3s_docker_run_args %>
 
-# The kubeconfig of the controller without this cluster; null if it does not have the cluster.
+# The controller's kubeconfig without this cluster, or null if it does not contain the cluster.
 k3s_docker_other_contexts: <%= k3sDockerOtherContexts({ k3s_kubeconfig_old, k3s_docker_context }) %>

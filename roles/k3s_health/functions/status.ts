@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { Hosts, HostVars, LoopResult, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** The list of nodes, as JSON, of each server that answered the role k3s_health. */
+/** Maps each server that responded to the k3s_health query to its node list, as JSON text. */
 export const k3sHealthAnswers = pure(
   (input: {
     k3s_servers: Hosts

@@ -1,4 +1,4 @@
-# A list of nodes is read from the datastore by a majority of its members: a server that answers has a cluster that works.
+# Listing nodes requires a quorum in the datastore, so a response proves that the server's cluster works.
 - name: Read the nodes from the servers
   shell: >-
     [ -x <%= quote(k3s_binary_path) %> ]

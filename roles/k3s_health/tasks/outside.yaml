@@ -1,4 +1,4 @@
-# Servers that --limit leaves out are not down.
+# Query the servers excluded by --limit too, so that they are not mistaken for being down.
 - name: Read the nodes from the servers outside this run
   inspect: { script: 'exec "$1" kubectl get nodes -o json "--request-timeout=$2s"', argv: ['<%= hostvars[item].k3s_binary_path %>', '<%= String(k3s_health_timeout) %>'] }
   delegate_to: <%= item %>

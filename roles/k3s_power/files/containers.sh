@@ -1,15 +1,15 @@
 #!/bin/sh
-# What is left of containers once k3s is stopped: containers.sh look|end DATA_DIR. "look" tells it, one thing a line;
-# "end" takes it away. Data below a mount is never touched: mounts are detached.
+# Lists or removes the processes, mounts and interfaces that containers leave behind after k3s stops.
+# containers.sh look|end DATA_DIR: `look` prints one item per line, `end` removes them. Mounts are detached; their data is kept.
 action=$1 data=$2
 PATH=$PATH:/usr/sbin:/sbin
 
-# A network file system that does not answer hangs whoever asks it.
+# Runs a command with a timeout, because an unresponsive network file system would block it forever.
 limited() {
   if command -v timeout >/dev/null 2>&1; then timeout 15 "$@"; else "$@"; fi
 }
 
-# One program looks at all processes: a host has hundreds.
+# Prints the PIDs of the containerd shims of k3s. A single grep scans all processes, because a host has hundreds.
 shims() {
   grep -ls containerd-shim /proc/[0-9]*/cmdline | while read -r file; do
     case $(tr '\0' ' ' 2>/dev/null <"$file") in
@@ -18,7 +18,7 @@ shims() {
   done
 }
 
-# These processes and all below them, from one look at all; a command's name is in parentheses and may hold anything.
+# Prints the given PIDs and all their descendants. In /proc/PID/stat, the command name in parentheses may contain any character.
 trees() {
   table=$(cat /proc/[0-9]*/stat 2>/dev/null | sed 's/^\([0-9]*\) (.*) [^ ]* \([0-9]*\) .*/\1 \2/')
   found=" $* "

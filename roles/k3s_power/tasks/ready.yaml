@@ -1,4 +1,4 @@
-# Until the kubelet reports again, the API shows the node as it was before the restart.
+# Until the kubelet reports again, the API shows the node's status from before the restart.
 - name: Wait until the node is Ready
   k8s_wait:
     node: <%= k3s_node_name %>

@@ -1,4 +1,4 @@
-# k3s has loaded its files: without this record, cluster.yaml would restart it for them.
+# Records that k3s has loaded its current files. Otherwise cluster.yaml would restart it again.
 - name: Compute the checksum of the files that k3s loads
   include_role: { name: k3s_service, tasks_from: state }
   vars: { k3s_config: {}, k3s_release_path: <%= k3s_binary_path %> }

@@ -1,13 +1,13 @@
 #!/bin/sh
 # shellcheck disable=SC2317 # functions are called by the names of kinds
 # Finds and removes k3s on this host: host.sh look|remove|stop|disable|network DATA_DIR LOCATION SYSTEMD_DIR BIN_DIR KEEP ALSO SECONDS [ROOT]
-# `look` prints what is there, one thing a line: "KIND NAME", or "left WORD NAME" for what is only removed if ALSO has that word.
-# `remove` removes that, once k3s is stopped, and prints what is left. KEEP and ALSO are words separated by commas, SECONDS is how
-# long a mount may take to be detached, and ROOT is the root of the system, if not /.
-# For the scripts of the role k3s_scripts: `stop` and `disable` act on the services, and `network` removes only interfaces and rules.
+# `look` prints one item per line: "KIND NAME", or "left WORD NAME" for an item that is removed only if ALSO contains WORD.
+# `remove` removes those items and prints any that remain. k3s must already be stopped.
+# `stop` and `disable` act on the services, and `network` removes only interfaces and rules. The k3s_scripts role uses these three.
+# KEEP and ALSO are comma-separated words, SECONDS is the timeout for unmounting, and ROOT is the system root (default /).
 doing=$1 data=$2 location=$3 units=$4 bin=$5 keep=,$6, also=,$7, patience=$8 root=${9-}
 record=$root/etc/rancher/k3s/.tsplay-host
-# The data directories of a removal that has begun, until nothing is left.
+# Lists the data directories while a removal is in progress. Deleted when the removal is complete.
 begun=$root/etc/rancher/.tsplay-reset
 PATH=$PATH:/usr/sbin:/sbin
 
@@ -16,7 +16,7 @@ keeps() {
   return 1
 }
 
-# Marks the lines: they are removed if ALSO has this word.
+# also WORD: prefixes each input line with "asked" (remove) if ALSO contains WORD, otherwise with "left WORD" (keep).
 also() {
   case $also in *",$1,"*) word='asked ' ;; *) word="left $1 " ;; esac
   while IFS= read -r found; do
@@ -24,7 +24,7 @@ also() {
   done
 }
 
-# A network file system that does not answer hangs whoever asks it.
+# Runs a command with a timeout, because an unresponsive network file system would block it forever.
 limited() {
   if command -v timeout >/dev/null 2>&1; then timeout -s KILL "$patience" "$@"; else "$@"; fi
 }
@@ -34,17 +34,18 @@ mount_points() {
   sed 's/\\/\\0/g' /proc/mounts | while read -r _ point _; do printf '%b\n' "$point"; done
 }
 
-# A path as /proc/mounts has it: the data directory may be a link.
+# Resolves symlinks, so that a path can be compared with /proc/mounts. The data directory may be a symlink.
 physical() {
   readlink -f -- "$1" 2>/dev/null || printf '%s\n' "$1"
 }
 real_data=$(physical "$data") real_kubelet=$(physical "$root/var/lib/kubelet")
 [ -e "$data" ] || real_data=$(physical "$location")
 
-# Whether a mount point is a disk for files of k3s. It stays mounted and is emptied: otherwise the next boot brings the old data back.
+# Whether a mount point is a dedicated disk for k3s data. Such a disk is emptied instead of unmounted, because the next boot
+# would otherwise mount the old data again.
 is_disk() {
   case $1 in
-    # kubelet may have mounted its directory onto itself.
+    # The kubelet may have bind-mounted its directory onto itself.
     "$real_kubelet") [ "$(stat -c %d "$1")" != "$(stat -c %d "$1/..")" ] || grep -qs "^[^#]*[[:space:]]$1/*[[:space:]]" "$root/etc/fstab" ;;
     "$real_kubelet"/pods | "$root"/var/log/pods | "$root"/var/log/containers | "$root"/var/lib/cni) ;;
     "$root"/etc/rancher/k3s | "$root"/etc/rancher/node) ;;
@@ -60,7 +61,7 @@ is_disk() {
 }
 disks=$(mount_points | while IFS= read -r point; do if is_disk "$point"; then printf '%s\n' "$point"; fi; done)
 
-# contains DIRECTORY POINTS: whether it is one of these mount points, or has one below it.
+# contains DIRECTORY POINTS: whether DIRECTORY is one of the mount points, or has one below it.
 contains() {
   [ -n "$2" ] && [ -d "$1" ] && [ ! -L "$1" ] || return 1
   parent=$(physical "$1")
@@ -72,7 +73,8 @@ END
   return 1
 }
 
-# Prints the paths that exist; for a directory with a disk, its content. A disk at storage holds volumes, and is not emptied.
+# Prints the paths that exist. A directory that contains a disk is replaced by its entries, except for `storage`: a disk there
+# holds persistent volumes and is not emptied.
 existing() {
   for path; do
     case $path in */lost+found) continue ;; esac
@@ -86,10 +88,10 @@ has_systemd() {
   [ -d "$root/run/systemd/system" ]
 }
 
-# Services that run k3s, whatever their name: k3s-node and k3s-NAME are those of other installers.
+# Prints all services that run k3s, whatever their name. Other installers use k3s-node and k3s-NAME.
 services() {
   for file in "$units"/*.service "$root"/etc/systemd/system/*.service; do
-    # A line may continue on the next one.
+    # Join continuation lines before matching.
     if grep -qs k3s "$file" && sed -e ':a' -e '/\\$/{N;s/\\\n//;ta' -e '}' "$file" |
       grep -qE '^ExecStart=[-@:+!]*"?([^ ]*/)?k3s"?[[:space:]]+"?(server|agent)'; then
       file=${file##*/} && echo "${file%.service}"
@@ -100,14 +102,14 @@ services() {
   done
 }
 
-# The usual services come first: of those, parts may be left without the unit itself.
+# Always includes k3s and k3s-agent, because their drop-ins and environment files may outlive the unit.
 all_services() {
   echo k3s
   echo k3s-agent
   services | sort -u | grep -vxE 'k3s(-agent)?'
 }
 
-# What k3s writes into its data directory, which may hold files of others.
+# Whether a directory is a k3s data directory. It may also contain unrelated files.
 is_data() {
   for path in server/tls server/db server/token agent/etc agent/containerd agent/client-ca.crt data/current; do
     if [ -e "$1/$path" ]; then return 0; fi
@@ -115,10 +117,10 @@ is_data() {
   grep -qsxF -e "$1" "$begun"
 }
 
-# Whether k3s is or was on this host. If not, another Kubernetes may own what looks like it.
+# Whether k3s is or was installed. If not, Kubernetes files on this host may belong to another distribution.
 if [ -e "$bin/k3s" ] || [ -e "$root/etc/rancher/k3s" ] || [ -e "$begun" ] || is_data "$data" || is_data "$location" ||
   [ -n "$(services)" ]; then known=yes; else known=no; fi
-# Another kubelet shares directories, interfaces and rules with k3s.
+# Detect another kubelet, which would share directories, interfaces and rules with k3s.
 another=no
 for unit in kubelet rke2-server rke2-agent; do
   for folder in "$root"/etc/systemd/system "$root"/lib/systemd/system "$root"/usr/lib/systemd/system "$root"/usr/local/lib/systemd/system; do
@@ -126,19 +128,19 @@ for unit in kubelet rke2-server rke2-agent; do
   done
 done
 
-# For what every Kubernetes has.
+# Filters items common to all Kubernetes distributions. They are removed by default only if k3s is the only one on the host.
 shared() {
   if [ "$known" = no ]; then grep '^asked '
   elif [ "$another" = yes ]; then also kubelet
   else cat; fi
 }
 
-# For what a network plugin has made: it belongs to k3s, unless the host has another Kubernetes.
+# Filters items created by a network plugin. They belong to k3s unless the host has another Kubernetes distribution.
 plugin() {
   if [ "$known$another" = yesno ]; then cat; else also "$1"; fi
 }
 
-# The service of OpenRC, its log and the rotation of that. Without the service, files of these names belong to somebody else.
+# Prints an OpenRC service with its log and logrotate config. If the service is missing, those two files are not assumed to be k3s's.
 of_openrc() {
   existing "$root"/etc/runlevels/*/"$1"
   if [ -e "$root/etc/init.d/$1" ]; then
@@ -158,7 +160,7 @@ files() {
     done
     of_openrc "$unit"
   done
-  # Only links to k3s: kubectl may be another one.
+  # Remove only symlinks to k3s: kubectl may have been installed separately.
   for tool in kubectl crictl ctr; do
     case $(readlink "$bin/$tool" 2>/dev/null) in
       k3s | "$bin/k3s") echo "$bin/$tool" ;;
@@ -188,7 +190,7 @@ files() {
   existing "$root"/etc/rancher/k3s
 }
 
-# Changes of the host: files by their names, and what the record says of earlier values.
+# Prints the host changes to revert: files with fixed names, and the settings whose original values are in the record.
 settings() {
   if keeps host; then return; fi
   existing "$root"/etc/modules-load.d/tsplay-k3s.conf "$root"/etc/sysctl.d/90-tsplay-k3s.conf \
@@ -198,7 +200,7 @@ settings() {
       sysctl)
         if [ "$(sysctl -n "$name" 2>/dev/null | tr '\t' ' ')" = "$value" ]; then continue; fi
         case $name in
-          # Whoever else has a bridge needs them.
+          # Other bridges on the host may depend on these settings.
           *forward* | net.bridge.*) if has_bridges; then echo "$kind $name" | also forwarding; else echo "$kind $name"; fi ;;
           *) echo "$kind $name" ;;
         esac
@@ -206,13 +208,13 @@ settings() {
       unit) systemctl is-enabled --quiet "$name" || echo "$kind $name" ;;
       boot)
         [ -f "$name.before-tsplay" ] || continue
-        # Somebody has changed it since: both are theirs to look at.
+        # If the file was edited after tsplay wrote it, keep both it and the backup for the user to review.
         if [ "$(sha256sum <"$name" | cut -d ' ' -f 1)" = "$value" ]; then echo "$kind $name"; else echo "$kind $name" | also boot; fi
         ;;
       file | made)
         [ "$kind" = made ] || [ -f "$name.before-tsplay" ] || continue
         [ -e "$name" ] || continue
-        # A run may have been cut before it wrote.
+        # The file equals its backup if a run was interrupted before writing it.
         if [ "$(sha256sum <"$name" | cut -d ' ' -f 1)" = "$value" ] || cmp -s "$name" "$name.before-tsplay"; then echo "$kind $name"
         else echo "$kind $name" | also runtime; fi
         ;;
@@ -240,7 +242,7 @@ put_back() {
   case $1 in */NetworkManager/*) systemctl reload NetworkManager ;; esac
 }
 
-# Programs that k3s has unpacked, k3s itself among them, and their containers. One command reads all processes: a host has hundreds.
+# Prints the PIDs of k3s, the binaries it unpacked, and its container shims. Scans in bulk, because a host has hundreds of processes.
 processes() {
   {
     grep -ls containerd-shim /proc/[0-9]*/cmdline | while read -r file; do
@@ -270,7 +272,7 @@ mounts() {
   done | LC_ALL=C sort -r
 }
 
-# Stopping the slice of all pods stops those below it.
+# Stopping kubepods.slice also stops its child slices.
 slices() {
   if has_systemd && systemctl is-active --quiet kubepods.slice; then echo kubepods.slice | shared; fi
 }
@@ -290,7 +292,7 @@ interfaces() {
   done | shared
 }
 
-# A rule belongs to k3s by its chain, by the chain that it jumps to, or by how its comment begins. Others may use the same words.
+# Matches k3s rules by chain, jump target or comment prefix only, because unrelated rules may contain the same words elsewhere.
 rules_pattern() {
   chains=
   case $known$another$also in yesno* | yesyes*,kubelet,*) chains='|KUBE-|CNI-|FLANNEL-' ;; esac
@@ -329,7 +331,7 @@ sets() {
   done | shared
 }
 
-# With vpn-auth, k3s advertises the networks of the pods to Tailscale, in place of all other routes.
+# With vpn-auth, k3s advertises the pod networks to Tailscale, replacing all other advertised routes.
 routes() {
   if command -v tailscale >/dev/null 2>&1 && grep -qrsE 'vpn-auth|K3S_VPN_AUTH' "$root/etc/rancher/k3s" "$units"/k3s*; then echo tailscale; fi
 }
@@ -353,12 +355,12 @@ look() {
   done
 }
 
-# What is removed, of one kind.
+# Prints the items of one kind that are to be removed.
 ours() {
   "$1" | grep -v '^left ' | sed 's/^asked //'
 }
 
-# These processes and all their descendants. The name of a command is in parentheses and may contain anything.
+# Prints the given PIDs and all their descendants. In /proc/PID/stat, the command name in parentheses may contain any character.
 trees() {
   table=$(cat /proc/[0-9]*/stat 2>/dev/null | sed 's/^\([0-9]*\) (.*) [^ ]* \([0-9]*\) .*/\1 \2/')
   found=" $* "
@@ -375,7 +377,7 @@ END
   echo "$found"
 }
 
-# Never across a mount point: mounted data belongs to somebody.
+# Never deletes across a mount point, because mounted data may not belong to k3s.
 remove_file() {
   if contains "$1" "$(mount_points)"; then
     echo "not removed, because something is mounted below it: $1" >&2
@@ -383,14 +385,14 @@ remove_file() {
   else rm -rf -- "$1"; fi
 }
 
-# First, as k3s advises: without its agent, the interfaces of Cilium can cut the host off.
+# Called first, as the k3s docs advise: without the Cilium agent, its interfaces can make the host unreachable.
 remove_cilium_interfaces() {
   ours interfaces | grep '^cilium_' | while read -r link; do ip link delete "$link" 2>/dev/null; done
 }
 
 remove_network() {
   ours interfaces | while read -r link; do ip link delete "$link"; done
-  # All other rules are restored as they were, with their counters.
+  # Reload all other rules unchanged, including their counters.
   ours rules | while read -r family; do
     "$family-save" -c | grep -vE -e "$(rules_pattern)" | "$family-restore" -c
   done
@@ -406,7 +408,7 @@ stop_services() {
   done
 }
 
-# The links of OpenRC are among the files.
+# Only systemd needs this: the OpenRC runlevel symlinks are removed with the other files.
 disable_services() {
   if has_systemd; then services | sort -u | while IFS= read -r unit; do systemctl disable --quiet "$unit"; done; fi
 }
@@ -437,7 +439,7 @@ remove() {
   fi
 }
 
-# Removes the record of the removal, and directories that are empty now.
+# Deletes the in-progress marker and the directories that are now empty.
 finish() {
   for folder in "$data" "$location"; do
     if [ -L "$folder" ] && grep -qxF -e "$folder" "$begun"; then rm -f -- "$folder"; else rmdir -- "$folder"; fi
@@ -446,9 +448,9 @@ finish() {
   rmdir "$root/etc/rancher" "$root/var/lib/rancher"
   [ "$known$another" = yesno ] || return
   find "$root/usr/libexec/kubernetes" -depth -type d -exec rmdir {} \;
-  # The cache of kubectl, unless root uses it for another cluster.
+  # Remove the kubectl cache, unless root's .kube directory contains anything else.
   if [ "$(ls -A "$root/root/.kube")" = cache ]; then remove_file "$root/root/.kube"; fi
-  # Sockets of the containerd of k3s. Other runtimes use the same directories.
+  # Remove the sockets of the embedded containerd, unless another runtime is running: it uses the same directories.
   if ! grep -qsE '^(containerd|crio|dockerd)' /proc/[0-9]*/comm; then
     remove_file "$root/run/containerd"
     remove_file "$root/run/nri"

@@ -7,7 +7,7 @@ const extras = [
   ...['calico', 'cilium', 'kube-router', 'weave'],
 ]
 
-/** Unknown values in k3s_reset_keep and k3s_reset_also. */
+/** Returns the unknown values in k3s_reset_keep and k3s_reset_also. */
 export const k3sResetUnknown = pure(
   (input: { k3s_reset_keep: readonly string[]; k3s_reset_also: readonly string[] }) => [
     ...input.k3s_reset_keep.filter((word) => !keeps.includes(word)),
@@ -15,7 +15,7 @@ export const k3sResetUnknown = pure(
   ],
 )
 
-/** Services of k3s by their units: installers have different names for them. */
+/** Returns the names of the k3s services: the two standard ones, and any that other installers created. */
 export const k3sResetServices = pure(({ k3s_reset_ours: lines }: { k3s_reset_ours: readonly string[] }) => {
   const found = lines.flatMap(
     (line) =>
@@ -26,7 +26,7 @@ export const k3sResetServices = pure(({ k3s_reset_ours: lines }: { k3s_reset_our
   return [...new Set(['k3s', 'k3s-agent', ...found])]
 })
 
-/** `files: /a, /b; mounts: /c` */
+/** Formats the remaining items grouped by kind: `files: /a, /b; mounts: /c`. */
 export const k3sResetRest = pure(({ k3s_reset_left: lines }: { k3s_reset_left: readonly string[] }) => {
   const groups = new Map<string, string[]>()
   for (const line of lines) {
@@ -36,7 +36,7 @@ export const k3sResetRest = pure(({ k3s_reset_left: lines }: { k3s_reset_left: r
   return [...groups].map(([kind, names]) => `${kind}: ${names.join(', ')}`).join('; ')
 })
 
-/** The hosts of this run that are still nodes of the cluster. */
+/** Returns the hosts in this run that are still nodes of the cluster. */
 export const k3sResetMembers = pure(
   (input: {
     ansible_play_hosts_all: Hosts

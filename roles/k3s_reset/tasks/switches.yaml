@@ -1,4 +1,4 @@
-# A misspelt word would remove what should stay.
+# A typo could cause the removal of something that the user meant to keep.
 - name: Check the words of k3s_reset_keep and k3s_reset_also
   assert:
     that: k3s_reset_unknown.length === 0

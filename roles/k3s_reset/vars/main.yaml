@@ -9,16 +9,16 @@ k3s_reset_options:
   - <%= k3s_umount_timeout %>
 k3s_reset_unknown: <%= k3sResetUnknown({ k3s_reset_keep, k3s_reset_also }) %>
 
-# What k3s has left on the host, and what looks like it but belongs to others.
+# The items to remove, and the items that are kept because they may belong to other software.
 k3s_reset_ours: <%= k3s_found.stdout_lines.filter(line => !line.startsWith('left ')) %>
 k3s_reset_others: <%= k3s_found.stdout_lines.filter(line => line.startsWith('left ')).map(line => line.slice(5)) %>
-# Services by their units: installers have different names for them.
+# The names of the k3s services, including any that other installers created.
 k3s_reset_services: <%= k3sResetServices({ k3s_reset_ours }) %>
 k3s_reset_left: <%= k3s_reset_result.stdout_lines %>
-# "files: /a, /b; mounts: /c"
+# Formatted as "files: /a, /b; mounts: /c".
 k3s_reset_left_by_kind: <%= k3sResetRest({ k3s_reset_left }) %>
 
-# With --limit: the remaining servers, and which of the hosts to wipe they know as nodes.
+# For runs with --limit: the remaining servers, and the hosts to wipe that they still list as nodes.
 k3s_reset_outside: <%= k3s_servers.filter(host => !ansible_play_hosts_all.includes(host)) %>
 k3s_reset_answers: <%= (vars.k3s_outside?.results ?? []).filter(result => result.rc === 0) %>
 k3s_reset_nodes: <%= k3s_reset_answers.slice(0, 1).flatMap(result => result.stdout.split('\n')).map(line => line.trim().split(' ')) %>

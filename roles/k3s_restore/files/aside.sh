@@ -1,6 +1,6 @@
 #!/bin/sh
-# Moves data of the old cluster aside: aside.sh DATA_DIR SUFFIX db|tls|cred... A server's own snapshots stay where they are.
-# After an interruption it continues, and never replaces what was moved before.
+# Moves the old cluster's data aside, leaving local snapshots in place: aside.sh DATA_DIR SUFFIX db|tls|cred...
+# Safe to rerun after an interruption: data that was already moved is never overwritten.
 data=$1 suffix=$2
 shift 2
 cd "$data/server" || exit 1

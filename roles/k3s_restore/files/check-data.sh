@@ -1,6 +1,6 @@
 #!/bin/sh
-# Prints why a snapshot of etcd or a copy of SQLite cannot be restored: check-data.sh FILE DATA_DIR
-# Standard input is the password of the token. Changes nothing.
+# Checks an etcd snapshot or SQLite copy and prints the reason if it cannot be restored: check-data.sh FILE DATA_DIR
+# Reads the token's password from stdin. Changes nothing.
 file=$1 data=$2
 export LC_ALL=C
 IFS= read -r password
@@ -22,7 +22,7 @@ if [ "$(content | head -c 20 | tail -c 4 | hex)" = edda0ced ]; then
   [ "${sum%% *}" = "$(content | tail -c 32 | hex)" ] || refuse 'is damaged: its checksum is wrong'
 fi
 
-# k3s stores the keys of the cluster under a name that has the hash of the token.
+# k3s stores the cluster's keys under a name that contains the hash of the token.
 keys=$(content | tr -cs 'a-z0-9/' '\n' | grep -oE '/bootstrap/[0-9a-f]{12}')
 case $keys in
   '' | *"/$(printf %s "$password" | sha256sum | cut -c 1-12)"*) ;;

@@ -1,11 +1,11 @@
 #!/bin/sh
 # Makes this server the only member of etcd: reset-etcd.sh K3S DATA_DIR ENVIRONMENT own|file|s3 SNAPSHOT ARGUMENTS...
-# It continues with its own data, with a snapshot on the disk, or with one in S3. ENVIRONMENT is the environment file of the
-# service, ARGUMENTS are those of `k3s server`. With s3, standard input is YAML that is added to the configuration.
+# The data comes from the server itself (own), a local snapshot (file) or S3. ENVIRONMENT is the service's environment file,
+# and ARGUMENTS are passed to `k3s server`. With s3, YAML from stdin is added to the configuration.
 k3s=$1 data=$2 environment=$3 source=$4 snapshot=$5
 shift 5
 
-# systemd's rules for the environment file.
+# Parse the environment file the way systemd does.
 if [ -f "$environment" ]; then
   while IFS= read -r line; do
     case $line in
@@ -27,13 +27,13 @@ folder=$(mktemp -d "$data/tsplay-reset.XXXXXX") || exit 1
 trap 'cd / && rm -rf -- "$folder"' EXIT
 trap 'exit 143' HUP INT TERM
 
-# The configuration without the server to join: this server is the first one now.
+# Copy the configuration without the join URL, because this server is now the first one.
 mkdir "$folder/config.yaml.d" || exit 1
 for part in /etc/rancher/k3s/config.yaml /etc/rancher/k3s/config.yaml.d/*.yaml /etc/rancher/k3s/config.yaml.d/*.yml; do
   [ -f "$part" ] || continue
   grep -vE "^[\"']?server[\"']?[[:space:]]*:" "$part" >"$folder/${part#/etc/rancher/k3s/}"
 done
-# Without a token in its settings, k3s takes the one in cred/passwd or makes a new one. server/token has that of the data.
+# Without a configured token, k3s uses the one in cred/passwd or generates one. Pass server/token, which matches the data.
 if [ -s "$data/server/token" ]; then
   IFS= read -r K3S_TOKEN <"$data/server/token"
   export K3S_TOKEN="${K3S_TOKEN#K10*::server:}"
@@ -42,14 +42,14 @@ unset K3S_URL
 K3S_CONFIG_FILE=$folder/config.yaml
 export K3S_CONFIG_FILE
 
-# k3s writes this mark before it has reset etcd. After an interruption it would refuse to go on.
+# k3s writes this flag before resetting etcd, and would refuse to continue after an interruption.
 rm -f -- "$data/server/db/reset-flag"
 set -- "$@" --data-dir "$data" --cluster-reset
 case $source in
-  # With etcd-s3 in the configuration, k3s would look for the file in the bucket.
+  # If the configuration enables etcd-s3, k3s would look for the file in the bucket.
   own) set -- "$@" --etcd-s3=false ;;
   file)
-    # Many releases of k3s look for a compressed snapshot in the wrong place.
+    # Decompress the snapshot here, because many k3s releases look for a compressed snapshot in the wrong place.
     case $snapshot in
       *.zip)
         if command -v unzip >/dev/null 2>&1; then unzip -p "$snapshot" >"$folder/snapshot"; else gzip -dc <"$snapshot" >"$folder/snapshot"; fi || exit 1
@@ -60,7 +60,7 @@ case $source in
     ;;
   s3)
     cat >"$folder/config.yaml.d/zz-tsplay-restore.yaml" || exit 1
-    # Those releases look below the directory for the whole path: this link leads back to it.
+    # The same releases append the full path to the snapshot directory. A symlink makes that doubled path resolve correctly.
     downloads=$folder/snapshots
     mkdir -p "$downloads${downloads%/*}" && ln -s "$downloads" "$downloads$downloads" && cd "$downloads" || exit 1
     set -- "$@" --etcd-s3=true "--etcd-snapshot-dir=$downloads" "--cluster-reset-restore-path=$snapshot"

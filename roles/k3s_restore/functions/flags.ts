@@ -6,7 +6,7 @@ import { listOf } from 'tsplay/roles/k3s_cluster/lib/installation/settings.js'
 import { endpointOf } from 'tsplay/roles/kube_cluster/lib/address.js'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** The arguments for the reset of etcd. Those of another installer are not in the inventory. */
+/** Returns the k3s arguments for the etcd reset. On a node from another installer, they come from its service, not the inventory. */
 export const k3sResetArgs = pure(({ managed, flags }: Installation, given: string): string =>
   managed
     ? given
@@ -19,7 +19,7 @@ export const k3sResetArgs = pure(({ managed, flags }: Installation, given: strin
       ),
 )
 
-/** A flag wins over the file that makes a server join the restored one. Returns the problem if it leads to another server. */
+/** Returns an error if the service's --server flag points to another server, because the flag would override the rejoin drop-in. */
 export const k3sRejoinProblem = pure(
   (input: {
     facts: { k3s: Installation }

@@ -5,7 +5,7 @@ import type { Hosts, HostVars, Settings, TaskResult, Text } from 'tsplay/roles/k
 
 const textOf = (result: { text?: string } | undefined): string | undefined => result?.text?.trim()
 
-/** Why a restore cannot begin with these arguments. */
+/** Returns the error message for invalid restore arguments. */
 export const k3sRestoreProblem = pure(
   (input: {
     k3s_external_database: boolean
@@ -25,7 +25,7 @@ export const k3sRestoreProblem = pure(
   },
 )
 
-/** Why a backup cannot be restored here. */
+/** Returns the error message for a backup that cannot be restored to this cluster. */
 export const k3sBackupProblem = pure(
   ({
     k3s_restore_manifest: manifest,
@@ -43,7 +43,7 @@ export const k3sBackupProblem = pure(
   },
 )
 
-/** The snapshots on the disks of the servers, for the module k3s_snapshots. */
+/** Returns each server's snapshot files, as input for the k3s_snapshots module. */
 export const k3sSnapshotServers = pure(
   (input: {
     k3s_restore_servers: Hosts
@@ -74,7 +74,7 @@ export const k3sSnapshotServers = pure(
 
 const s3 = 'etcd-s3-'
 
-/** Settings of S3 without `etcd-s3-`: those of the configuration, and the given ones. */
+/** Returns the server's S3 settings without the `etcd-s3-` prefix, overridden by `snapshot_s3`. */
 export const k3sS3Settings = pure((input: { k3s_server_settings: Settings; snapshot_s3: Settings }) => {
   const configured = Object.entries(input.k3s_server_settings)
     .filter(([key]) => key.startsWith(s3))
@@ -82,7 +82,7 @@ export const k3sS3Settings = pure((input: { k3s_server_settings: Settings; snaps
   return { ...Object.fromEntries(configured), ...input.snapshot_s3 }
 })
 
-/** The token of the restored data, which the nodes need from now on. */
+/** Returns the token of the restored data, which all nodes must use after the restore. */
 export const k3sRestoreToken = pure(
   ({
     k3s_given_token: given,
@@ -108,7 +108,7 @@ export const k3sRestoreToken = pure(
   },
 )
 
-/** The token of a snapshot, as the user gives it: if it lacks the hash of the CA, the present one is taken, and corrected later. */
+/** Returns the user-supplied snapshot token. If it lacks the CA hash, the current hash is added and corrected later. */
 export const k3sGivenToken = pure(
   ({
     hostvars,
@@ -125,7 +125,7 @@ export const k3sGivenToken = pure(
   },
 )
 
-/** The token that the nodes had when the restore began. After an interruption, some have the new one. */
+/** Returns the token from before the restore. A resumed restore uses the saved copy, because some nodes have the new token. */
 export const k3sPresentToken = pure(
   ({
     k3s_restore_resumes: resumes,
@@ -144,7 +144,7 @@ export const k3sPresentToken = pure(
   },
 )
 
-/** All tokens that nodes may have, the present one first. They differ after an interrupted token change or restore. */
+/** Returns all tokens that nodes may have, the current one first. An interrupted rotation or restore leaves several. */
 export const k3sReplacedTokens = pure(
   (input: {
     k3s_present_token: Text
@@ -164,7 +164,7 @@ export const k3sReplacedTokens = pure(
   },
 )
 
-/** The replacements for the files of the nodes: the password, and the part with the hash of the CA. */
+/** Returns the [old, new] pairs to replace in node files, for the token's password and for its CA hash. */
 export const k3sTokenChanges = pure(
   (input: {
     k3s_restore_token: Text
@@ -188,7 +188,7 @@ export const k3sTokenChanges = pure(
   },
 )
 
-/** Whether this node changes to the release of the data. An agent may stay older than its servers. */
+/** Whether this node must switch to the release that wrote the data. An agent may stay on an older release. */
 export const k3sRestoreSwitches = pure(
   (input: { k3s_restore_release: Text; kube_is_server: boolean; facts: HostFacts }) => {
     const [release, { installed }] = [input.k3s_restore_release, input.facts.k3s]
@@ -197,7 +197,7 @@ export const k3sRestoreSwitches = pure(
   },
 )
 
-/** Why the servers that are not lost cannot take the data or serve it; `null` if they can. */
+/** Returns the reason why the surviving servers cannot hold or serve the restored data, or null if they can. */
 export const k3sRestoreRolesProblem = pure(
   (input: {
     k3s_restore_server: string
@@ -217,7 +217,7 @@ export const k3sRestoreRolesProblem = pure(
   },
 )
 
-/** The final message of a restore, with the remaining steps. */
+/** Returns the final message of a restore, including the remaining manual steps. */
 export const k3sRestoreReport = pure(
   (input: {
     from: Text

@@ -4,7 +4,7 @@ import type { Snapshot } from './snapshots.js'
 /** The `etcd-s3-…` settings of k3s, without that prefix. */
 export type S3Settings = Readonly<Record<string, unknown>>
 
-/** Seconds that the URL is valid. */
+/** The lifetime of a signed URL, in seconds. */
 const validity = 900
 
 const encode = (text: string): string =>
@@ -14,7 +14,7 @@ const encode = (text: string): string =>
   )
 const hmac = (key: string | Buffer, text: string): Buffer => createHmac('sha256', key).update(text).digest()
 
-/** A GET request that is signed in its URL: AWS Signature Version 4. */
+/** Returns a presigned GET URL (AWS Signature Version 4). */
 export function signedUrl(
   request: {
     readonly origin: string
@@ -54,8 +54,8 @@ export function signedUrl(
 }
 
 /**
- * The URL that lists the snapshots of a bucket. k3s does that only while a server runs.
- * @returns nothing without a bucket or keys: k3s may get the keys from the machine that it runs on
+ * Returns a presigned URL that lists the snapshots in a bucket. k3s itself can list them only while a server is running.
+ * @returns undefined if the bucket or the keys are missing; k3s may be getting its keys from the machine it runs on
  */
 export function snapshotListUrl(settings: S3Settings, now: Date): string | undefined {
   const text = (name: string) => (settings[name] === undefined ? undefined : String(settings[name]))
@@ -72,7 +72,7 @@ export function snapshotListUrl(settings: S3Settings, now: Date): string | undef
     {
       origin: `${scheme}://${inHost ? `${bucket}.` : ''}${endpoint}`,
       path: inHost ? '/' : `/${bucket}`,
-      // With a delimiter, the objects of directories below are left out: k3s keeps metadata there.
+      // The delimiter excludes subdirectories, where k3s stores metadata.
       query: { 'list-type': '2', delimiter: '/', ...(folder && { prefix: `${folder}/` }) },
       expires: validity,
     },
@@ -84,7 +84,7 @@ export function snapshotListUrl(settings: S3Settings, now: Date): string | undef
 const entities: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" }
 const unescapeXml = (text: string): string => text.replace(/&(\w+);/g, (all, name) => entities[name] ?? all)
 
-/** The snapshots in the answer to that request. */
+/** Parses the snapshots from an S3 bucket listing. */
 export function snapshotsInListing(xml: string): Snapshot[] {
   const field = (part: string, name: string) =>
     unescapeXml(new RegExp(`<${name}>([^<]*)</${name}>`).exec(part)?.[1] ?? '')

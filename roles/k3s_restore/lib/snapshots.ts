@@ -1,20 +1,20 @@
-/** A snapshot of etcd, as k3s takes them on schedule or on demand. */
+/** A scheduled or on-demand etcd snapshot. */
 export interface Snapshot {
   readonly name: string
-  /** The server whose disk it is on; `null`: it is in S3. */
+  /** The server that stores the snapshot, or null for S3. */
   readonly host: string | null
-  /** The file, or the name of the object below `etcd-s3-folder`. */
+  /** The file path, or the object name relative to `etcd-s3-folder`. */
   readonly path: string
   readonly bytes: number
-  /** Seconds since 1970. */
+  /** The creation time, in Unix seconds. */
   readonly time: number
-  /** The release that wrote it; known if an upgrade saved it. */
+  /** The release that wrote the snapshot. Known only for snapshots taken by an upgrade. */
   readonly release?: string
-  /** An upgrade saves SQLite as a copy of its directory. */
+  /** Set if this is a copy of the SQLite directory made by an upgrade. */
   readonly datastore?: 'sqlite'
 }
 
-/** A file of a server, as the module `find` describes it. */
+/** A file on a server, as returned by the `find` module. */
 export interface ServerFile {
   readonly path: string
   readonly size: number
@@ -23,13 +23,13 @@ export interface ServerFile {
 
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
-/** k3s ends the name with the time of the snapshot: a copied file keeps that, and has a new time of its own. */
+/** Parses the timestamp that k3s appends to a snapshot's name. Unlike the mtime, it survives copying the file. */
 const timeIn = (name: string): number | undefined => {
   const found = /-(\d{10})(?:\.zip)?$/.exec(name)?.[1]
   return found === undefined ? undefined : Number(found)
 }
 
-/** The snapshots in a directory of a server. */
+/** Returns the snapshots in a server's snapshot directory. */
 export function snapshotsOnDisk(
   host: string,
   directory: string,
@@ -52,7 +52,7 @@ interface ListedSnapshot {
   }
 }
 
-/** The snapshots in S3, from the output of `k3s etcd-snapshot ls --output json`: a list of ETCDSnapshotFile. */
+/** Parses the S3 snapshots from the output of `k3s etcd-snapshot ls --output json`, a list of ETCDSnapshotFile objects. */
 export function snapshotsInS3(printed: string): readonly Snapshot[] {
   if (printed.trim() === '') return []
   const { items } = JSON.parse(printed) as { readonly items?: readonly ListedSnapshot[] | null }
@@ -64,7 +64,7 @@ export function snapshotsInS3(printed: string): readonly Snapshot[] {
   })
 }
 
-/** A snapshot in S3 that could not be listed. Its time is in its name, or now. */
+/** Builds an entry for an S3 snapshot that could not be listed. The time comes from its name and defaults to `now`. */
 export const snapshotInS3 = (name: string, now: number): Snapshot => ({
   name,
   host: null,
@@ -73,12 +73,12 @@ export const snapshotInS3 = (name: string, now: number): Snapshot => ({
   time: timeIn(name) ?? now,
 })
 
-/** All servers take scheduled snapshots at once, give or take these seconds. */
+/** Servers take scheduled snapshots simultaneously, so snapshots less than this many seconds apart are equally recent. */
 const sameTime = 60
 
 /**
- * The snapshot of that name, or the newest one for `latest`. Of equals, the first in the list: one on a disk is to stand
- * before its copy in S3, and one of the first server before the others.
+ * Returns the snapshot with the given name, or the newest one for `latest`. Ties go to the first in the list, so callers must
+ * put local snapshots before those in S3, and the first server before the others.
  */
 export function chooseSnapshot(all: readonly Snapshot[], wanted: string): Snapshot | undefined {
   if (wanted !== 'latest') return all.find(({ name }) => name === wanted)
@@ -87,9 +87,9 @@ export function chooseSnapshot(all: readonly Snapshot[], wanted: string): Snapsh
 }
 
 /**
- * The snapshot that a restore was reading when it was interrupted, within the last day. Repeating the command continues with
- * that one, not with a snapshot that was taken in the meantime.
- * @param states `.tsplay-restore` of the servers: source, stage and start time
+ * Returns the snapshot of an interrupted restore that started within the last day. Repeating the command resumes with that
+ * snapshot instead of a newer one.
+ * @param states the content of each server's `.tsplay-restore`: source, stage and start time
  */
 export function interruptedSnapshot(states: readonly string[], now: number): string | undefined {
   return states
@@ -98,9 +98,9 @@ export function interruptedSnapshot(states: readonly string[], now: number): str
 }
 
 /**
- * The file with the token that the data was sealed with at that time. `token.yaml` keeps earlier tokens as
- * `token-until-TIME`; while it runs, `.tsplay-token-before` is the old token and `.tsplay-token-next` the new one.
- * @param files of the directory `server` in the data directory
+ * Returns the file with the token that encrypted the data at the given time. `token.yaml` saves old tokens as
+ * `token-until-TIME`. During a rotation, `.tsplay-token-before` has the old token and `.tsplay-token-next` the new one.
+ * @param files the files in the `server` subdirectory of the data directory
  */
 export function tokenFileAt(time: number, files: readonly ServerFile[]): string | undefined {
   const ends = files.flatMap(({ path, mtime }) => {

@@ -1,4 +1,4 @@
-# While the cluster still runs: a full disk, a damaged snapshot or a wrong token must not cause an outage.
+# Runs while the cluster is still up, so that a full disk, a corrupt snapshot or a wrong token does not cause an outage.
 - name: Create a directory for the backup
   file: { path: <%= k3s_restore_upload %>, state: directory, mode: '0700' }
   when: backup !== null

@@ -13,7 +13,7 @@
   when: "!ansible_check_mode"
   register: k3s_nodes_after
 
-# The data may be from the middle of an upgrade or a reboot.
+# The snapshot may have been taken during an upgrade or reboot, while a node was cordoned.
 - name: Uncordon nodes that tsplay had cordoned
   k8s_node: { name: <%= item %>, schedulable: true, labels: { tsplay.dev/cordoned: null }, kubectl: <%= k3s_kubectl %> }
   delegate_to: <%= k3s_restore_api_host %>

@@ -15,7 +15,7 @@
     - include_tasks: switch.yaml
       when: k3s_restore_switches
 
-    # k3s writes them again from the data. With SQLite it would refuse files that are newer than the data.
+        # k3s recreates these files from the restored data. With SQLite, it rejects files that are newer than the data.
     - name: Move the certificates and keys aside
       script: aside.sh <%= quote(k3s_data_dir) %> <%= quote(k3s_restore_suffix) %> tls cred
       when: k3s_other_ca || k3s_restore_kind === 'sqlite'

@@ -1,4 +1,4 @@
-# Everything that can be checked before the first change.
+# Runs every check that is possible before the cluster is changed.
 - name: Check the arguments
   assert:
     that:

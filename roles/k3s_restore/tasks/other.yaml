@@ -6,7 +6,7 @@
 - name: Prepare to join the restored cluster
   when: k3s_restore_stage !== 'aside' || facts.k3s.service !== 'active'
   block:
-    # k3s does not start with certificates, tokens or keys that are newer than those of the data. It writes them when it joins.
+        # k3s refuses to start if its certificates, tokens or keys are newer than the datastore's. It recreates them when it joins.
     - name: Move the old data, certificates and keys aside
       script: aside.sh <%= quote(k3s_data_dir) %> <%= quote(k3s_restore_suffix) %> db tls cred
 

@@ -1,4 +1,4 @@
-# The restored data shows the node as it was at the time of the snapshot.
+# The restored data has the node's status from the time of the snapshot, so wait for a fresh status.
 - include_role: { name: k3s_power, tasks_from: ready.yaml }
   vars:
     k3s_ready_since: <%= vars.k3s_started?.began ?? Number(vars.k3s_restore_since ?? facts.time.epoch) %>

@@ -1,5 +1,5 @@
-# Data is restored with the release that wrote it. Nodes keep the previous release; any other is installed next to the running one.
-# The name of a kept file proves nothing: other tools overwrite the binary in place, and with it its hard link.
+# Data is restored with the release that wrote it. Nodes keep their previous release; any other one has to be installed.
+# Check --version instead of trusting the file name: other tools overwrite the binary in place, which changes its hard links too.
 - name: Look for the release of the data
   inspect:
     script: '[ ! -x "$1" ] || "$1" --version 2>/dev/null || :'

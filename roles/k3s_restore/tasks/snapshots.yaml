@@ -1,4 +1,4 @@
-# The snapshots of etcd that k3s has taken: on the disks of the servers, and in S3.
+# Lists the etcd snapshots on the servers and in S3.
 - name: Find the snapshots on the servers
   find:
     paths: [<%= k3s_snapshot_dir %>, <%= k3s_server_data_dir %>/server]

@@ -1,4 +1,4 @@
-# The data is encrypted with the token of its time. Nodes that use another one are refused.
+# The data is encrypted with the token in use when it was saved. Nodes with any other token are rejected.
 - name: Set the token of the restored data
   script:
     cmd: <%= quote(role_path + '/../k3s_token/files/replace.sh') %> write <%= k3s_unit %> <%= quote(systemd_dir) %> <%= quote(k3s_data_dir) %>
@@ -8,7 +8,7 @@
   register: k3s_token_replaced
   changed_when: k3s_token_replaced.stdout !== ''
 
-# The server that has the data has written it when it started.
+# The new hash is known once the restored server has started and rewritten its token file.
 - name: Update the hash of the CA in the token
   script:
     cmd: <%= quote(role_path + '/../k3s_token/files/replace.sh') %> write <%= k3s_unit %> <%= quote(systemd_dir) %> <%= quote(k3s_data_dir) %>

@@ -1,14 +1,14 @@
 k3s_lost: <%= lost.filter(host => host !== '') %>
 k3s_restore_servers: <%= k3s_servers.filter(host => !k3s_lost.includes(host)) %>
-# The server that gets the data, and that the others join.
+# The server that the data is restored on. The other servers then join it.
 k3s_restore_server: <%= from ?? k3s_snapshot?.host ?? k3s_restore_servers[0] %>
 k3s_is_restore_server: <%= inventory_hostname === k3s_restore_server %>
-# The first server whose API is back. Servers with only etcd may start before it.
+# The first server whose API comes back up. etcd-only servers may start before it.
 k3s_restore_api_host: <%= [k3s_restore_server, ...k3s_restore_servers].find(host => k3s_api_servers.includes(host)) ?? null %>
 k3s_starts_before_api: <%= k3s_server_role === 'etcd' && k3s_restore_api_host !== k3s_restore_server %>
 k3s_restore_silent: <%= k3s_restore_servers.filter(host => !ansible_play_hosts.includes(host)) %>
 
-# From a backup.
+# Restoring from a backup.
 k3s_backup_path: >-
   <%= backup === null ? '' : kubeControllerPath(backup) %>
 k3s_restore_manifest: >-
@@ -18,13 +18,13 @@ k3s_backup_damaged: >-
 k3s_restore_data: >-
   <%= k3s_restore_manifest?.files.map(file => file.name).find(name => /^(snapshot|db\.tar)/.test(name)) ?? '' %>
 
-# From a snapshot of k3s.
+# Restoring from a k3s snapshot.
 k3s_snapshot_dir: <%= k3s_settings['etcd-snapshot-dir'] ?? k3s_data_dir + '/server/db/snapshots' %>
 k3s_snapshot_servers: <%= k3sSnapshotServers({ k3s_restore_servers, hostvars, k3s_snapshot_dir }) %>
 k3s_snapshot: >-
   <%= snapshot === null ? null : hostvars[k3s_restore_servers[0]].k3s_snapshot_choice?.chosen ?? null %>
 k3s_snapshot_token_path: <%= hostvars[k3s_restore_servers[0]].k3s_snapshot_choice?.token_file ?? null %>
-# Settings of S3 without etcd-s3-: those of the configuration, and the given ones.
+# The server's S3 settings without the etcd-s3- prefix, overridden by snapshot_s3.
 k3s_s3_settings: "<%= k3sS3Settings({ k3s_server_settings: k3sWithSecrets(k3s_server_settings, k3s_user_config, k3s_args), snapshot_s3 }) %>"
 k3s_uses_s3: <%= k3s_server_settings['etcd-s3'] === true || Object.keys(snapshot_s3).length > 0 %>
 k3s_restore_s3_settings: >-
@@ -50,8 +50,8 @@ k3s_reset_words:
   - <%= k3s_restore_source %>
   - <%= k3s_restore_file_path %>
 
-# How far each server has come: "ID STAGE TIME" in a file. The first server: begun, reset. Others: aside, once their old data is.
-# With another ID, it belongs to an earlier restore and is ignored.
+# Each server records its progress as "ID STAGE TIME". The restored server goes through `begun` and `reset`; the others record
+# `aside` after moving their old data. A record with a different ID is from an earlier restore and is ignored.
 k3s_restore_file: <%= k3s_config_dir %>/.tsplay-restore
 k3s_restore_states: >-
   <%= Object.fromEntries(k3s_servers.map(host => [host, (hostvars[host].k3s_restore_state?.text ?? '').trim().split(' ')])) %>
@@ -59,28 +59,28 @@ k3s_restore_stages: >-
   <%= Object.fromEntries(Object.entries(k3s_restore_states).map(([host, [id, stage]]) => [host, id === k3s_restore_id ? stage : 'none'])) %>
 k3s_restore_stage: <%= k3s_restore_stages[inventory_hostname] ?? 'none' %>
 k3s_restore_resumes: <%= Object.values(k3s_restore_stages).some(stage => stage !== 'none') %>
-# A server that has the new data and does not run is stopped as well: it may be restarting again and again.
+# Also stop a server that already has the new data but is not active, because it may be in a restart loop.
 k3s_restore_stops: <%= !['reset', 'aside'].includes(k3s_restore_stage) || facts.k3s.service !== 'active' %>
 
-# Tokens in the form K10<hash of the CA>::server:<password>: the one that the data is encrypted with, and the one of the nodes.
+# The token that encrypts the restored data, in the form K10<CA hash>::server:<password>.
 k3s_restore_token: <%= k3sRestoreToken({ k3s_given_token, hostvars, k3s_restore_server }) %>
 k3s_restore_password: <%= (k3s_restore_token ?? '').replace(/^K10[0-9a-f]*::[^:]*:/, '') %>
-# It may lack the hash of the CA, which is corrected later.
+# The user-supplied token. Its CA hash may be missing, and is corrected later.
 k3s_given_token: <%= k3sGivenToken({ hostvars, k3s_restore_server, k3s_present_token }) %>
-# K10<hash of the CA>, as soon as the server with the data runs.
+# K10<CA hash>, available once the restored server is running.
 k3s_restored_hash: <%= /^K10[0-9a-f]+/.exec(hostvars[k3s_restore_server].k3s_restored_token?.text ?? '')?.[0] ?? null %>
 k3s_present_token: <%= k3sPresentToken({ k3s_restore_resumes, hostvars, k3s_restore_server, k3s_servers }) %>
-# The token that the nodes had when the restore began. After an interruption, some have the new one.
+# Stores the token from before the restore, because after an interruption some nodes already have the new one.
 k3s_kept_token: <%= k3s_config_dir %>/.tsplay-restore-token
 k3s_other_ca: >-
   <%= k3s_restore_token !== null && k3s_present_token !== null && k3s_restore_token.split('::')[0] !== k3s_present_token.split('::')[0] %>
 k3s_token_changes: <%= k3sTokenChanges({ k3s_restore_token, k3s_present_token, k3s_servers, hostvars }) %>
-# The server's own address: the address of the cluster may lead to a server that is down.
+# Use the restored server's own address, because the cluster endpoint may route to a server that is down.
 k3s_rejoin_url: <%= k3sUrl(kube_addresses[k3s_restore_server], k3s_listen_port) %>
 k3s_rejoin_problem: <%= k3sRejoinProblem({ facts, inventory_hostname, k3s_restore_server, kube_server_names }) %>
 k3s_rejoin_file: <%= k3s_config_dir %>/config.yaml.d/99-tsplay-rejoin.yaml
 
-# Hosts that do not answer now are still in the inventory.
+# Includes unreachable hosts, so that their nodes are not treated as stale.
 k3s_inventory_names: <%= k3s_nodes.filter(host => !k3s_lost.includes(host)).map(host => hostvars[host].k3s_called ?? host.toLowerCase()) %>
 k3s_restored_nodes: <%= fromJson(vars.k3s_nodes_after?.stdout || '{"items":[]}').items.map(node => node.metadata) %>
 k3s_stale_nodes: <%= k3s_restored_nodes.map(node => node.name).filter(name => !k3s_inventory_names.includes(name)) %>

@@ -1,6 +1,6 @@
 #!/bin/sh
-# The work of k3s-killall.sh and k3s-uninstall.sh: node.sh killall|uninstall
-# It runs the scripts next to it, which are those of stop.yaml and reset.yaml.
+# Implements k3s-killall.sh and k3s-uninstall.sh: node.sh killall|uninstall
+# It calls the scripts in its own directory, which are the same ones that stop.yaml and reset.yaml use.
 action=$1 here=${0%/*}
 if [ $# != 1 ]; then
   echo "this script takes no arguments" >&2
@@ -9,7 +9,7 @@ fi
 [ "$(id -u)" = 0 ] || exec sudo sh "$0" "$action"
 { read -r data && read -r location && read -r units && read -r bin; } <"$here/paths" || exit 1
 
-# The password lets the host join again under its name.
+# Keep the node password, so that the host can rejoin under the same name.
 host() { sh "$here/host.sh" "$1" "$data" "$location" "$units" "$bin" password '' 15; }
 
 host stop || exit 1

@@ -13,7 +13,7 @@
     mode: '0644'
   diff: false
 
-# They never change, so those of k3s's installer or of the user can stay.
+# These wrappers never need updating, so existing scripts from the k3s installer or the user are left in place.
 - name: Add k3s-killall.sh and the uninstall script
   copy:
     content: "#!/bin/sh\n# Written by tsplay.\nexec sh <%= k3s_scripts_dir %>/node.sh <%= item.action %> \"$@\"\n"

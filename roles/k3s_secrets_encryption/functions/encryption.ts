@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { HostVars, NodeObject, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** Whether the step was made by an earlier run: k3s does not expect a second `enable` where it has a configuration without a key. */
+/** Whether an earlier run already did this `enable` step. k3s does not expect a second `enable` on a config without a key. */
 export const k3sEncryptionStepDone = pure(
   (input: {
     k3s_encryption_step: { command: readonly string[] }
@@ -13,7 +13,7 @@ export const k3sEncryptionStepDone = pure(
       !/no configuration file found|AES-CBC|XSalsa20/.test(input.k3s_encryption.stdout)),
 )
 
-/** The hash of the encryption's configuration that each node has loaded. */
+/** Maps each node to the hash of the encryption config that it has loaded. */
 export const k3sEncryptionHashes = pure(
   ({ k3s_encryption_nodes: nodes }: { k3s_encryption_nodes: { stdout: string } }) => {
     const { items } = JSON.parse(nodes.stdout) as { items: readonly NodeObject[] }
@@ -26,7 +26,7 @@ export const k3sEncryptionHashes = pure(
   },
 )
 
-/** Whether this server restarts to load the result of a step. */
+/** Whether this server must restart to load the result of a step. */
 export const k3sEncryptionRestarts = pure(
   (input: {
     hostvars: HostVars<{ k3s_encryption_done?: TaskResult }>

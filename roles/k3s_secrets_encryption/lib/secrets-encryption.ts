@@ -1,9 +1,9 @@
 import { hasChange, type Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
 
-/** The first releases that can turn encryption on in a cluster that was made without it. */
+/** The first releases that can enable encryption in a cluster created without it. */
 const enablesLater: readonly Release[] = ['v1.33.7+k3s3', 'v1.34.3+k3s3', 'v1.35.0+k3s3']
 
-/** Since these, one command changes the key: `rotate-keys`. */
+/** The first releases with `rotate-keys`, which rotates the key in one command. */
 const rotatesKeys: readonly Release[] = ['v1.30.5+k3s1', 'v1.31.1+k3s1']
 
 export const canEnableLater = (release: Release): boolean => hasChange(release, enablesLater)
@@ -22,7 +22,7 @@ interface Switch {
   readonly release: Release | null
 }
 
-/** Why a change of `secrets-encryption` would make Secrets unreadable; undefined: it would not. */
+/** Returns the reason why changing `secrets-encryption` would make Secrets unreadable, or undefined if the change is safe. */
 export function switchProblem({ running, wanted, state, release }: Switch): string | undefined {
   if (!running && wanted && state === 'none') return switchOnProblem(release)
   if (running && !wanted && state === 'on')
@@ -33,7 +33,7 @@ export function switchProblem({ running, wanted, state, release }: Switch): stri
   return undefined
 }
 
-/** The refusal to set `secrets-encryption` if the servers run without it. */
+/** Returns the error for setting `secrets-encryption` on servers that run without it. */
 function switchOnProblem(release: Release | null): string {
   const reason =
     'the servers run without secrets-encryption. If only this setting changed, each server would create its own key, and ' +
@@ -49,7 +49,7 @@ function switchOnProblem(release: Release | null): string {
 /** The parsed output of `k3s secrets-encrypt status`. */
 export interface EncryptionStatus {
   readonly on: boolean
-  /** The servers have a configuration of encryption, be it without a key. */
+  /** Whether the servers have an encryption config, even one without a key. */
   readonly configured: boolean
   readonly hasKeys: boolean
 }
@@ -65,9 +65,9 @@ export function parseEncryptionStatus(output: string): EncryptionStatus {
 /** A command on one server, after which all servers restart, one at a time. */
 export interface EncryptionStep {
   readonly command: readonly string[]
-  /** The stages of k3s that it can begin in. */
+  /** The k3s rotation stages in which this step can start. */
   readonly from: readonly string[]
-  /** The servers also get the configuration of the inventory. */
+  /** Whether the step also applies the inventory's configuration to the servers. */
   readonly configure: boolean
 }
 
@@ -76,9 +76,9 @@ export interface EncryptionRequest {
   readonly release: Release
   readonly enable: boolean
   readonly rotate: boolean
-  /** A run that turned encryption on was interrupted. */
+  /** Whether an earlier run was interrupted while enabling encryption. */
   readonly interrupted: boolean
-  /** The inventory sets `secrets-encryption`. */
+  /** Whether the inventory sets `secrets-encryption`. */
   readonly wanted: boolean
 }
 
@@ -89,7 +89,7 @@ const step = (command: string[], from = atRest, configure = false): EncryptionSt
   configure,
 })
 
-/** The steps of a request, or why it cannot be. https://docs.k3s.io/cli/secrets-encrypt */
+/** Returns the steps for a request, or the reason why it is impossible. See https://docs.k3s.io/cli/secrets-encrypt */
 export function planEncryption(
   request: EncryptionRequest,
 ): { steps: EncryptionStep[] } | { problem: string } {

@@ -1,19 +1,19 @@
-# What the status last reported to this server.
+# Parsed from the latest output of `k3s secrets-encrypt status` on this server.
 k3s_encryption_on: "<%= /^Encryption Status: Enabled/m.test(k3s_encryption.stdout) %>"
 k3s_encryption_stage: "<%= /^Current Rotation Stage: (\\S+)/m.exec(k3s_encryption.stdout)?.[1] ?? 'start' %>"
 k3s_encryption_equal: <%= /All hashes match|no configuration file found/.test(k3s_encryption.stdout) || k3s_encryption_prepared %>
-# `enable` has prepared encryption, and no server has restarted with it.
+# Whether `enable` has written the encryption config but the server has not restarted with it yet.
 k3s_encryption_prepared: <%= k3s_encryption.rc !== 0 && k3s_encryption_config.rc === 0 %>
 
-# Where the commands run: the same server to the end of the run.
+# The server that runs the commands. It stays the same for the whole run.
 k3s_encryption_first: >-
   <%= k3s_servers.map(host => hostvars[host].k3s_encryption_server).find(host => host !== undefined) ?? k3s_answering[0] %>
-# On that server, while encryption is being turned on: the stages of k3s do not tell.
+# A marker on that server while encryption is being enabled, which the k3s rotation stage does not reveal.
 k3s_encryption_file: <%= k3s_config_dir %>/.tsplay-encryption
 
-# The step that this play is for. After it, all servers load its result.
+# The step of the current play. All servers load its result afterwards.
 k3s_encryption_step: <%= k3s_encryption_plan.steps[Number(k3s_encryption_pass) - 1] %>
-# `enable` is not repeated: k3s does not expect it where it has a configuration without a key.
+# `enable` is not repeated, because k3s does not expect it on a config without a key.
 k3s_encryption_step_done: <%= k3sEncryptionStepDone({ k3s_encryption_step, k3s_encryption_on, k3s_encryption }) %>
 
 k3s_encryption_hashes: <%= k3sEncryptionHashes({ k3s_encryption_nodes }) %>

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Says `same` if the user who logged in, and became root by sudo or doas, has k3s's kubeconfig as the role gives it.
+# Prints `same` if the login user (before sudo or doas) already has the kubeconfig and .bashrc line that the role would write.
 # user-config.sh LINE_OF_BASHRC
 user=${SUDO_USER:-${DOAS_USER:-}}
 case $user in '' | root | *[!A-Za-z0-9._-]* | -*) exit 0 ;; esac

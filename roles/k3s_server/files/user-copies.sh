@@ -1,6 +1,6 @@
 #!/bin/sh
-# Prints the kubeconfigs of the user that are copies of k3s's own, present and former ones: they know one cluster, on this host.
-# ~/.kube comes last where it has nothing else.
+# Prints the user's current and old copies of the k3s kubeconfig, recognized by having a single cluster on localhost.
+# Also prints ~/.kube, last, if it contains nothing else.
 cd ~/.kube 2>/dev/null || exit 0
 others=no
 for file in * .[!.]*; do

@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** config.yaml of a server. */
+/** Returns the content of a server's config.yaml. */
 export const k3sServerConfig = pure(
   (input: {
     k3s_server_token: string

@@ -1,4 +1,4 @@
-# Copies of k3s's kubeconfig. Other roles include this file where they change the certificates of a server.
+# Updates the copies of the k3s kubeconfig. Other roles include this file after changing a server's certificates.
 - include_tasks: user.yaml
   when: user_kubectl && vars.ansible_user !== 'root' && k3s_api_servers.includes(inventory_hostname)
 

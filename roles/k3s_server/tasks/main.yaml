@@ -1,4 +1,4 @@
-# An empty first server with cluster-init makes a cluster of its own, whatever the others are.
+# An empty first server with cluster-init creates a new cluster, even if the other servers already form one.
 - name: Check that the server does not make a second cluster
   assert:
     that: "!k3s_is_first_server || facts.k3s.role === 'server' || kube_running_servers.length === 0"
@@ -20,7 +20,7 @@
 
 - import_role: { name: k3s_service }
 
-# An external database that already has a cluster replaces them.
+# If the external database already contains a cluster, that cluster's CAs replace the custom ones.
 - include_role: { name: kube_ca, tasks_from: compare }
   when: k3s_gets_own_cas && k3s_external_database
 

@@ -2,6 +2,6 @@
 
 - import_role: { name: k3s_service, tasks_from: upgrade }
 
-# k3s renews its certificates at a start.
+# Update the kubeconfigs, because k3s may renew its certificates when it starts.
 - import_tasks: kubeconfigs.yaml
   when: facts.k3s.managed

@@ -28,7 +28,7 @@
     - name: Create the directory of the kubeconfig
       file: { path: ~/.kube, state: directory, mode: '0750' }
 
-    # A kubeconfig of the user's own is kept beside it.
+        # Back up the existing kubeconfig, unless it is an earlier copy from k3s.
     - name: Write the kubeconfig of the user
       copy:
         content: <%= k3s_admin_file.text %>

@@ -1,4 +1,4 @@
-# Usually nothing has changed, and no session is opened as this user.
+# Compare as root first. Usually nothing has changed, which saves opening a session as the login user.
 - name: Compare the kubeconfig of the user with that of k3s
   inspect: { src: user-config.sh, argv: [<%= k3s_bashrc_line %>] }
   register: k3s_user_config_state

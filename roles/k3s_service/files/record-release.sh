@@ -1,5 +1,5 @@
 #!/bin/sh
-# Records the release of a binary with its size, inode and time, so that facts need not run it.
+# Caches a binary's release with its size, inode and mtime, so that gathering facts does not have to run it.
 # record-release.sh BINARY RECORD
 set -eu
 stamp=$(stat -Lc '%s %i %y' "$1")

@@ -19,11 +19,11 @@ interface Input {
   k3s_planned_files: readonly string[]
 }
 
-/** Labels and taints change through the API: kube_node lists them. */
+/** Omitted from the plan step: labels and taints are changed through the API, and kube_node reports them. */
 const ofRegistration = ['node-label', 'node-taint']
-/** node_prep also writes files that k3s does not read. */
+/** Matches the files from node_prep that k3s does not read. */
 const ofHost = /^\/etc\/(modules-load\.d|sysctl\.d|NetworkManager)\//
-/** Their changes are among the settings. */
+/** Matches the files whose changes are already listed as settings. */
 const hasSettings = /\.service$|\.env$|\/init\.d\//
 
 function changedSettings({ k3s_actual: actual, k3s_planned: planned }: Input): Setting[] {
@@ -33,7 +33,7 @@ function changedSettings({ k3s_actual: actual, k3s_planned: planned }: Input): S
     .map(({ name, before, after }) => ({ name, before: shown(before), after: shown(after) }))
 }
 
-/** The files that these loops would write or delete, if k3s reads them at its start. */
+/** Returns the files that these loop tasks would write or delete and that k3s reads at startup. */
 export const k3sChangedFiles = pure((...tasks: readonly (FileResults | undefined)[]): string[] =>
   tasks
     .flatMap((task) => task?.results ?? [])
@@ -44,7 +44,7 @@ export const k3sChangedFiles = pure((...tasks: readonly (FileResults | undefined
     .filter((path) => !ofHost.test(path)),
 )
 
-/** The arguments of kube_plan_step for the decision `k3s_starts`. */
+/** Returns the kube_plan_step arguments that describe whether and why k3s would be started. */
 export const k3sPlannedStep = pure((input: Input) => {
   const { k3s_actual: actual, k3s_from_release: before, k3s_release: after } = input
   if (!input.k3s_starts) return {}

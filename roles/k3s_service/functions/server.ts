@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { PodSecurity } from 'tsplay/roles/k3s_cluster/lib/types.js'
 
-/** kube-apiserver's admission configuration: the Pod Security Standard of namespaces that name none. */
+/** Returns the kube-apiserver admission config, which sets the default Pod Security Standard for namespaces. */
 export const k3sAdmission = pure(({ k3s_pod_security: given }: { k3s_pod_security: PodSecurity | null }) => {
   const modes = (['enforce', 'audit', 'warn'] as const).flatMap((mode) => [
     [mode, given?.[mode] ?? 'privileged'],

@@ -9,7 +9,7 @@ import type {
   Text,
 } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** The addresses of the cluster, which need no proxy. */
+/** Returns the cluster's own addresses, which must bypass the proxy. */
 export const k3sUnproxied = pure(
   (input: {
     k3s_nodes: Hosts
@@ -36,7 +36,7 @@ export const k3sUnproxied = pure(
   },
 )
 
-/** Whether k3s must restart: something that it reads at its start has changed since, or in this run. */
+/** Whether k3s must restart because a file that it reads at startup has changed, in this run or since its last start. */
 export const k3sRestart = pure(
   (input: {
     k3s_state: { outdated: boolean }
@@ -75,7 +75,7 @@ export const k3sRestart = pure(
   },
 )
 
-/** k3s keeps its own containerd and kubelet in step, unless the user overrides one. */
+/** Whether the cgroup drivers of the runtime and kubelet may differ. k3s keeps them consistent unless the user overrides one. */
 export const k3sDriversMayDiffer = pure(
   (input: {
     container_runtime: string
@@ -90,7 +90,7 @@ export const k3sDriversMayDiffer = pure(
     (input.containerd_config_template ?? input.containerd_config_extra ?? null) !== null,
 )
 
-/** A node that runs one release, or ran it until an upgrade was interrupted, and is to run another. */
+/** Whether a running node, or one with an interrupted upgrade, is switching to a different release. */
 export const k3sChangesRelease = pure(
   (input: { k3s_from_release: Text; k3s_left_release: Text; k3s_release: Text; facts: HostFacts }) => {
     const { k3s_from_release: from, k3s_release: to } = input
@@ -101,7 +101,7 @@ export const k3sChangesRelease = pure(
 
 const minorOf = (release: string | null) => (release ?? '').split('.').slice(0, 2).join('.')
 
-/** Whether pods leave the node before k3s restarts. */
+/** Whether the node is drained before k3s restarts. */
 export const k3sDrains = pure(
   (input: {
     k3s_is_node: boolean
@@ -114,7 +114,7 @@ export const k3sDrains = pure(
     kube_drained_before?: boolean
   }) => {
     if (!input.k3s_is_node || input.kube_members.length < 2) return false
-    // An interrupted upgrade had drained it.
+    // An interrupted upgrade has already drained the node.
     if (input.kube_drained_before === true) return true
     if (!input.k3s_changes_release || input.facts.k3s.service !== 'active') return false
     const { cluster_upgrade_drain: drain } = input
@@ -125,7 +125,7 @@ export const k3sDrains = pure(
   },
 )
 
-/** Whether a server can be asked about this node: the first servers of a cluster may have no API yet. */
+/** Whether an API server is available to query this node's status. A cluster's first servers may start before any API does. */
 export const k3sCanAsk = pure(
   (input: {
     k3s_is_node: boolean
@@ -143,7 +143,7 @@ export const k3sCanAsk = pure(
   },
 )
 
-/** The message for a failed start, with its remedy. */
+/** Returns the error message for a failed start, including the remedy. */
 export const k3sFailure = pure(
   (input: {
     k3s_unit: string
@@ -153,7 +153,7 @@ export const k3sFailure = pure(
     k3s_rolled_back?: TaskResult
   }) => {
     const { msg, stderr } = input.ansible_failed_result ?? {}
-    // k3s was not touched, and the message names the pods.
+    // After a failed drain, k3s is unchanged and the message already names the pods.
     if (msg?.startsWith('could not drain')) return msg
     const last = (stderr ?? '').trim().split('\n').at(-1)!
     return [

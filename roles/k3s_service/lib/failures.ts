@@ -1,13 +1,13 @@
-/** A known failure of k3s, with its remedy. */
+/** A known k3s failure and its remedy. */
 interface KnownFailure {
-  /** An extended regular expression (grep -E) for a line of the log. */
+  /** An extended regular expression (grep -E) that matches a log line. */
   readonly says: string
   readonly means: string
-  /** k3s ends, and it helps to start it again: always, or maybe. */
+  /** Whether the failure is transient, so that starting k3s again will help (`true`) or might help (`'maybe'`). */
   readonly passes?: true | 'maybe'
 }
 
-/** The first that fits is named. */
+/** Checked in order; the first match is reported. */
 const knownFailures: readonly KnownFailure[] = [
   {
     says: 'critical configuration( value)? mismatch',
@@ -102,32 +102,32 @@ const knownBy = (passes: KnownFailure['passes']): string =>
     .map(({ says }) => says)
     .join('|')
 
-/** Extended regular expressions for lines of the log that report an error. */
+/** Extended regular expressions that match errors in the log. */
 export const logPatterns = {
   /**
-   * By level, in the forms of k3s, Kubernetes and etcd; what says why an agent keeps waiting has the level info, and which setting
-   * differs, warning.
+   * Matches the error levels of k3s, Kubernetes and etcd. Also matches two lower-level messages: the reason why an agent keeps
+   * waiting (info) and the name of a mismatched setting (warning).
    */
   errors:
     'level=(error|fatal|panic)|^[EF][0-9]{4} |"level":"(error|fatal|panic)"|server is not ready:|critical configuration mismatched|Incorrect Usage|Failed to execute|^(panic|fatal error):',
-  /** An agent tries these again for ever, and it will not help. */
+  /** Permanent errors that an agent would retry forever. */
   final:
     '(Failed to validate connection to cluster|server is not ready:).*(Node password rejected|CA hash does not match|not authorized|Unauthorized|invalid token)',
-  /** k3s ends with one of these however often it is started. */
+  /** Permanent errors that make k3s exit at every start. */
   lasting: knownBy(undefined),
-  /** k3s ends with one of these until another server is ready. */
+  /** Transient errors that make k3s exit until another server is ready. */
   passing: knownBy(true),
 } as const
 
-/** The diagnosis from the log of k3s. */
+/** A diagnosis based on the k3s log. */
 export interface Explanation {
   /** The cause and its remedy, if known. */
   readonly cause: string | null
-  /** The last errors, each once, without their time. */
+  /** The most recent errors, deduplicated and without timestamps. */
   readonly errors: readonly string[]
 }
 
-/** An error for display: without its timestamp, and only the message of etcd's JSON. */
+/** Formats a log line for display: strips the timestamp, and extracts the message from etcd's JSON lines. */
 function readable(line: string): string {
   const [, json] = /^(\{.*\})$/.exec(line.trim()) ?? []
   if (json === undefined) return line.replace(/^time="[^"]*" /, '').trim()
@@ -137,10 +137,10 @@ function readable(line: string): string {
   return `etcd ${level}: ${[message, error].filter((text) => text !== undefined).join(': ')}`
 }
 
-/** Errors that follow from a shutdown, and do not explain it. */
+/** Whether an error is a consequence of the shutdown rather than its cause. */
 const isConsequence = (line: string): boolean => /context canceled|server is stopping/.test(line)
 
-/** Explains why k3s failed, by the lines of its log that report an error, in their order. */
+/** Diagnoses a k3s failure from its log lines, given oldest first. */
 export function explainFailure(lines: readonly string[]): Explanation {
   const errors = lines.filter((line) => new RegExp(logPatterns.errors).test(line))
   const known = (some: readonly string[]) =>

@@ -1,15 +1,16 @@
 import { type Completed, name, outputText, type ResultFields } from 'tsplay/kit'
 import { type Explanation, explainFailure, logPatterns } from './failures.js'
 
-/** The argument that names the service. */
+/** The schema of the `unit` argument. */
 export const unit = name
   .refine((v) => /^[A-Za-z0-9_@][A-Za-z0-9_.@-]*$/.test(v), 'is not the name of a service')
   .default('k3s')
   .describe('Name of the service: k3s or k3s-agent.')
 
 /**
- * `log_errors`: the last errors that `$unit` logged since `$mark`, a cursor of the journal, the time `@EPOCH`, or the size that the
- * log of OpenRC had; without errors, its last lines. `find_init` comes first, `log_mark` gives the present place.
+ * Shell functions for reading the log of `$unit`. Call `find_init` first. `log_mark` prints the current log position.
+ * `log_errors` prints the latest errors since `$mark`, or the last lines if there are none. `$mark` is a journal cursor,
+ * `@EPOCH`, or a byte offset in the OpenRC log.
  */
 export const logFunctions = `find_init() {
   PATH=$PATH:/usr/sbin:/sbin
@@ -39,7 +40,7 @@ log_errors() {
 }
 `
 
-/** The variable that `log_errors` filters by. */
+/** The shell variable with the pattern that `log_errors` filters by. */
 export const logValues = { errors: logPatterns.errors } as const
 
 /** The result of `log_errors`. */
@@ -59,7 +60,7 @@ export const logOf = (completed: Completed): LogFields & ResultFields => ({
   ...readLog(outputText(completed.stdout)),
 })
 
-/** The explanation as lines for display. */
+/** Formats the diagnosis as lines for display. */
 export const logText = (unit: string, { cause, errors, last }: LogFields): string[] => [
   ...(cause === null ? [] : [`likely: ${cause}`]),
   ...(errors.length > 0 ? [`last errors of ${unit}:`, ...errors] : []),

@@ -20,7 +20,6 @@ const script = shellScript(
   `${logFunctions}find_init\nlog_errors`,
 )
 
-/** Reads why k3s fails. */
 export const k3sLog = defineModule({
   name: 'k3s_log',
   doc: {

@@ -15,7 +15,7 @@ const args = z.strictObject({
 
 type Args = z.output<typeof args>
 
-// Hosts store the digest in .tsplay-loaded: another order or other paths would restart every node.
+// Hosts store this digest in .tsplay-loaded, so changing the paths or their order would restart every node.
 // The registration file is left out, because a node reads its labels and taints only when it registers.
 const script = shellScript(
   'k3s-service-state',

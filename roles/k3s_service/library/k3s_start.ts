@@ -11,13 +11,13 @@ const args = z.strictObject({
 
 type Args = z.output<typeof args>
 
-/** The same as a task of `service`, which plans it. */
+/** Converts the arguments to those of the `service` module, which handles probing and diffing. */
 const asService = ({ unit: name, restart, timeout }: Args) =>
   service.args.parse({ name, state: restart ? 'restarted' : 'started', enabled: true, timeout })
 
-// The start runs in the background while the log is checked for fatal errors. Only repeated errors count.
-// k3s ends whenever one of its parts does, which a busy machine or another server that restarts can cause: systemd starts it again
-// then, and so does this, unless the cause is certain to stay.
+// Starts the service in the background and watches the log, giving up if a permanent error keeps repeating.
+// k3s exits whenever one of its components does, for example on an overloaded host or while another server restarts.
+// Like systemd, this script then retries the start, unless the error is known to be permanent.
 const script = shellScript(
   'k3s-start',
   'apply',
@@ -85,7 +85,6 @@ const endings: Readonly<Record<string, (timeout: number) => string>> = {
   ended: () => 'because it ended',
 }
 
-/** Starts k3s. */
 export const k3sStart = defineModule({
   name: 'k3s_start',
   doc: {
@@ -100,18 +99,18 @@ export const k3sStart = defineModule({
   probe: (host, args: Args) => service.probe(host, asService(args)),
   diff(args, state) {
     const change = service.diff(asService(args), state)
-    // A start that hangs still counts as running: only a restart reads the files again.
+    // A hung start is treated as running, because only a restart makes k3s read its files again.
     const isDown =
       state.kind === 'systemd'
         ? ['inactive', 'failed'].includes(state.unit.status.ActiveState ?? '')
         : state.service.status === 'stopped'
-    // `service` counts such a unit as started. Its node may be Ready before k3s has finished, or k3s may never finish.
+    // `service` treats an activating unit as started, but k3s may never finish starting, even if its node is already Ready.
     if (!change && state.kind === 'systemd' && state.unit.status.ActiveState === 'activating')
       return { summary: [`wait for the start of ${args.unit}.service`], differences: [], data: 'wait' }
     return change && { ...change, data: args.restart && !isDown ? 'restart' : 'start' }
   },
   async apply(host, { unit, timeout }, { data: action }) {
-    // systemd joins a start to the one that is under way.
+    // If a start is already in progress, `systemctl start` waits for it.
     const verb = action === 'wait' ? 'start' : action
     const { final, lasting, passing } = logPatterns
     const values = { unit, verb, limit: `${Math.ceil(timeout)}`, final, lasting, passing }
@@ -122,7 +121,7 @@ export const k3sStart = defineModule({
     if (outcome === 'started') return action === 'wait' ? {} : { began: Number(log[0]) }
     const found = readLog(log.join('\n'))
     const how = endings[outcome]?.(timeout) ?? outputText(completed.stderr)
-    // The role prints the whole log: it also reports nodes that start and do not become Ready.
+    // Include only one line here. The role prints the full diagnosis, also for nodes that start but never become Ready.
     const last = [...found.errors, ...found.last].at(-1)
     const why = found.cause === null ? last : `likely: ${found.cause}`
     const message = `could not ${verb} ${unit}.service ${how}`

@@ -1,4 +1,4 @@
-# Errors from before this run are not the cause.
+# Ignore errors logged before this run, which cannot be the cause.
 - name: Find out why k3s fails
   k3s_log: { unit: <%= k3s_unit %>, since: <%= facts.time.epoch %> }
   failed_when: false

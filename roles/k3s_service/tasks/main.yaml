@@ -3,7 +3,7 @@
     that: "!/--(agent-)?token[ =]/.test(k3s_args)"
     fail_msg: "every user of the host can read the arguments of a command: set the token in `token` or in server_config_yaml"
 
-# The shipped playbooks have checked all nodes before this one's turn.
+# The bundled playbooks run these checks on all nodes up front, in which case they are skipped here.
 - include_role: { name: k3s_adopt }
   when: k3s_is_adopted && vars.k3s_losses === undefined
 
@@ -45,7 +45,7 @@
   loop_control: { label: <%= item.dest %> }
   register: k3s_unit_files
 
-# Any text in them may be a secret, also in the files that they replace.
+# These files, and the versions that they replace, may contain secrets anywhere, so their output is hidden entirely.
 - name: Write the environment of the service, and k3s_files
   template: *file
   loop: <%= k3s_service_files.filter(file => k3s_secret_templates.includes(file.src)) %>

@@ -16,7 +16,7 @@
 - name: Record the start
   when: vars.k3s_start_only !== true
   block:
-    # This comes first: after an interruption between the two records, the next run writes both.
+        # Do this before recording Ready, so that the next run repeats both steps if this one is interrupted in between.
     - name: Record that the upgrade is finished
       file: { path: <%= k3s_left_file %>, state: absent }
       changed_when: false

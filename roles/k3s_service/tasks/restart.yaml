@@ -18,7 +18,7 @@
             - k3s_upgrade_snapshot && facts.k3s.role === 'server' && !k3s_has_etcd && !k3s_external_database
             - k3s_from_release === facts.k3s.installed && ![null, k3s_release].includes(k3s_from_release)
 
-        # A later run needs it for a rollback, if this one ends before the node is Ready.
+                # If this run is interrupted before the node is Ready, a later run needs this record to roll back.
         - name: Record the previous release
           copy: { content: "<%= facts.k3s.installed + '\\n' %>", dest: <%= k3s_left_file %>, mode: '0600' }
           diff: false

@@ -1,4 +1,4 @@
-# A node that has joined once starts without it.
+# Checked only for new nodes: a node that has joined before can start without the endpoint.
 - name: Check that the cluster answers where this node joins it
   wait_for:
     host: <%= k3s_joined_at[0] %>
@@ -17,7 +17,7 @@
 - include_tasks: restart.yaml
   when: k3s_starts
 
-# The first stays in the plan if the decision depends on a change that check mode has not made.
+# The possible restart stays in the plan if the decision depends on a change that check mode has not applied.
 - name: Plan a possible restart
   kube_plan_step: { action: unknown }
   when: ansible_check_mode
@@ -26,7 +26,7 @@
   kube_plan_step: "<%= { ...k3s_planned_step, decides: true } %>"
   when: ansible_check_mode
 
-# Cut, or given up, before it was Ready.
+# An earlier run started k3s, but was interrupted or timed out before the node became Ready.
 - name: Finish an interrupted start
   when: "!k3s_starts && !k3s_state.ready"
   block:

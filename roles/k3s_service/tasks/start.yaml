@@ -1,11 +1,11 @@
-# If the run is interrupted before the new record, the next one starts k3s again.
+# Delete the record first, so that the next run restarts k3s if this one is interrupted before writing the new record.
 - name: Delete the record of the loaded files
   file: { path: <%= k3s_loaded_file %>, state: absent }
   when: k3s_restart && k3s_state.loaded_digest !== null
   changed_when: false
   register: k3s_forgotten
 
-# Other installers have other names, such as k3s-node. The node keeps its name, its password and its pods.
+# Other installers use different unit names, such as k3s-node. The node keeps its name, password and pods.
 - name: Replace the service of another installer
   when: facts.k3s.unit !== null && facts.k3s.unit !== k3s_unit
   block:

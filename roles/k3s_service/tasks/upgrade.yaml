@@ -1,6 +1,6 @@
-# Switches to the release of the run, and writes no configuration.
+# Switches to the target release without writing any configuration.
 - import_tasks: state.yaml
 
-# A node of another installer has no record of its loaded files. That alone is no reason to restart it.
+# A node set up by another installer has no record of its loaded files, which is not in itself a reason to restart it.
 - import_tasks: run.yaml
   when: facts.k3s.managed || k3s_left_release !== null || facts.k3s.installed !== k3s_release || k3s_running !== k3s_release

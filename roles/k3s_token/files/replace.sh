@@ -1,10 +1,10 @@
 #!/bin/sh
-# Replaces the token wherever k3s reads it on this host: config.yaml, config.yaml.d, the unit, its drop-ins and its environment, a
-# token-file that one of them names, and the server's own file. The form of each (K10…::server:) is kept.
+# Replaces the token everywhere k3s reads it on this host: config.yaml, config.yaml.d, the unit with its drop-ins and
+# environment, any token-file that they refer to, and server/token. A K10…::server: prefix is preserved.
 # replace.sh look|write UNIT UNITS_DIR DATA_DIR
-# Standard input has two lines, the old text and the new one. Both are literal, but for the old text K10: it is the hash of any CA.
-# Only settings that hold a token are changed. "look" prints the files that would change, "write" prints "changed":
-# what a task with no_log prints is hidden from then on, names of files included. systemd reloads a changed unit.
+# Reads two lines from stdin: the old and the new text. Both are literal, except that the old text K10 matches any CA hash.
+# Only token settings are changed, and systemd is reloaded if a unit changes. `look` prints the files that would change.
+# `write` prints only "changed", because the output of a no_log task is redacted from then on, and would hide the file names.
 action=$1 unit=$2 units=$3 data=$4
 config=/etc/rancher/k3s
 reload=no wrote=no
@@ -16,8 +16,8 @@ if [ -z "$OLD" ] || [ -z "$NEW" ]; then
 fi
 export OLD NEW
 
-# WHOLE: every line, else those that hold a token, in YAML, in an environment or on a command line. The value may follow on the
-# next line of a command. agent-token is another setting.
+# changed FILE WHOLE: prints FILE with the token replaced. With WHOLE=yes, all lines are searched; otherwise only token settings
+# in YAML, environment files and command lines, where the value may be on the next line. agent-token is not affected.
 changed() {
   WHOLE=$2 awk '
     BEGIN { old = ENVIRON["OLD"]; new = ENVIRON["NEW"]; whole = ENVIRON["WHOLE"] }
@@ -50,7 +50,7 @@ changed() {
 
 handle() {
   [ -f "$1" ] || return 0
-  # A copy would hold the new token: none is made before it is known to be needed, and none by "look".
+  # A temporary copy would contain the new token, so create one only if the file changes, and never for `look`.
   changed "$1" "$2" | cmp -s - "$1" && return 0
   if [ "$action" != write ]; then
     echo "$1"
@@ -79,7 +79,7 @@ for file in "$config/config.yaml" "$config"/config.yaml.d/*.yaml "$config"/confi
   named=$(named_in "$file" | head -n 1)
   if [ -n "$named" ]; then handle "$named" yes; fi
 done
-# What a server starts with that is told no token.
+# A server without a configured token reads it from server/token.
 if [ "$unit" = k3s ]; then handle "$data/server/token" yes; fi
 if [ "$reload" = yes ] && [ -d /run/systemd/system ]; then systemctl daemon-reload || exit 1; fi
 if [ "$wrote" = yes ]; then echo changed; fi

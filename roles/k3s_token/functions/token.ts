@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { Hosts, HostVars, LoopResult, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** The server that changes the token: the one of an interrupted run, else one that answers. */
+/** Returns the server that rotates the token: the one used by an interrupted run, otherwise any that responds. */
 export const k3sTokenServer = pure(
   (input: {
     k3s_servers: Hosts
@@ -22,7 +22,7 @@ export const k3sTokenServer = pure(
   },
 )
 
-/** The final message of a token change. */
+/** Returns the final message of a token rotation. */
 export const k3sTokenReport = pure(
   (input: {
     k3s_token_given: boolean
@@ -43,7 +43,7 @@ export const k3sTokenReport = pure(
   },
 )
 
-/** The new token in its short form: K10<hash of the CA>::server:<password> without all that comes before the password. */
+/** Returns the new token in its short form: only the password from K10<CA hash>::server:<password>. */
 export const k3sTokenNew = pure(
   (input: {
     ansible_check_mode: boolean
@@ -59,7 +59,7 @@ export const k3sTokenNew = pure(
         ),
 )
 
-/** The problem with a server's answers to the old and the new token; `null` if it refuses only the old one. */
+/** Checks that a server rejects the old token and accepts the new one. Returns the problem, or null. */
 export const k3sRotationProblem = pure((input: { k3s_token_tried?: LoopResult }) => {
   const [old, next] = input.k3s_token_tried?.results ?? []
   const isRefusal = (stderr = '') => /not authorized|Unauthorized/.test(stderr)

@@ -26,8 +26,8 @@
 - include_tasks: rotate.yaml
   when: inventory_hostname === k3s_token_server
 
-# From now on the data is encrypted with the new token, and only one server knows it. Without a copy, the loss of that server
-# would make the data of the others unreadable.
+# The data is now encrypted with the new token, which only one server has. Copy it to the others, so that losing that server
+# does not make their data unreadable.
 - name: Store both tokens on every server until all nodes have the new one
   copy: { content: <%= item.text %>, dest: <%= item.path %>, mode: '0600' }
   loop: <%= k3s_token_both %>

@@ -15,7 +15,7 @@
   changed_when: false
   register: k3s_token_places
 
-# k3s reads its passwords only at its start, also on the server where it has written the new token itself.
+# k3s reads its passwords only at startup, so even the server that wrote the new token may need a restart.
 - import_tasks: try.yaml
   when: kube_is_server && k3s_token_places.stdout === ''
 

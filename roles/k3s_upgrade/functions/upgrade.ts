@@ -12,7 +12,7 @@ import type {
   Text,
 } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** A server whose API answers, as far as it is known; `null` if there can be no cluster yet. */
+/** Returns a server whose API is expected to respond, or null if no cluster can be running. */
 export const k3sUpgradeApiHost = pure(
   (input: {
     k3s_api_servers: Hosts
@@ -30,7 +30,7 @@ export const k3sUpgradeApiHost = pure(
   },
 )
 
-/** The servers of this run, each with the release that it runs and the one that it is to run. */
+/** Returns the current and target release of each server in this run. */
 export const k3sServerReleases = pure(
   (input: {
     k3s_servers: Hosts
@@ -46,7 +46,7 @@ export const k3sServerReleases = pure(
       .filter(({ to }) => to !== null),
 )
 
-/** The releases of the servers outside this run, which do not change. */
+/** Returns the releases of the servers outside this run, which do not change. */
 export const k3sOtherReleases = pure(
   (input: {
     k3s_seen_nodes: Readonly<Record<string, NodeObject>>
@@ -63,7 +63,7 @@ export const k3sOtherReleases = pure(
         from: nodeInfo.kubeletVersion,
         to: nodeInfo.kubeletVersion,
       }))
-    // Servers without an agent are not nodes, and the API may be down.
+    // Also use the output of `k3s --version`, because agentless servers are not nodes and the API may be down.
     const asked = (input.k3s_server_versions?.results ?? []).flatMap(({ item: name, stdout }) => {
       const release = parseRelease(stdout)
       return release === null || nodes.some(({ to }) => to === release)
@@ -74,7 +74,7 @@ export const k3sOtherReleases = pure(
   },
 )
 
-/** Why the version skew cannot be checked: a release is unknown. */
+/** Returns an error for each unknown release that prevents the version skew check. */
 export const k3sUnknownReleases = pure(
   (input: {
     inventory_hostname: string
@@ -92,7 +92,7 @@ export const k3sUnknownReleases = pure(
       return [
         `k3s runs on ${input.inventory_hostname}, but its release cannot be read: check k3s --version there`,
       ]
-    // A new node restarts nothing, so one known server is enough.
+    // Adding a node restarts nothing, so knowing the release of one server is enough.
     if (from === null && input.k3s_other_releases.length > 0) return []
     const isListed = (host: string) => input.kube_node_list?.rc === 0 && input.hostvars[host]!.k3s_is_node
     return (input.k3s_server_versions?.results ?? [])
@@ -104,7 +104,7 @@ export const k3sUnknownReleases = pure(
   },
 )
 
-/** The configurations of this server, of another one in this run and of one that runs, to compare. */
+/** Returns the configs to compare: those of this server, of another server in this run, and of a running server. */
 export const k3sUpgradeSettings = pure(
   (input: {
     k3s_server_config: Settings
@@ -140,7 +140,7 @@ export const k3sUpgradeSettings = pure(
   },
 )
 
-/** The member of etcd that has the name or the address of this host; null if there is none. */
+/** Returns the etcd member with this host's name or address, or null if there is none. */
 export const k3sFormerMember = pure(
   (input: { k3s_seen_nodes: Readonly<Record<string, NodeObject>>; k3s_node_name: string; address: string }) =>
     Object.values(input.k3s_seen_nodes).find(
@@ -150,11 +150,11 @@ export const k3sFormerMember = pure(
     )?.metadata.name ?? null,
 )
 
-/** A token is the password alone, or K10, the hash of the CA, `::server:` and the password. */
+/** Compares two tokens. `given` may be just the password, or the full K10<CA hash>::server:<password>. */
 const isSameToken = (given: string, ofServer: string): boolean =>
   given.startsWith('K10') ? given === ofServer : given === ofServer.replace(/^K10[^:]*::(server:)?/, '')
 
-/** Why nodes could not join with the token of the inventory. */
+/** Returns the reasons why nodes could not join with the inventory's token. */
 export const k3sTokenProblems = pure(
   (input: {
     k3s_external_database: boolean
@@ -175,7 +175,7 @@ export const k3sTokenProblems = pure(
   },
 )
 
-/** Whether the data is saved now: this is the first server of an upgrade, and none has the new release yet. */
+/** Whether to back up the data now: this is the first server of an upgrade, and no server has the new release yet. */
 export const k3sUpgradeSaves = pure(
   (input: {
     inventory_hostname: string
@@ -196,7 +196,7 @@ export const k3sUpgradeSaves = pure(
   },
 )
 
-/** The server that saves the data: a running member of etcd in this run, or the server with SQLite. */
+/** Returns the server that backs up the data: a running etcd member in this run, or the SQLite server itself. */
 export const k3sUpgradeSaver = pure(
   (input: {
     k3s_has_etcd: boolean

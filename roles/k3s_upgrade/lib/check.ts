@@ -12,9 +12,9 @@ import { type Place, placeProblems } from './place.js'
 export interface NodeChange extends Omit<Upgrade, 'to'> {
   readonly name: string
   readonly server: boolean
-  /** It stores data of etcd. */
+  /** Whether the node is an etcd member. */
   readonly etcd: boolean
-  /** null: k3s stays as it is. */
+  /** The target release, or null if the release does not change. */
   readonly to: Release | null
 }
 
@@ -23,13 +23,13 @@ export interface ChangeRequest {
   readonly place?: Omit<Place, 'name' | 'server'> | undefined
   /** All servers, with their releases after the change. */
   readonly servers: readonly NodeRelease[]
-  /** For a server: its configuration, and those of the others. */
+  /** Only for servers: the configs of this server and of the others. */
   readonly settings?: Omit<SettingsCheck, 'name'> | undefined
   /** The encryption state of the running server. */
   readonly encryption: EncryptionState
 }
 
-/** The problems that block the change of a node, and warnings about the new release. */
+/** Returns the problems that block changing a node, and warnings about the new release. */
 export function checkChange({ node, place, servers, settings, encryption }: ChangeRequest): {
   problems: string[]
   warnings: string[]
@@ -62,7 +62,7 @@ export function checkChange({ node, place, servers, settings, encryption }: Chan
   }
 }
 
-/** An upgrade that has reached the new etcd on one server must go on: the others cannot stay behind. */
+/** Checks the etcd upgrade path, unless a server already runs the new etcd: in that case the others must follow. */
 function etcdProblems({ etcd, from, to }: NodeChange, servers: readonly NodeRelease[]): string[] {
   if (!etcd || from === null || to === null) return []
   const begun = servers.some((server) => server.from !== null && !changesEtcd(server.from, to))

@@ -3,7 +3,7 @@ import { listOf } from 'tsplay/roles/k3s_cluster/lib/installation/settings.js'
 /** The configuration of a server: config.yaml and its arguments. */
 export type ServerConfig = Readonly<Record<string, unknown>>
 
-/** Settings that all servers of a cluster need alike, with k3s's defaults: pkg/daemons/config, CriticalControlArgs. */
+/** Settings that must match on all servers, with their defaults. See CriticalControlArgs in k3s's pkg/daemons/config. */
 const alike: Readonly<Record<string, string>> = {
   'agent-token': '',
   'cluster-cidr': '10.42.0.0/16',
@@ -27,7 +27,7 @@ const alike: Readonly<Record<string, string>> = {
 /** Settings that cannot change after the cluster is created. */
 const permanent = ['cluster-cidr', 'service-cidr', 'cluster-domain']
 
-/** Its name in the messages of k3s. */
+/** A pseudo-setting for whether `disable` includes servicelb, which must also match on all servers. */
 const serviceLb = 'servicelb in disable'
 
 const listed = (value: unknown): string[] =>
@@ -45,7 +45,7 @@ function settingOf(config: ServerConfig, name: string): string {
   return value === undefined || value === null ? alike[name]! : listed(value).join(',')
 }
 
-/** The settings in which two servers differ although they must not. */
+/** Returns the settings that must match on all servers but differ between these two. */
 export const differences = (a: ServerConfig, b: ServerConfig): string[] =>
   [...Object.keys(alike), serviceLb].filter((name) => settingOf(a, name) !== settingOf(b, name))
 
@@ -56,8 +56,8 @@ export interface SettingsCheck {
   /** Another server of this run, with its desired configuration. */
   readonly other?: { readonly name: string; readonly wanted: ServerConfig } | undefined
   /**
-   * An existing server, with its actual configuration. `changes`: this run reconfigures it.
-   * `failing`: its k3s keeps starting, so the configuration may be wrong and need not be that of the cluster.
+   * An existing server with its actual configuration. `changes` is true if this run reconfigures it. `failing` is true if
+   * its k3s is stuck starting, in which case its configuration may differ from the cluster's.
    */
   readonly running?:
     | {
@@ -65,13 +65,13 @@ export interface SettingsCheck {
         readonly config: ServerConfig
         readonly changes: boolean
         readonly failing?: boolean
-        /** False: another installer has configured it, so the inventory may lack its settings. */
+        /** False if another installer configured the server, in which case the inventory may lack its settings. */
         readonly managed?: boolean
       }
     | undefined
 }
 
-/** Why k3s would not start, or the cluster would not work, with the settings of a server. */
+/** Returns the reasons why a server's settings would prevent k3s from starting or break the cluster. */
 export function settingsProblems({ name, wanted, other, running }: SettingsCheck): string[] {
   const problems = (other === undefined ? [] : differences(wanted, other.wanted)).map(
     (key) =>
@@ -83,7 +83,7 @@ export function settingsProblems({ name, wanted, other, running }: SettingsCheck
       problems.push(
         `${key} of the cluster is ${settingOf(running.config, key)}, and k3s cannot change it to ${settingOf(wanted, key)} in an existing cluster`,
       )
-    // k3s rewrites cred/passwd without saving it in the datastore, and refuses that file at its next start.
+    // k3s would rewrite cred/passwd without saving it to the datastore, and then reject that file at its next start.
     else if (key === 'agent-token' && !running.failing)
       problems.push(
         `the agent token of ${running.name} is not that of the inventory, and k3s would not start again after a change: ` +
@@ -103,6 +103,6 @@ export function settingsProblems({ name, wanted, other, running }: SettingsCheck
   return problems
 }
 
-/** Whether a configuration turns the encryption of Secrets on. */
+/** Whether a configuration enables Secrets encryption. */
 export const encryptsSecrets = (config: ServerConfig): boolean =>
   settingOf(config, 'secrets-encryption') === 'true'

@@ -1,14 +1,14 @@
 import { refusesCgroupV1 } from 'tsplay/roles/kube_cluster/lib/cgroups.js'
 import { isOlder, type Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
 
-/** The properties of a node that release notes depend on. */
+/** The node properties that determine which release notes apply. */
 export interface Upgrade {
-  /** The release that runs there; null: none. */
+  /** The running release, or null if k3s is not installed. */
   readonly from: Release | null
   readonly to: Release
-  /** Control groups of the host, as fact `cgroup.version`. */
+  /** The host's cgroup version, from the fact `cgroup.version`. */
   readonly cgroup: 1 | 2 | null
-  /** It runs pods. */
+  /** Whether the node runs pods. */
   readonly agent: boolean
   readonly kubeletArgs: readonly string[]
   /** Components of k3s that `disable` turns off. */
@@ -17,13 +17,13 @@ export interface Upgrade {
 
 interface Note {
   readonly since: Release
-  /** Without a repair, k3s does not start. */
+  /** Whether k3s fails to start until the problem is fixed. */
   readonly blocks: boolean
   readonly concerns: (upgrade: Upgrade) => boolean
   readonly text: string
 }
 
-/** Notes to read before an upgrade to a release. */
+/** Breaking changes in k3s releases. */
 const notes: readonly Note[] = [
   {
     since: 'v1.35.0+k3s1',
@@ -52,7 +52,7 @@ const notes: readonly Note[] = [
   },
 ]
 
-/** The problems and warnings of a node for a release. A blocking note also holds for a node that runs it. */
+/** Returns the problems and warnings that apply to a node. Blocking notes apply even if it already runs the release. */
 export function notesOn(upgrade: Upgrade): { problems: string[]; warnings: string[] } {
   const reached = notes.filter((note) => !isOlder(upgrade.to, note.since) && note.concerns(upgrade))
   const crossed = reached.filter(({ since }) => upgrade.from !== null && isOlder(upgrade.from, since))

@@ -1,26 +1,26 @@
 /** The actual and the desired role of a host in the cluster. */
 export interface Place {
   readonly name: string
-  /** The inventory has it among the servers. */
+  /** Whether the inventory lists the host as a server. */
   readonly server: boolean
   /** The role of the installed service. */
   readonly installed: 'server' | 'agent' | null
   readonly running: boolean
-  /** The first of the servers makes the cluster. */
+  /** Whether the host is the first server, which creates the cluster. */
   readonly first: boolean
-  /** Other servers that run. */
+  /** The other running servers. */
   readonly runningServers: readonly string[]
-  /** Nodes of the cluster, as another server reports them; empty if the query was not possible. */
+  /** The cluster's nodes as reported by another server. Empty if they could not be queried. */
   readonly clusterNodes: readonly string[]
-  /** The node of this host; null: it runs no agent. */
+  /** This host's node name, or null for an agentless server. */
   readonly node: string | null
-  /** The member of etcd that has the name or the address of this host. */
+  /** The etcd member with this host's name or address. */
   readonly member?: string | null
-  /** `with-node-id` */
+  /** Whether `with-node-id` is set. */
   readonly nodeId: boolean
 }
 
-/** Why a host cannot have the place in the cluster that the inventory gives it. */
+/** Returns the reasons why a host cannot take the role that the inventory assigns to it. */
 export function placeProblems(place: Place): string[] {
   const { name, server, installed, node, runningServers, clusterNodes } = place
   const problems: string[] = []
@@ -28,7 +28,7 @@ export function placeProblems(place: Place): string[] {
     problems.push(
       `with-node-id of ${name} is not supported, because the name of the node is not known before it joins: use node-name instead`,
     )
-  // The cluster would wait for this member, and refuse the new one with its name.
+  // etcd would keep waiting for the old member, and reject a new one with the same name.
   if (installed === null && place.member)
     problems.push(
       `${name} is empty, but etcd still has its member: run remove-node.yaml -e node=${place.member}, and then scale.yaml`,

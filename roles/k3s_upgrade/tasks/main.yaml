@@ -1,7 +1,7 @@
 - include_role: { name: kube_ownership, tasks_from: ensure }
   when: vars.kube_owner === undefined
 
-# First: the other checks would report the consequences of a lost setting, and not its cause.
+# Check for lost settings first. Otherwise the later checks would report the symptoms instead of the cause.
 - include_role: { name: k3s_adopt }
   when: k3s_may_lose_settings
 

@@ -1,4 +1,4 @@
-# An upgrade joins no host.
+# An upgrade never adds hosts to the cluster.
 - name: Refuse a server without k3s
   fail: { msg: "k3s is not installed on the server <%= inventory_hostname %>: add it with cluster.yaml, or remove it from the inventory. Nothing was changed" }
   when: kube_is_server

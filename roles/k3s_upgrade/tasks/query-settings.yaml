@@ -1,5 +1,5 @@
-# The file holds the keys: only its kind leaves the host. `identity` in front means that Secrets are not encrypted.
-# `new`: k3s has not created a cluster here.
+# The config contains the keys, so only its state is printed. If `identity` is the first provider, Secrets are not encrypted.
+# `new` means that k3s has not created a cluster on this host.
 - name: Check whether Secrets are encrypted
   inspect:
     script: |

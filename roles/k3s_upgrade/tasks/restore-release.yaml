@@ -1,4 +1,4 @@
-# Without this file, the next run does not take the new release for the one that runs.
+# Remove this record, or the next run would assume that the new release is running.
 - name: Remove the record of what the new release has loaded
   file: { path: <%= k3s_loaded_file %>, state: absent }
 

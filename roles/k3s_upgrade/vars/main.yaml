@@ -1,6 +1,6 @@
-# A server whose API answers, as far as it is known; null where there can be no cluster yet.
+# A server whose API is expected to respond, or null if no cluster can be running.
 k3s_api_host: <%= k3sUpgradeApiHost({ k3s_api_servers, ansible_play_hosts, ansible_play_hosts_all, hostvars }) %>
-# The server whose files show the settings of the cluster, also if all servers are stopped.
+# The server to read the cluster's settings from, even if all servers are stopped.
 k3s_settings_host: >-
   <%= k3s_api_host ?? k3s_api_servers.find(host => ansible_play_hosts.includes(host) && hostvars[host].facts.k3s.role === 'server') ?? null %>
 k3s_key_state: <%= vars.k3s_encryption_state?.stdout?.trim() ?? null %>
@@ -8,15 +8,15 @@ k3s_has_cluster: <%= k3s_api_host !== null || k3s_key_state !== 'new' %>
 k3s_kept_dir: <%= k3s_data_dir %>/server/tsplay
 k3s_snapshot_name: before-<%= (k3s_release ?? '').replace(/[^A-Za-z0-9.]/g, '-') %>
 
-# The hosts that this run brings to what the inventory says; all others stay as they are.
+# The hosts that this run updates to match the inventory. All others are left unchanged.
 k3s_upgrade_hosts: <%= ansible_play_hosts %>
-# The servers of this run, each with the release that it runs and the one that it is to run.
+# The current and target release of each server in this run.
 k3s_server_releases: <%= k3sServerReleases({ k3s_servers, k3s_upgrade_hosts, hostvars }) %>
-# Those that are not in this run stay what they are.
+# The releases of the servers outside this run, which do not change.
 k3s_other_releases: >-
   <%= k3sOtherReleases({ k3s_seen_nodes, k3s_server_releases, hostvars, k3s_server_versions: vars.k3s_server_versions }) %>
 
-# What the module k3s_upgrade_check is told of this node and of its servers.
+# Input for the k3s_upgrade_check module, describing this node and its servers.
 k3s_upgrade_node:
   name: <%= inventory_hostname %>
   server: <%= kube_is_server %>
@@ -34,7 +34,7 @@ k3s_upgrade_settings: >-
     k3s_server_config, k3s_servers, inventory_hostname, ansible_play_hosts, hostvars, k3s_has_cluster, k3s_settings_host,
     k3s_settings_server, k3s_upgrade_hosts
   }) %>
-# On an agent of tsplay, the inventory decides everything. Another role is a problem of its own.
+# Skip the check on agents that tsplay manages, where the inventory is authoritative. A role mismatch is reported separately.
 k3s_may_lose_settings: >-
   <%= facts.k3s.role === (kube_is_server ? 'server' : 'agent') && !k3s_keeps_settings && (kube_is_server || !facts.k3s.managed) %>
 
@@ -52,13 +52,13 @@ k3s_server_token_text: <%= vars.k3s_tokens?.results?.[0]?.text?.trim() ?? null %
 k3s_token_problems: >-
   <%= k3sTokenProblems({ k3s_external_database, k3s_token_given, k3s_servers, k3s_server_token_text, token, k3s_api_host }) %>
 
-# Before the first server of an upgrade: none of them runs the new release yet.
+# True on the first server of an upgrade, while no server runs the new release yet.
 k3s_upgrade_saves: <%= k3sUpgradeSaves({ inventory_hostname, k3s_external_database, k3s_server_releases, k3s_other_releases, hostvars }) %>
 k3s_saver: <%= k3sUpgradeSaver({ k3s_has_etcd, inventory_hostname, k3s_server_releases, hostvars }) %>
 k3s_saver_dir: <%= hostvars[k3s_saver].k3s_data_dir %>/server
 k3s_saved_token: <%= k3s_saver_dir %>/tsplay/token-<%= hostvars[k3s_saver].facts.k3s.installed %>
 
-# Why the version skew cannot be checked.
+# Errors for unknown releases that prevent the version skew check.
 k3s_unknown_releases: >-
   <%= k3sUnknownReleases({
     inventory_hostname, facts, k3s_running, k3s_release, k3s_other_releases, hostvars, kube_node_list: vars.kube_node_list,

@@ -1,15 +1,15 @@
-# The record of k3s, which the shared roles read as kube_NAME: roles/kube_cluster/vars/main/record.yaml explains each value.
+# The k3s values that shared roles read as kube_NAME. roles/kube_cluster/vars/main/record.yaml documents each of them.
 # Servers in upgrade order: etcd-only servers first, control-plane-only servers last.
 k3s_servers: "<%= kube_distribution === 'k3s' ? k3sServers({ groups, server_group, hostvars }) : [] %>"
 k3s_agents: <%= k3s_agent_hosts.filter(host => !kube_spare.includes(host)) %>
-# All hosts, including spare ones: the configuration of nodes must not change with the size of a pool.
+# Includes spare hosts, so that resizing a pool does not change the configuration of other nodes.
 k3s_nodes: <%= unique([...k3s_servers, ...k3s_agent_hosts]) %>
 k3s_api_servers: <%= k3s_servers.filter(host => (hostvars[host].k3s_server_role ?? 'all') !== 'etcd') %>
 k3s_etcd_servers: <%= k3s_servers.filter(host => (hostvars[host].k3s_server_role ?? 'all') !== 'control-plane') %>
 k3s_has_etcd: <%= k3s_found_datastore === 'etcd' || (k3s_wants_etcd && !(k3s_keeps_settings && k3s_found_datastore === 'sqlite')) %>
 k3s_external_database: >-
   <%= use_external_database || k3s_datastore_endpoint !== null || k3s_server_settings['datastore-endpoint'] !== undefined %>
-# A server without an agent is no node of the cluster.
+# An agentless server is not a Kubernetes node.
 k3s_is_node: <%= !(kube_is_server && (k3s_agentless || k3s_settings['disable-agent'] === true)) %>
 k3s_node_name: >-
   <%= String(k3s_settings['node-name'] ?? facts.hostname).toLowerCase() %>
@@ -57,12 +57,12 @@ k3s_runtime_default: "<%= k3s_settings['docker'] === true ? 'docker' : 'k3s' %>"
 k3s_runtime:
   query: [<%= k3s_binary_path %>, crictl, info]
   packages: "<%= vars.k3s_snapshotter === 'fuse-overlayfs' ? ['fuse-overlayfs'] : [] %>"
-  # The air-gap archive lacks the default image of other runtimes.
+    # The air-gap archive does not include the default pause image of external runtimes.
   pause_image: "<%= vars.airgap_dir ? 'docker.io/rancher/mirrored-pause:3.6' : '' %>"
 k3s_runtime_wanted: <%= k3sRuntimeWanted({ k3s_node_config, k3s_args }) %>
 
 k3s_requested_release: <%= k3s_version %>
-# The target release: the requested one, that of the servers, that of the channel, or the installed one.
+# The target release, in order of precedence: k3s_version, the servers' release, the channel's release, the installed release.
 k3s_release: <%= k3s_version ?? vars.k3s_inherited_release ?? k3s_channel_release ?? vars.facts.k3s.installed ?? null %>
 
 k3s_host_files:

@@ -1,21 +1,21 @@
-# What the running process has loaded; compared with what stands on the disk.
+# Stores the digest of the files that the running k3s has loaded, for comparison with the files on disk.
 k3s_loaded_file: <%= k3s_config_dir %>/.tsplay-loaded
-# The release that an upgrade which has not come to its end set out from, and where that is written.
+# Stores the previous release while an upgrade is unfinished.
 k3s_left_file: <%= k3s_config_dir %>/.tsplay-left
 k3s_left_release: <%= vars.k3s_state?.previous_release ?? null %>
 k3s_from_release: <%= k3s_left_release ?? facts.k3s.installed %>
-# Read at the registration of the node alone; later, the API is where they are changed.
+# k3s reads this file only when the node registers. Afterwards, labels and taints are changed through the API.
 k3s_registration_file: 00-tsplay-registration.yaml
 k3s_openrc: <%= facts.init === 'openrc' %>
 k3s_folder_given: <%= (vars.airgap_dir ?? null) !== null %>
 
-# Address and port of the cluster that the node joins.
+# The address and port through which the node joins the cluster.
 k3s_joined_at: >-
   <%= k3s_keeps_settings ? null : /^https:\/\/\[?(.+?)\]?:([0-9]+)$/.exec(k3s_config.server ?? '')?.slice(1) ?? null %>
 
 k3s_env_file: >-
   <%= k3s_openrc ? k3s_config_dir + '/' + k3s_unit + '.env' : systemd_dir + '/' + k3s_unit + '.service.env' %>
-# `read`: k3s knows it only after a restart.
+# `read` marks the files that k3s reads only at startup, so that changing them requires a restart.
 k3s_fixed_files:
   - { src: k3s.service.ejs, dest: '<%= systemd_dir %>/<%= k3s_unit %>.service', mode: '0644', read: true, used: '<%= !k3s_openrc %>' }
   - { src: openrc.ejs, dest: '/etc/init.d/<%= k3s_unit %>', mode: '0755', read: true, used: <%= k3s_openrc %> }
@@ -28,10 +28,10 @@ k3s_given_files: >-
 k3s_secret_templates: [environment.ejs, file.ejs]
 k3s_service_files: <%= [...k3s_fixed_files.filter(file => file.used), ...k3s_given_files] %>
 
-# kube-apiserver's admission configuration: the Pod Security Standard of namespaces that name none.
+# The kube-apiserver admission config, which sets the default Pod Security Standard for namespaces.
 k3s_admission: <%= k3sAdmission({ k3s_pod_security }) %>
 
-# Also where only state.yaml is used, by roles that change files themselves.
+# Must also work for roles that change files themselves and include only state.yaml, so all task results are optional.
 k3s_restart: >-
   <%= k3sRestart({
     k3s_state: vars.k3s_state, k3s_started_early: vars.k3s_started_early, node_prep_written: vars.node_prep_written,
@@ -40,20 +40,20 @@ k3s_restart: >-
     k3s_unit_files: vars.k3s_unit_files, k3s_secret_files: vars.k3s_secret_files, k3s_nvidia: vars.k3s_nvidia
   }) %>
 k3s_starts: <%= k3s_restart || vars.k3s_started_early === true || !k3s_state.running %>
-# k3s keeps its own containerd and kubelet in step, unless the user overrides one.
+# k3s keeps the cgroup drivers of its containerd and kubelet consistent, unless the user overrides one.
 k3s_drivers_may_differ: >-
   <%= k3sDriversMayDiffer({
     container_runtime, cgroup_driver, kube_kubelet_driver, containerd_config_template: vars.containerd_config_template,
     containerd_config_extra: vars.containerd_config_extra
   }) %>
-# A node that runs one release, or ran it until an upgrade failed or was cut, and shall run another.
+# Whether a running node, or one with a failed or interrupted upgrade, is switching to a different release.
 k3s_changes_release: <%= k3sChangesRelease({ k3s_from_release, k3s_left_release, k3s_release, facts }) %>
 k3s_drains: >-
   <%= k3sDrains({
     k3s_is_node, kube_members, k3s_changes_release, facts, cluster_upgrade_drain, k3s_from_release, k3s_release,
     kube_drained_before: vars.kube_drained_before
   }) %>
-# The first servers of a cluster may have no API that could be asked yet.
+# Whether an API server is available to query. A cluster's first servers may start before any API does.
 k3s_can_ask: <%= k3sCanAsk({ k3s_is_node, k3s_kubectl_host, inventory_hostname, kube_is_server, hostvars }) %>
 
 k3s_failure: >-

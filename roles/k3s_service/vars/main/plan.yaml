@@ -1,4 +1,4 @@
-# For the plan of check mode.
+# Inputs for the plan that check mode prints.
 k3s_creates: <%= k3s_is_first_server && k3s_joined_at === null %>
 k3s_planned: "<%= vars.k3s_config_file ? k3s_planned_settings : null %>"
 k3s_planned_settings: >-
