@@ -4,7 +4,7 @@ import { variableFiles } from './variables.js'
 
 const variables = variableFiles('k3s_agent')
 
-/** The batches of agents, each written as its zone: a small letter for one that does not run yet. */
+/** Returns the batch sizes. Each letter of `agents` is one agent's zone; lowercase means that the agent is not running yet. */
 async function batches(agents: string, atOnce: number | string): Promise<number[]> {
   const places = [...agents].map((letter) => ({
     zone: letter.toUpperCase(),

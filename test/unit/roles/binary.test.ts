@@ -5,7 +5,7 @@ import { expect, it } from 'vitest'
 import { temporaryFolder } from '../../support/playbook.js'
 import { onEach } from './variables.js'
 
-/** What k3s prints: it calls itself by the name of its file, which is a temporary one while that is checked. */
+/** A fake `k3s --version`. Like k3s, it prints its own file name, which is a temporary name during validation. */
 const k3s = `echo "$(basename "$0") version v1.34.1+k3s1 (24fc436e)"; echo "go version go1.24.6"`
 
 it.each([

@@ -8,10 +8,10 @@ import { shippedRoles } from '../../../scripts/docs/roles.js'
 const root = resolve(import.meta.dirname, '../../..')
 const names = (folder: string) => readdirSync(resolve(root, folder)).filter((name) => !name.startsWith('.'))
 
-/** A word of the command line for each type that is more than text. */
+/** A sample command-line value for each non-string type. */
 const words: Readonly<Record<string, string>> = { bool: 'yes', int: '5', float: '5.5' }
 
-/** Every variable of the roles that is no text, as `-e name=word` gives it. */
+/** Returns all non-string role variables, each with a string value as passed by `-e name=value`. */
 function typedWords(): Map<string, string> {
   const given = new Map<string, string>()
   for (const role of shippedRoles()) {

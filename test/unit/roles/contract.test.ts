@@ -15,7 +15,7 @@ const shared = [
   ...['kube_ca', 'kube_node', 'kube_remove', 'kube_scale', 'kube_status', 'kube_verify'],
 ]
 
-/** The roles, variables, results, functions and modules of k3s, and their former names. */
+/** The names of all k3s roles, variables, results, functions and modules, including aliases. */
 const ofK3s = new Set(
   files
     .filter((path) => /^(k3s_|tsplay_aliases)/.test(path))
@@ -26,7 +26,7 @@ const ofK3s = new Set(
       ...namesIn(read(path), /(?:register:|^export const) (k3s\w+)/gm),
     ]),
 )
-// Roles of both kinds define these for themselves.
+// Both the shared roles and the k3s roles define these names.
 for (const name of ['cluster_drain_timeout', 'min_days', 'kube_idle_files']) ofK3s.delete(name)
 
 it.each(shared)('%s depends only on kube_distribution', (role) => {

@@ -32,7 +32,7 @@ const load = (
     defers,
   })
 
-/** What the nodes are, with all that tasks take over from what is around them; includes that wait are read. */
+/** Returns comparable fingerprints of the nodes, including inherited settings. Loads any deferred includes. */
 function describeNodes(nodes: readonly PlanNode[], play: Play): unknown[] {
   return nodes.flatMap((node) => {
     if (node.kind === 'task') return [fingerprintOf(node, play)]

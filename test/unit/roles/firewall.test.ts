@@ -5,7 +5,7 @@ import { type Given, onEach } from './variables.js'
 const comment = 'tsplay k3s'
 const elsewhere = { inside: '10.0.0.12', outside: '192.0.2.12' }
 
-/** What the tasks of each kind of firewall have read: node b, a person who may reach the API, and the pods. */
+/** The existing rules of each firewall. They allow node b, one API client and the pod network. */
 const standing = {
   ufw: {
     ufw: [
@@ -52,14 +52,14 @@ interface Plan {
   readonly ufw: readonly string[]
 }
 
-/** What the role plans for host a. */
+/** Returns the firewall plan for host a. */
 function planned(hosts: Readonly<Record<'a' | 'b', Given>>, read: object = {}): Plan {
   const cluster = onEach(['k3s_cluster', 'firewall'], hosts, 'firewall_cluster').a
   const args = kubeFirewallPlanModule.args.parse({ cluster, comment, ...read })
   return (kubeFirewallPlanModule.run(args, {} as never) as { fields: unknown }).fields as Plan
 }
 
-/** Whom server a lets in, by port, in a run that does not see server b. */
+/** Returns the sources that server a allows, by port, in a run that excludes server b. */
 function letIn(read: object, vars: Record<string, unknown> = {}): Record<string, string[]> {
   const run = { groups: { server: ['a', 'b', 'c'] }, ansible_play_hosts: ['a', 'c'] }
   const facts = (address: string) => ({ hostname: 'h', network: { default_ipv4: { address } } })

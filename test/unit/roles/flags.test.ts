@@ -12,7 +12,7 @@ const inventory = JSON.stringify({
   },
 })
 
-/** Values of the roles' variables on a host, where others are given as an inventory gives them. */
+/** Evaluates role variables on a host, with `given` passed as extra variables. */
 async function values(host: string, names: readonly string[], given: object): Promise<unknown[]> {
   const tasks = [{ debug: { msg: `<%= toJson([${names.join(', ')}]) %>` } }]
   const book = [{ hosts: 'k3s_cluster', vars_files: files, tasks }]

@@ -8,7 +8,7 @@ import { temporaryFolder } from '../../support/playbook.js'
 
 const script = fileURLToPath(new URL('../../../roles/k3s_binary/files/import-images.sh', import.meta.url))
 
-/** Writes down how it is called and what it is given. */
+/** A fake runtime CLI that logs its arguments and stdin. */
 const program = `#!/bin/sh
 echo "$(basename "$0") $*" >>"$SEEN"
 case $* in load) cat >>"$SEEN" ;; esac

@@ -8,7 +8,7 @@ import { onEach } from './variables.js'
 const root = resolve(import.meta.dirname, '../../..')
 const playbooks = readdirSync(resolve(root, 'playbooks')).filter((name) => name.endsWith('.yaml'))
 
-/** What `tsplay PLAYBOOK --list-hosts` shows for an inventory. */
+/** Runs `tsplay PLAYBOOK --list-hosts` with an inventory. */
 async function listHosts(playbook: string, inventory: string) {
   const dir = temporaryFolder()
   const book = `- import_playbook: ${resolve(root, 'playbooks', playbook)}\n`
@@ -77,7 +77,7 @@ ${groups}`
 })
 
 describe('what the inventory shows to be wrong', () => {
-  /** A host that nobody can log in to, as it hangs up: what is reported, is reported before. */
+  /** A host that closes every connection, so any finding must have been reported before connecting. */
   const host = createServer((socket) => socket.on('error', () => undefined).end())
   beforeAll(() => new Promise<void>((done) => host.listen(0, '127.0.0.1', done)))
   afterAll(() => new Promise((done) => host.close(done)))

@@ -4,7 +4,7 @@ import { type Given, onEach } from './variables.js'
 const roles = ['k3s_cluster', 'k3s_server']
 type Config = Record<string, unknown>
 
-/** What config.yaml says on each server; `vars` are those of each host. */
+/** Returns the config.yaml of each server. `hosts` maps each server to its variables. */
 function configs(
   hosts: Readonly<Record<string, Record<string, unknown>>>,
   more: Record<string, unknown> = {},

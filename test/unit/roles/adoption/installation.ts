@@ -4,7 +4,7 @@ export const unitPath = '/etc/systemd/system/k3s.service'
 export const configPath = '/etc/rancher/k3s/config.yaml'
 export const dataDir = '/var/lib/rancher/k3s'
 
-/** The output of the script for a host with these files, whose services run. `more` are further lines of it. */
+/** Parses simulated probe output for a host with these files and active services. `more` adds output lines. */
 export const installation = (files: Readonly<Record<string, string>>, ...more: string[]) =>
   readInstallation([
     ...Object.entries(files).flatMap(([path, text]) => {
@@ -20,7 +20,7 @@ export const installation = (files: Readonly<Record<string, string>>, ...more: s
     ...more,
   ])
 
-/** A unit in the form of k3s's install script: one quoted word on each line. */
+/** Builds a unit in the format of the k3s install script, with one quoted argument per line. */
 export const installerUnit = (command: string, words: readonly string[] = [], name = 'k3s'): string =>
   [
     '[Service]',
@@ -44,7 +44,7 @@ export const ownFiles = (config = '', args = '') => ({
   [configPath]: `# Written by tsplay from the inventory.\n${config}`,
 })
 
-/** A file with a certificate for each name. Only their digests matter. */
+/** Builds a PEM file with one fake certificate per name. The tests only compare their digests. */
 export const pem = (...names: string[]): string =>
   names
     .map(

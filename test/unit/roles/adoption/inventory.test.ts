@@ -5,7 +5,7 @@ import { listedNodes } from '../../../../roles/k3s_adopt/lib/listed-nodes.js'
 import { inventoryText } from '../../../../roles/kube_adopt/lib/inventory.js'
 import { load } from '../../inventory/support.js'
 
-/** A node with the annotations of k3s, which writes stars for a secret. */
+/** Builds a Node object with the annotations of k3s, in which secrets are masked with asterisks. */
 const node = (name: string, address: string, args: string, release = 'v1.34.2+k3s1') => ({
   metadata: {
     name,

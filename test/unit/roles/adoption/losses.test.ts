@@ -70,6 +70,6 @@ it('lets the inventory decide on a server of tsplay, except for its identity', (
   const actual = installation({ ...files, [`${dataDir}/server/tls/server-ca.crt`]: pem('a') })
   expect(takeover(actual, { 'node-name': 'one', 'datastore-endpoint': 'mysql://a:new@db' })).toBeNull()
   expect(takeover(actual)?.losses).toEqual(['node-name: one → node', 'datastore-endpoint: *** → (not set)'])
-  // Without a cluster, there is nothing to lose.
+  // A server that has not formed a cluster has no identity to lose.
   expect(takeover(installation(files))).toBeNull()
 })

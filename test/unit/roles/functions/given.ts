@@ -1,4 +1,4 @@
-/** Variables as a test needs them. As in a run, they can be read by their names, and not be listed. */
+/** Wraps test variables so that they can be read by name but not enumerated, as in a real run. */
 export const vars = (given: object): never =>
   new Proxy(given, {
     ownKeys: () => {

@@ -8,7 +8,7 @@ import { localController, runModule, shells } from '../../../support/cases.js'
 import { findModule } from '../../../support/library.js'
 import { localHost } from '../../../support/local-host.js'
 
-/** They answer with files of $STATE, and keep what they are told in `log`. */
+/** A fake helm that responds from files in $STATE, and appends other calls and their stdin to `log`. */
 const standIns = {
   helm: `case "$1 $2" in
   'repo list') cat "$STATE/repos" 2>/dev/null || { echo 'Error: no repositories to show' >&2; exit 1; } ;;

@@ -6,7 +6,7 @@ import { k8sNode } from '../../../../roles/kube_modules/library/k8s_node.js'
 import { localHost } from '../../../support/local-host.js'
 import { temporaryFolder } from '../../../support/playbook.js'
 
-/** A kubectl that fails for each line of the file `fails`, and then answers. */
+/** A fake kubectl that fails once per line of the file `fails`, and then succeeds. */
 const kubectl = `#!/bin/sh
 cd "$(dirname "$0")" || exit 1
 echo "$1" >>log

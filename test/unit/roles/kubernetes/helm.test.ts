@@ -13,7 +13,7 @@ import { temporaryFolder } from '../../../support/playbook.js'
 
 const { run, converge, get } = useApiServer()
 
-/** A repository on loopback with the chart `web`. */
+/** Starts a loopback chart repository with the chart `web`. */
 async function startRepository(helm: string) {
   const cwd = temporaryFolder({
     'web/Chart.yaml': 'apiVersion: v2\nname: web\nversion: 0.0.0\n',

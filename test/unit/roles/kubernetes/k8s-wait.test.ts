@@ -6,7 +6,7 @@ import { HostError } from '../../../../runner/modules/kit/module.js'
 import { localHost } from '../../../support/local-host.js'
 import { temporaryFolder } from '../../../support/playbook.js'
 
-/** Answers as kubectl does for a node whose kubelet has last reported at noon. */
+/** A fake kubectl for a node whose kubelet last reported at noon. */
 const kubectl = `#!/bin/sh
 echo 'v1.34.3+k3s1 MemoryPressure=False Ready=True EtcdIsVoter=True 2026-12-23T12:00:00Z'
 `

@@ -113,7 +113,7 @@ function playbookOf(steps: readonly Step[]): string {
 
 const playbook = playbookOf([...objects, ...releases])
 
-/** Runs the playbook in a namespace and a home of its own, with a chart repository on loopback. */
+/** Runs the playbook in a separate namespace and home directory, with a loopback chart repository. */
 async function resultsOf(
   space: string,
   helmName: string,

@@ -23,7 +23,7 @@ describe('a new CA continues the present one', () => {
   })
 
   it('through a root that the present one has signed, as the script of k3s makes them', () => {
-    // A key with two certificates: the new root, and the same root signed by the old one.
+    // One key with two certificates: the self-signed new root, and the same root signed by the old one.
     const fresh = ca('new root')
     const crossSigned = issue({ commonName: 'new root', days: 30, isCa: true, ca: present, key: fresh.key })
     const leaf = ca('leaf', fresh)

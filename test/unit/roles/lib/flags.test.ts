@@ -5,7 +5,7 @@ it.each([
   ['--disable traefik \\\n--disable servicelb', '--disable traefik --disable servicelb'],
   ['--disable traefik \\\r\n  --disable servicelb \\\n', '--disable traefik --disable servicelb'],
   ['--disable traefik\\\n--disable servicelb', '--disable traefik --disable servicelb'],
-  // A folded block of YAML has joined the lines already.
+  // A folded YAML block has already joined the lines.
   ['--disable traefik \\ --disable servicelb \\', '--disable traefik --disable servicelb'],
   ['\\\n--docker', '--docker'],
   ['  --docker\n\n', '--docker'],
