@@ -35,6 +35,6 @@ it.each([
   ['aaaa', 1, [4]],
   ['AaaBb', 1, [3, 2]],
   ['a'.repeat(60), 1, [50, 10]],
-])('agents %s, %s at once, go in batches of %j', async (agents, atOnce, expected) => {
+])('splits agents %s with limit %s into batches of %j', async (agents, atOnce, expected) => {
   expect(await batches(agents, atOnce)).toEqual(expected)
 })

@@ -34,7 +34,7 @@ it('runs a renamed module with its former arguments', async () => {
   expect(await messages(tasks)).toEqual(['s1: vxlan,192.0.2.1/6443'])
 })
 
-it('finds a renamed role, and a former task file of it', async () => {
+it('resolves the old names of a role and of its task files', async () => {
   const ran = await play(
     '- hosts: s1\n  gather_facts: false\n  tasks:\n    - import_role: { name: k3s_scale, tasks_from: refuse }\n    - import_role: { name: k3s_remove, tasks_from: know }',
     { files: { 'inventory.yaml': inventory }, args: ['-e', 'cluster_scale_pool=nowhere'] },

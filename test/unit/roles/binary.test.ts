@@ -14,7 +14,7 @@ it.each([
   ['another release', k3s, 'v1.34.2+k3s1', 1, 'not k3s v1.34.2+k3s1'],
   ['a page of a web server', 'echo "<html>"', null, 1, 'not k3s'],
   ['a program for another processor', 'exit 126', null, 1, 'not k3s'],
-])('a file is checked before it becomes k3s: %s', (_, script, release, status, says) => {
+])('validates a file before installing it as k3s: %s', (_, script, release, status, says) => {
   const file = join(temporaryFolder({ '.tsplay.2a5f': `#!/bin/sh\n${script}\n` }), '.tsplay.2a5f')
   chmodSync(file, 0o755)
   const magic = { groups: { server: ['s'], agent: [] }, ansible_play_hosts: ['s'], facts: { k3s: {} } }

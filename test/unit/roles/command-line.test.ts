@@ -22,7 +22,7 @@ function typedWords(): Map<string, string> {
   return given
 }
 
-it('every variable of the roles that is no text can be given as a word on the command line', () => {
+it('accepts a command-line string for every boolean and numeric role variable', () => {
   const extraVars = typedWords()
   expect([...extraVars.keys()]).toEqual(expect.arrayContaining(['cluster_scale_replicas', 'drain', 'keep']))
   const files = diskFiles()

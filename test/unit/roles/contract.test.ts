@@ -33,7 +33,7 @@ it.each(shared)('%s depends only on kube_distribution', (role) => {
   expect(parse(read(`${role}/meta/main.yaml`))).toEqual({ dependencies: ['kube_distribution'] })
 })
 
-it.each([...shared, 'kube_cluster'])('%s uses nothing that a role of k3s defines', (role) => {
+it.each([...shared, 'kube_cluster'])('%s uses no name defined by a k3s role', (role) => {
   const used = files
     .filter((path) => path.startsWith(`${role}/`) && !path.includes('/meta/'))
     .flatMap((path) =>
@@ -45,7 +45,7 @@ it.each([...shared, 'kube_cluster'])('%s uses nothing that a role of k3s defines
   expect(used).toEqual([])
 })
 
-it.each(['k3s', 'kubeadm'])('%s defines exactly the record that the shared roles read', (distribution) => {
+it.each(['k3s', 'kubeadm'])('%s defines exactly the variables that the shared roles read', (distribution) => {
   const contract = read('kube_cluster/vars/main/record.yaml') + read('kube_cluster/defaults/main.yaml')
   const expected = namesIn(contract, /kube_distribution \+ '(\w+)'/g).map((name) => distribution + name)
   expect(Object.keys(parse(read(`${distribution}_cluster/vars/main/record.yaml`))).sort()).toEqual(
@@ -53,7 +53,7 @@ it.each(['k3s', 'kubeadm'])('%s defines exactly the record that the shared roles
   )
 })
 
-it('each step of kubeadm is reached', () => {
+it('kube_distribution includes every kubeadm step', () => {
   const reached = readdirSync(`${roles}kube_distribution/tasks`).filter((step) =>
     read(`kube_distribution/tasks/${step}`).includes('kubeadm_distribution'),
   )

@@ -51,8 +51,8 @@ function waiting(nodes: readonly PlanNode[]): Include[] {
   })
 }
 
-describe('includes that wait until a host comes to them', () => {
-  it.each(playbooks)('bring in what the whole plan of %s has', (playbook) => {
+describe('deferred includes', () => {
+  it.each(playbooks)('yield the same plan for %s as eager loading', (playbook) => {
     const whole = load(playbook, false).plan.plays
     const plays = load(playbook, true).plan.plays
     for (const [at, play] of plays.entries()) {
@@ -61,12 +61,12 @@ describe('includes that wait until a host comes to them', () => {
     }
   })
 
-  it('are most of those of a cluster', () => {
+  it('are used for more than 30 includes of cluster.yaml', () => {
     const { plays } = load('cluster.yaml', true).plan
     expect(waiting(plays.flatMap(({ nodes }) => nodes)).length).toBeGreaterThan(30)
   })
 
-  it('are read at once if a role was edited after the build', () => {
+  it('are loaded eagerly if a role was edited after the build', () => {
     const [before, after] = ['a', 'b'].map((text) =>
       shippedDigest(temporaryFolder({ 'roles/x/tasks/main.yaml': text })),
     )
@@ -78,7 +78,7 @@ describe('includes that wait until a host comes to them', () => {
     expect(waiting(plays.flatMap(({ nodes }) => nodes))).toEqual([])
   })
 
-  it('are read at once in the playbooks of others', () => {
+  it('are loaded eagerly in user playbooks', () => {
     const cwd = temporaryFolder({ 'mine.yaml': '- import_playbook: cluster.yaml\n', 'cluster.yaml': '[]' })
     expect(load(`${cwd}/mine.yaml`, true, { cwd }).plan.plays).toEqual([])
     const own = temporaryFolder({ 'mine.yaml': '- hosts: all\n  roles: [container_runtime]\n' })
@@ -103,13 +103,13 @@ describe('includes that wait until a host comes to them', () => {
     ['a misspelt variable', 'agent_tokne: a', /did you mean 'agent_token'/],
     ['variables that need each other', 'cluster_charts: "<%= k3s_addons_charts %>"', /circular/],
     ['a value of a wrong type', 'api_port: [a]', /api_port/],
-  ])('hide no mistake: %s', (_, variables, expected) => {
+  ])('do not hide an error: %s', (_, variables, expected) => {
     const found = problemsOf(true, variables)
     expect(JSON.stringify(found)).toMatch(expected)
     expect(found).toEqual(problemsOf(false, variables))
   })
 
-  it('hide no mistake in a role of the user’s that stands for one that ships', () => {
+  it('do not hide an error in a user role that overrides a shipped one', () => {
     const files = { 'roles/kube_addons/tasks/asked.yaml': '- copi: {}\n' }
     const found = problemsOf(true, '', files)
     expect(JSON.stringify(found)).toContain('copi')

@@ -80,17 +80,17 @@ const seen = ['10.0.0.13', '192.0.2.13']
 const nodes = [...seen, elsewhere.outside].sort()
 const all = [...nodes, elsewhere.inside].sort()
 
-describe.each(Object.entries(standing))('with %s, a node that this run does not see', (_, read) => {
-  it('stays let in by the address that its facts told another run', () => {
+describe.each(Object.entries(standing))('with %s, a node excluded from the run', (_, read) => {
+  it('stays allowed at the address that an earlier run found in its facts', () => {
     expect(letIn(read)).toEqual({ '2379-2380/tcp': all, '6443/tcp': all, '10250/tcp': all })
   })
 
-  it('is shut out where a playbook says that it has gone', () => {
+  it('loses an address that is listed in firewall_gone', () => {
     const gone = letIn(read, { firewall_gone: [elsewhere.inside] })
     expect(gone).toEqual({ '2379-2380/tcp': nodes, '6443/tcp': nodes, '10250/tcp': nodes })
   })
 
-  it('is let in as told where a playbook has asked every node', () => {
+  it('is allowed only at its known addresses if it is listed in firewall_seen', () => {
     expect(letIn(read, { firewall_seen: ['a', 'b', 'c'] })).toMatchObject({ '10250/tcp': nodes })
   })
 })
@@ -126,7 +126,7 @@ describe('the addresses of a node', () => {
   })
 })
 
-describe('server a', () => {
+describe('the firewall of a server', () => {
   const facts = { hostname: 'h', network: { default_ipv4: { address: null } } }
   const magic = { groups: { server: ['a', 'b'] }, ansible_play_hosts: ['a', 'b'], facts }
   const plan = (vars: Record<string, unknown>, read = {}) =>
@@ -150,7 +150,7 @@ describe('server a', () => {
       },
       ['192.0.2.100', '192.0.2.12', '2001:db8::9'],
     ],
-  ])('lets in the load balancer that nodes join through: %s', (api_endpoint, vars, from) => {
+  ])('allows the load balancer that nodes join through: %s', (api_endpoint, vars, from) => {
     const open = byPort(plan({ api_endpoint, ...vars }))
     expect(open['6443/tcp']).toEqual(from)
     expect(open['10250/tcp']).toEqual(['192.0.2.12'])
@@ -172,11 +172,11 @@ describe('server a', () => {
       },
       [],
     ],
-  ])('takes no server that has left for a load balancer, %s', (_, vars, from) => {
+  ])('does not mistake a removed server for a load balancer: %s', (_, vars, from) => {
     expect(byPort(plan({ api_endpoint: '192.0.2.12', ...vars }))['6443/tcp']).toEqual(from)
   })
 
-  it('opens the port of the embedded registry that K3S_P2P_PORT names', () => {
+  it('opens the embedded registry port set by K3S_P2P_PORT', () => {
     const registry = { server_config_yaml: { 'embedded-registry': true } }
     expect(byPort(plan(registry))).toHaveProperty(['5001/tcp'])
     expect(byPort(plan({ ...registry, extra_service_envs: ['K3S_P2P_PORT=5005'] }))).toHaveProperty([
@@ -197,16 +197,16 @@ describe('server a', () => {
     expect(table.find(({ name }) => name === 'nodes')?.ports).toEqual(['10250/tcp', '4789/udp'])
   })
 
-  it('lets in the network of Tailscale with vpn-auth', () => {
+  it('allows the Tailscale networks if vpn-auth is set', () => {
     const open = byPort(plan({ server_config_yaml: { 'vpn-auth-file': '/root/vpn' } }))
     expect(open['10250/tcp']).toEqual(['100.64.0.0/10', '192.0.2.12', 'fd7a:115c:a1e0::/48'])
   })
 
-  it.each(['', 'laptop', '192.0.2.0/33'])('refuses %j in firewall_api_from', (from) => {
+  it.each(['', 'laptop', '192.0.2.0/33'])('rejects %j in firewall_api_from', (from) => {
     expect(() => plan({ firewall_api_from: [from] })).toThrow('must be an address, a network')
   })
 
-  it('keeps the rules of ufw that fit, adds what is missing, and deletes only its own', () => {
+  it('keeps matching ufw rules, adds missing ones, and deletes only those of tsplay', () => {
     const rule = { action: 'allow', direction: 'in', to: 'any', comment }
     const ufw = [
       { ...rule, from: 'any', port: '22', proto: 'tcp' },

@@ -22,12 +22,12 @@ async function values(host: string, names: readonly string[], given: object): Pr
   return JSON.parse(ran.messages[0]!.replace(`${host}: `, ''))
 }
 
-describe('the words of the command line', () => {
+describe('k3s command-line flags', () => {
   it.each([
     '--flannel-backend=wireguard-native --cluster-cidr=10.50.0.0/16,fd00:50::/56 --data-dir=/data --disable-network-policy',
     '--flannel-backend wireguard-native   --cluster-cidr 10.50.0.0/16 --cluster-cidr fd00:50::/56 -d /data --disable-network-policy=true',
     `--flannel-backend 'wireguard-native' "--cluster-cidr=10.50.0.0/16,fd00:50::/56" --data-dir="/data" --disable-network-policy`,
-  ])('are what roles decide by: %s', async (extra_server_args) => {
+  ])('are reflected in role variables: %s', async (extra_server_args) => {
     const names = [
       'k3s_network.flannel_backend',
       'k3s_cluster_cidrs',
@@ -46,7 +46,7 @@ describe('the words of the command line', () => {
     ])
   })
 
-  it('win over config.yaml, and add to its lists', async () => {
+  it('override config.yaml and extend its lists', async () => {
     const given = {
       server_config_yaml: 'flannel-backend: host-gw\ndisable: [servicelb]\nservice-cidr: 10.90.0.0/16\n',
       extra_server_args: '--flannel-backend none --disable traefik --disable=metrics-server',
@@ -72,12 +72,12 @@ describe('the words of the command line', () => {
     ['a1', { agent_config_yaml: 'docker: true\n' }, 'docker'],
     ['a1', { extra_agent_args: '--docker=false', agent_config_yaml: 'docker: true\n' }, 'k3s'],
     ['a1', { extra_agent_args: '--docker', container_runtime: 'containerd' }, 'containerd'],
-  ])('on %s, %j is the runtime %s', async (host, given, runtime) => {
+  ])('on %s, %j selects the runtime %s', async (host, given, runtime) => {
     expect(await values(host, ['container_runtime'], given)).toEqual([runtime])
   })
 })
 
-describe('a server that is new, where none that runs is in this run', () => {
+describe('a new server in a run that excludes the running servers', () => {
   const running = (config: string, unit: string, script = '') => {
     const service =
       script === '' ? { '/etc/systemd/system/k3s.service': unit } : { '/etc/init.d/k3s': script }
@@ -94,7 +94,7 @@ describe('a server that is new, where none that runs is in this run', () => {
   const unit = (args: string) =>
     `[Service]\nType=notify\nExecStart=/usr/local/bin/k3s server${args}\nRestart=always\n`
 
-  it('is told what they have been told', async () => {
+  it('must have the same settings as the running servers', async () => {
     const told = { server_config_yaml: 'flannel-backend: none\n', k3s_network_policy: false }
     expect(await refusals({ ...told, ...running('flannel-backend: none\n', unit('')) })).toEqual([
       differ('disable-network-policy'),
@@ -126,7 +126,7 @@ describe('a server that is new, where none that runs is in this run', () => {
       '',
       "command=\"/usr/local/bin/k3s\"\ncommand_args=\"server \\\n    '--flannel-backend=none' \\\n    '--cluster-cidr' \\\n    '10.50.0.0/16' \\\n    >>/var/log/k3s.log 2>&1\"\n",
     ],
-  ])('by words of the command line, too: %s', async (_, text, script) => {
+  ])('is also compared with their command-line flags: %s', async (_, text, script) => {
     const given = { extra_server_args: '--cluster-cidr=10.50.0.0/16 --flannel-backend=none' }
     expect(await refusals({ ...given, ...running('', text, script) })).toEqual([])
     expect(await refusals(running('', text, script))).toEqual([

@@ -15,50 +15,43 @@ case $* in load) cat >>"$SEEN" ;; esac
 exit "\${FAILS:-0}"
 `
 
-describe.each(shells())(
-  'images for a runtime that k3s does not load them into, under $name',
-  ({ argv, env, close }) => {
-    afterAll(close)
-    const host = (...names: string[]) => {
-      const dir = temporaryFolder({
-        ...Object.fromEntries(names.map((name) => [`bin/${name}`, program])),
-        'a.tar': 'images\n',
+describe.each(shells())('import-images.sh under $name', ({ argv, env, close }) => {
+  afterAll(close)
+  const host = (...names: string[]) => {
+    const dir = temporaryFolder({
+      ...Object.fromEntries(names.map((name) => [`bin/${name}`, program])),
+      'a.tar': 'images\n',
+    })
+    for (const name of names) chmodSync(join(dir, 'bin', name), 0o755)
+    const [command, ...rest] = argv
+    return (runtime: string, more: NodeJS.ProcessEnv = {}) => {
+      const { status, stdout, stderr } = spawnSync(command!, [...rest, script, runtime, join(dir, 'a.tar')], {
+        encoding: 'utf8',
+        env: { ...env, ...more, PATH: `${join(dir, 'bin')}:${env.PATH}`, SEEN: join(dir, 'seen') },
       })
-      for (const name of names) chmodSync(join(dir, 'bin', name), 0o755)
-      const [command, ...rest] = argv
-      return (runtime: string, more: NodeJS.ProcessEnv = {}) => {
-        const { status, stdout, stderr } = spawnSync(
-          command!,
-          [...rest, script, runtime, join(dir, 'a.tar')],
-          {
-            encoding: 'utf8',
-            env: { ...env, ...more, PATH: `${join(dir, 'bin')}:${env.PATH}`, SEEN: join(dir, 'seen') },
-          },
-        )
-        const seen = () => readFileSync(join(dir, 'seen'), 'utf8').replaceAll(`${dir}/`, '')
-        return { status, said: (stdout + stderr).replaceAll(`${dir}/`, '').trim(), seen }
-      }
+      const seen = () => readFileSync(join(dir, 'seen'), 'utf8').replaceAll(`${dir}/`, '')
+      return { status, said: (stdout + stderr).replaceAll(`${dir}/`, '').trim(), seen }
     }
+  }
 
-    test.each([
-      ['docker', 'docker', 'docker load\nimages\n'],
-      ['crio', 'podman', 'podman load\nimages\n'],
-      [
-        'containerd',
-        'ctr',
-        'ctr --address /run/containerd/containerd.sock --namespace k8s.io images import a.tar\n',
-      ],
-    ])('go to %s through %s, once', (runtime, name, seen) => {
-      const run = host(name)
-      expect(run(runtime)).toMatchObject({ status: 0, said: 'imported a.tar' })
-      expect(run(runtime)).toMatchObject({ status: 0, said: '' })
-      expect(run(runtime).seen()).toBe(seen)
-    })
+  test.each([
+    ['docker', 'docker', 'docker load\nimages\n'],
+    ['crio', 'podman', 'podman load\nimages\n'],
+    [
+      'containerd',
+      'ctr',
+      'ctr --address /run/containerd/containerd.sock --namespace k8s.io images import a.tar\n',
+    ],
+  ])('imports images into %s with %s only once', (runtime, name, seen) => {
+    const run = host(name)
+    expect(run(runtime)).toMatchObject({ status: 0, said: 'imported a.tar' })
+    expect(run(runtime)).toMatchObject({ status: 0, said: '' })
+    expect(run(runtime).seen()).toBe(seen)
+  })
 
-    test('are tried again where that failed', () => {
-      const run = host('ctr')
-      expect(run('containerd', { FAILS: '1' })).toMatchObject({ status: 1 })
-      expect(run('containerd')).toMatchObject({ status: 0, said: 'imported a.tar' })
-    })
-  },
-)
+  test('retries a failed import on the next run', () => {
+    const run = host('ctr')
+    expect(run('containerd', { FAILS: '1' })).toMatchObject({ status: 1 })
+    expect(run('containerd')).toMatchObject({ status: 0, said: 'imported a.tar' })
+  })
+})

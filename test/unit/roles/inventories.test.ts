@@ -15,16 +15,16 @@ async function listHosts(playbook: string, inventory: string) {
   return play(book, { dir, files: { 'inventory.yaml': inventory }, args: ['--list-hosts'] })
 }
 
-describe('an inventory of a single server, without a group agent and without ansible_user', () => {
+describe('a single-server inventory without an agent group or ansible_user', () => {
   const inventory = 'k3s_cluster: { children: { server: { hosts: { box: { ansible_host: 192.0.2.1 } } } } }'
-  it.each(playbooks)('is one for %s', async (playbook) => {
+  it.each(playbooks)('is accepted by %s', async (playbook) => {
     const listed = await listHosts(playbook, inventory)
     expect([listed.exitCode, listed.stderr]).toEqual([0, ''])
     expect(listed.stdout).toContain('box')
   })
 })
 
-describe('a host that is among the servers and the agents', () => {
+describe('a host in both the server and the agent group', () => {
   const magic = {
     groups: { all: ['s1', 'a1'], server: ['s1'], agent: ['a1', 's1'] },
     ansible_play_hosts: ['s1', 'a1'],
@@ -32,20 +32,20 @@ describe('a host that is among the servers and the agents', () => {
   }
   const both = { s1: { magic }, a1: { magic } }
 
-  it('is a server', () => {
+  it('is treated as a server', () => {
     expect(onEach(['k3s_cluster'], both, 'k3s_agents')).toEqual({ s1: ['a1'], a1: ['a1'] })
     expect(onEach(['k3s_cluster'], both, 'k3s_nodes').a1).toEqual(['s1', 'a1'])
     expect(onEach(['k3s_cluster'], both, 'k3s_unit')).toEqual({ s1: 'k3s', a1: 'k3s-agent' })
   })
 
-  it('is in no play of the agents', async () => {
+  it('is excluded from agent plays', async () => {
     const inventory = 'server: { hosts: { s1: } }\nagent: { hosts: { a1: , s1: } }'
     const { stdout } = await listHosts('stop.yaml', inventory)
     expect(stdout.slice(stdout.indexOf('Stop the agents')).match(/\bs1\b/g)).toHaveLength(1)
   })
 })
 
-describe('arguments of servers', () => {
+describe('extra_server_args and extra_agent_args', () => {
   const inventory = (groups: string) => `
 all: { vars: { ansible_connection: local } }
 server: { hosts: { s1: }, vars: { disk: fast } }
@@ -58,7 +58,7 @@ ${groups}`
       tasks: [{ debug: { msg: `<%= k3s_args + ' ' + k3s_server_settings['node-label'] %>` } }],
     },
   ])
-  it('may use variables that agents do not have, and the other way round', async () => {
+  it('may use variables that are defined only for servers or only for agents', async () => {
     const vars = `k3s_cluster:
   children: { server: , agent: }
   vars:
@@ -76,7 +76,7 @@ ${groups}`
   })
 })
 
-describe('what the inventory shows to be wrong', () => {
+describe('inventory checks', () => {
   /** A host that closes every connection, so any finding must have been reported before connecting. */
   const host = createServer((socket) => socket.on('error', () => undefined).end())
   beforeAll(() => new Promise<void>((done) => host.listen(0, '127.0.0.1', done)))
@@ -96,7 +96,7 @@ describe('what the inventory shows to be wrong', () => {
     })
 
   it.each(['cluster.yaml', 'upgrade.yaml'])(
-    'is that airgap_dir lacks the release: %s says so before it connects',
+    '%s reports a release missing from airgap_dir before it connects',
     async (playbook) => {
       const files = { 'files/v1.34.2+k3s1/k3s': 'x', 'files/v1.33.6+k3s1/k3s': 'x' }
       const dir = temporaryFolder(files)
@@ -107,7 +107,7 @@ describe('what the inventory shows to be wrong', () => {
     },
   )
 
-  it('is that variables of other playbooks have no effect: one warning names them all', async () => {
+  it('lists all unsupported variables of other playbooks in one warning', async () => {
     const dir = temporaryFolder()
     const vars = { kube_vip_arp: true, metal_lb_type: 'native', metal_lb_ip_range: '192.0.2.0/28' }
     const ran = await run('cluster.yaml', dir, vars)
@@ -118,7 +118,7 @@ describe('what the inventory shows to be wrong', () => {
   })
 })
 
-describe('a variable of another playbook', () => {
+describe('a variable from a third-party playbook', () => {
   const magic = { groups: { server: ['s1'], agent: ['a1'] }, ansible_play_hosts: ['s1', 'a1'] }
   it.each([
     ['k3s_token', 'secret', 'token', 'secret'],
@@ -134,12 +134,12 @@ describe('a variable of another playbook', () => {
     ['k3s_service_env_vars', { A: 1 }, 'extra_service_envs', ['A=1']],
     ['k3s_registration_address', 'k3s.example', 'api_endpoint', 'k3s.example'],
     ['master_ip', '192.0.2.1', 'api_endpoint', '192.0.2.1'],
-  ])('%s: %j is our %s', (name, value, ours, expected) => {
+  ])('%s: %j maps to %s', (name, value, ours, expected) => {
     const given = { magic, vars: { [name]: value } }
     expect(onEach(['k3s_cluster'], { s1: given, a1: given }, ours).s1).toEqual(expected)
   })
 
-  it('is overridden by ours', () => {
+  it('is overridden by the tsplay variable', () => {
     const given = { magic, vars: { k3s_token: 'theirs', token: 'ours' } }
     expect(onEach(['k3s_cluster'], { s1: given }, 'token')).toEqual({ s1: 'ours' })
   })

@@ -28,21 +28,21 @@ function configs(
 const serverOf = (all: Record<string, Config>) =>
   Object.fromEntries(Object.entries(all).map(([name, config]) => [name, config.server]))
 
-describe('servers that only keep the data, and others that serve the API', () => {
+describe('dedicated etcd and control-plane servers', () => {
   const hosts = {
     s4: { k3s_server_role: 'control-plane' },
     s1: { k3s_server_role: 'etcd' },
     s2: { k3s_server_role: 'etcd' },
   }
 
-  it('join the first one that keeps the data: the API behind api_endpoint comes later', () => {
+  it('join the first etcd server, because the API at api_endpoint starts later', () => {
     const told = configs(hosts, { api_endpoint: '192.0.2.10', api_port: 443 })
     expect(serverOf(told)).toEqual({ s1: undefined, s2: 'https://s1:6443', s4: 'https://s1:6443' })
     expect(told.s1).toMatchObject({ 'cluster-init': true, 'disable-apiserver': true })
     expect(told.s4).toMatchObject({ 'disable-etcd': true })
   })
 
-  it('keep the server that they joined through', () => {
+  it('keep the server URL that they originally joined', () => {
     const told = configs(
       hosts,
       { api_endpoint: '192.0.2.10' },
@@ -51,7 +51,7 @@ describe('servers that only keep the data, and others that serve the API', () =>
     expect(serverOf(told)).toEqual({ s1: 'https://s2:6443', s2: 'https://s1:6443', s4: 'https://s2:6443' })
   })
 
-  it('reach webhooks through other nodes where one of them has no agent', () => {
+  it('default to egress-selector-mode cluster if a server is agentless', () => {
     const mode = (more: Config) =>
       Object.values(configs(hosts, more)).map((config) => config['egress-selector-mode'])
     expect(mode({})).toEqual([undefined, undefined, undefined])
@@ -64,7 +64,7 @@ describe('servers that only keep the data, and others that serve the API', () =>
   })
 })
 
-it('manifests of the user go to the first server that has the API', () => {
+it('installs user manifests on the first server that runs the API', () => {
   const magic = { groups: { server: ['s1', 's4'], agent: [] } }
   const hosts = {
     s1: { vars: { k3s_server_role: 'etcd' }, magic },
@@ -77,14 +77,14 @@ it('manifests of the user go to the first server that has the API', () => {
 it.each([
   ['192.0.2.1', ['10.42.0.0/16'], ['10.43.0.0/16']],
   ['2001:db8::1', ['fd00:42::/56'], ['fd00:43::/112']],
-])('a cluster at %s has the networks that k3s gives it: %j, %j', (address, pods, services) => {
+])('a cluster at %s uses the default networks of k3s: %j, %j', (address, pods, services) => {
   const magic = { groups: { server: ['s1'], agent: ['a1'] } }
   const hosts = { s1: { vars: { ansible_host: address }, magic }, a1: { magic } }
   expect(onEach(['k3s_cluster'], hosts, 'k3s_cluster_cidrs').a1).toEqual(pods)
   expect(onEach(['k3s_cluster'], hosts, 'k3s_service_cidrs').a1).toEqual(services)
 })
 
-it('servers that do both join through api_endpoint, by default the first server', () => {
+it('combined servers join through api_endpoint, which defaults to the first server', () => {
   const hosts = { s1: {}, s2: {} }
   expect(serverOf(configs(hosts))).toEqual({ s1: undefined, s2: 'https://s1:6443' })
   const balanced = configs(hosts, { api_endpoint: 'fd00::10', api_port: 443 })

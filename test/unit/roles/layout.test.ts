@@ -23,7 +23,7 @@ function filesRead(playbook: string, files: Record<string, string>) {
   return [...paths].filter((path) => /^(roles|playbooks)\/.*\.yaml$/.test(path))
 }
 
-describe('a run loads one distribution', () => {
+describe('a run loads only the files of its distribution', () => {
   it.each(['cluster.yaml', 'upgrade.yaml', 'scale.yaml', 'restore.yaml', 'reset.yaml'])('%s', (playbook) => {
     const ofK3s = filesRead(playbook, { 'inventory.yaml': nodes('') })
     const ofKubeadm = filesRead(playbook, { 'inventory.yaml': nodes('distribution: kubeadm') })
@@ -33,14 +33,14 @@ describe('a run loads one distribution', () => {
     expect(ofKubeadm.join()).toContain('parts/kubeadm/')
   })
 
-  it('loads kubeadm for an inventory of kubespray', () => {
+  it('loads kubeadm for a kubespray inventory', () => {
     const read = filesRead('backup.yaml', { 'inventory.yaml': 'kube_control_plane: { hosts: { a: {} } }\n' })
     expect(read.filter((path) => /parts\/.*backup/.test(path))).toEqual([
       'playbooks/parts/kubeadm/backup.yaml',
     ])
   })
 
-  it('loads both after plays of the user, which may change the inventory', () => {
+  it('loads both distributions for a user playbook, which may change the inventory', () => {
     const site = `- import_playbook: ${root}/playbooks/backup.yaml\n`
     const read = filesRead('site.yaml', { 'inventory.yaml': nodes(''), 'site.yaml': site })
     expect(read.filter((path) => /parts\/.*backup/.test(path))).toHaveLength(2)
@@ -93,7 +93,7 @@ describe('a renamed setting', () => {
     expect(messages, stderr).toEqual([`a: ${value} ${value} ${value}`])
   })
 
-  it('takes the former name from set_fact over the current one from the inventory', async () => {
+  it('lets set_fact with the old name override the new name in the inventory', async () => {
     const book = show.replace('  tasks:\n', '  tasks:\n    - set_fact: { k3s_agents_at_once: 7 }\n')
     expect((await run('cluster_agents_at_once: 4', [], book)).messages).toEqual(['a: 7 7 7'])
   })
@@ -101,7 +101,7 @@ describe('a renamed setting', () => {
   it.each([
     ['cluster_agents_at_once: 4, k3s_agents_at_once: 5', []],
     ['cluster_agents_at_once: 4', ['-e', 'k3s_agents_at_once=5']],
-  ])('is refused with two values: %s %j', async (vars, args) => {
+  ])('is rejected if the two names have different values: %s %j', async (vars, args) => {
     const { exitCode, stderr } = await run(vars, args)
     expect(stderr).toContain(
       "'cluster_agents_at_once' and its former name 'k3s_agents_at_once' have different values",

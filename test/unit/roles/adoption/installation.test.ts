@@ -3,8 +3,8 @@ import { settingChanges, settingsAfter } from '../../../../roles/k3s_cluster/lib
 import { isSecret } from '../../../../roles/k3s_cluster/lib/installation/secrets.js'
 import { configPath, dataDir, installation, installerUnit, ownFiles, pem, unitPath } from './installation.js'
 
-describe('the reader of a k3s installation', () => {
-  it('gives the release, the unit and the address of a node', () => {
+describe('readInstallation', () => {
+  it('reads the release, unit and address of a node', () => {
     const config = `server: "https://[2001:db8::11]:6443"\nnode-ip: '192.0.2.12,2001:db8::12'\nflannel-iface: eth1\n`
     const files = { '/etc/systemd/system/k3s-agent.service': installerUnit('agent'), [configPath]: config }
     expect(installation(files, 'version k3s version v1.34.2+k3s1 (abcdef)')).toMatchObject({
@@ -19,12 +19,12 @@ describe('the reader of a k3s installation', () => {
     })
   })
 
-  it('gives null for a host without k3s', () => {
+  it('returns null values for a host without k3s', () => {
     const none = { installed: null, role: null, unit: null, service: null, server: null, node_ip: null }
     expect(installation({})).toMatchObject({ ...none, cluster: null, datastore: null, problem: null })
   })
 
-  it('merges variables, files and flags in the order of k3s', () => {
+  it('merges environment variables, config files and flags with the precedence of k3s', () => {
     const { settings, environment } = installation({
       [unitPath]: installerUnit('server', [
         '--disable',
@@ -52,7 +52,7 @@ describe('the reader of a k3s installation', () => {
     expect(environment).toEqual({ GOGC: '50', TZ: 'UTC', GOMAXPROCS: '2', HTTP_PROXY: 'http://proxy:3128' })
   })
 
-  it('takes the command from a drop-in, and expands variables in it', () => {
+  it('reads the command from a drop-in and expands its variables', () => {
     const found = installation({
       [unitPath]: installerUnit('server', ['--docker']),
       [`${unitPath}.env`]: 'OPTIONS="--disable traefik"\nZONE=a\n',
@@ -64,7 +64,7 @@ describe('the reader of a k3s installation', () => {
     expect(found.kept.flags).toEqual(found.settings)
   })
 
-  it('takes the role from the command, and ignores other units that begin with k3s', () => {
+  it('derives the role from the command and ignores unrelated k3s-* units', () => {
     const backup = {
       '/etc/systemd/system/k3s-backup.service':
         '[Service]\nExecStart=/usr/local/bin/k3s etcd-snapshot save\n',
@@ -114,18 +114,18 @@ describe('the reader of a k3s installation', () => {
       { [unitPath]: installerUnit('server'), '/etc/systemd/system/k3s-b.service': installerUnit('agent') },
       'both run k3s',
     ],
-  ])('names why the settings are incomplete: %#', (files, problem) => {
+  ])('reports why the settings cannot be read: %#', (files, problem) => {
     expect(installation(files).problem).toContain(problem)
     expect(JSON.stringify(installation(files))).not.toContain('hush')
   })
 
-  it('takes a node for its own only if tsplay wrote both the unit and config.yaml', () => {
+  it('treats a node as managed only if tsplay wrote both the unit and config.yaml', () => {
     expect(installation(ownFiles('', ' --docker')).managed).toBe(true)
     expect(installation({ ...ownFiles(), [unitPath]: installerUnit('server') }).managed).toBe(false)
     expect(installation({ ...ownFiles(), [configPath]: 'docker: true\n' }).managed).toBe(false)
   })
 
-  it('holds no secret', () => {
+  it('omits secrets from the result', () => {
     const found = installation({
       [unitPath]: `${installerUnit('server', ['-t', 'hush', '--datastore-endpoint=mysql://k3s:hush@tcp(db)/k3s'])}ExecStartPre=/bin/login hush\n`,
       [`${unitPath}.env`]: 'K3S_AGENT_TOKEN=hush\nAWS_SECRET_ACCESS_KEY=hush\n',
@@ -147,18 +147,18 @@ it.each([
   ['kube-apiserver-arg', 'token-auth-file=/etc/tokens.csv'],
   ['pause-image', 'registry:5000/pause:3.6@sha256:abc'],
   ['HTTP_PROXY', 'http://proxy:3128'],
-])('%s=%s is no secret', (name, value) => {
+])('does not treat %s=%s as a secret', (name, value) => {
   expect(isSecret(name, value)).toBe(false)
 })
 
-describe('changes of settings', () => {
+describe('settingChanges', () => {
   const changes = (before: object, after: object) =>
     settingChanges(
       { settings: { ...before }, environment: {} },
       { settings: { ...after }, environment: {} },
     ).map(({ name, loses }) => `${name} ${loses ? 'loses' : 'adds'}`)
 
-  it('ignore the spelling of a value', () => {
+  it('ignores equivalent notations of a value', () => {
     const flags = {
       disable: ['a,b'],
       'write-kubeconfig-mode': '0644',
@@ -177,14 +177,14 @@ describe('changes of settings', () => {
     ).toEqual([])
   })
 
-  it('tell a loss from an addition', () => {
+  it('distinguishes lost settings from added ones', () => {
     const before = { disable: ['a'], 'kubelet-arg': ['a=1'], docker: true, token: 'x' }
     expect(
       changes(before, { disable: ['a', 'b'], 'kubelet-arg': ['a=1', 'a=2'], token: 'y', selinux: true }),
     ).toEqual(['disable adds', 'kubelet-arg loses', 'docker loses', 'token loses', 'selinux adds'])
   })
 
-  it('count the sources that tsplay leaves, unless the unit gets another name', () => {
+  it('includes preserved drop-ins, but not those of a unit that is renamed', () => {
     const adopted = (name: string) => {
       const unit = `/etc/systemd/system/${name}.service`
       const { kept } = installation({

@@ -30,7 +30,7 @@ function inventoryOf(...nodes: ReturnType<typeof node>[]): string {
   )
 }
 
-it('puts equal settings into the group, and the others on the host', () => {
+it('sets shared settings on the group and the others on the host', () => {
   const shared =
     '--disable traefik,servicelb --etcd-snapshot-retention 30 --write-kubeconfig-mode 644 --tls-san api'
   const text = inventoryOf(
@@ -79,7 +79,7 @@ it('puts equal settings into the group, and the others on the host', () => {
   })
 })
 
-it('names secrets, mixed releases and hosts that were not read', () => {
+it('adds notes about secrets, mixed releases and unread hosts', () => {
   const text = inventoryOf(
     node(
       'a',
@@ -100,7 +100,7 @@ it('names secrets, mixed releases and hosts that were not read', () => {
   })
 })
 
-it.each(['{{1+1}}', '<%=1+1%>', "it's$HOME"])('keeps the text %s of a host as it is', (value) => {
+it.each(['{{1+1}}', '<%=1+1%>', "it's$HOME"])('does not evaluate the value %s read from a host', (value) => {
   const text = inventoryOf(
     node('a', '192.0.2.11', `server --node-label a=${value}`),
     node('b', '192.0.2.12', 'server'),

@@ -25,7 +25,7 @@ it.each([
   ['default values', installed('--data-dir', `${dataDir}/`, '--node-name', 'node'), {}],
   ['new settings and list items', installed('--disable=a'), { disable: ['a', 'b'], selinux: true }],
   ['an equal secret', installed('--agent-token', 'hush'), { 'agent-token': 'hush' }],
-])('%s are no loss', (_, actual, settings) => {
+])('reports no loss for %s', (_, actual, settings) => {
   expect(takeover(actual, settings)).toBeNull()
 })
 
@@ -36,19 +36,19 @@ it.each([
   [installed('--agent-token', 'hush'), { 'agent-token': 'other' }, 'agent-token: *** → ***'],
   [installed('--datastore-endpoint', 'mysql://a:hush@db'), {}, 'datastore-endpoint: *** → (not set)'],
   [installed('--server', 'https://lb:8443'), {}, 'server: https://lb:8443 → https://192.0.2.1:6443'],
-])('names a loss: %#', (actual, settings, loss) => {
+])('reports a lost setting: %#', (actual, settings, loss) => {
   const found = takeover(actual, settings)
   expect(found?.losses).toEqual([loss])
   expect(found?.refusal).not.toMatch(/hush|\*\*\*\w/)
 })
 
-it('prints the address of a load balancer as a variable', () => {
+it('suggests api_endpoint and api_port for a load balancer address', () => {
   expect(takeover(installed('--server', 'https://lb:8443'))?.refusal).toContain(
     '  api_endpoint: lb\n  api_port: 8443\n',
   )
 })
 
-it('names own lines of the unit, registries and files', () => {
+it('reports custom unit lines, registries and files that would be lost', () => {
   const files = {
     [unitPath]: `${installerUnit('server')}MemoryMax=2G\n`,
     '/etc/rancher/k3s/registries.yaml': 'mirrors: { a: {}, b: {} }\n',
@@ -65,7 +65,7 @@ it('names own lines of the unit, registries and files', () => {
   expect(names({ registries: { mirrors: { b: {}, a: {} } }, files: ['audit.yaml'] })).toEqual([unit])
 })
 
-it('lets the inventory decide on a server of tsplay, except for its identity', () => {
+it('reports only identity changes on a server that tsplay manages', () => {
   const files = ownFiles('disable: [a]\nnode-name: one\ndatastore-endpoint: mysql://a:old@db\n')
   const actual = installation({ ...files, [`${dataDir}/server/tls/server-ca.crt`]: pem('a') })
   expect(takeover(actual, { 'node-name': 'one', 'datastore-endpoint': 'mysql://a:new@db' })).toBeNull()

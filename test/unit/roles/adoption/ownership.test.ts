@@ -25,7 +25,7 @@ const ownerAmong = (servers: readonly (Installations | null)[], own: Installatio
     ),
   )
 
-describe('the rule of ownership', () => {
+describe('ownerOf', () => {
   const joining = (address: string) =>
     host({ [unitPath]: installerUnit('agent', ['-s', `https://${address}:6443`]), [ca]: pem('a') })
 
@@ -82,12 +82,12 @@ describe('the rule of ownership', () => {
     ['a node of kubeadm', [node('a')], host({}, [], ['exists kubelet.conf']), 'other', false],
     ['a node of RKE2', [node('a')], host({}, [], ['other rke2']), 'other', false],
     ['a host that is down', [node('a')], null, 'unreachable', false],
-  ])('%s', (_, servers, own, state, removable) => {
+  ])('classifies %s', (_, servers, own, state, removable) => {
     expect(ownerAmong(servers, own)).toMatchObject({ state, removable })
   })
 })
 
-it('a reset names its hosts by cluster', () => {
+it('the reset report groups hosts by cluster', () => {
   const hosts = Object.entries({ a: node('a'), b: node('b'), c: node('a'), d: host({}), e: null })
   expect(describeHosts(hosts, 'k3s').map((line) => line.replace(/\b[0-9a-f]{12}\b/, 'X'))).toEqual([
     'these hosts belong to 2 different clusters, and all of them are wiped',
@@ -98,7 +98,7 @@ it('a reset names its hosts by cluster', () => {
   ])
 })
 
-it('a reset names the data outside of the data directory', () => {
+it('the reset report lists data outside the data directory', () => {
   const config = `datastore-endpoint: https://db\netcd-snapshot-dir: ${dataDir}/server/own\ndefault-local-storage-path: /volumes\n`
   const server = host(ownFiles(config), ['data /old', 'exists /old/server/db/state.db'])
   expect(remainingData([['s1', server]])).toEqual([

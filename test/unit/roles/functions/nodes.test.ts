@@ -35,7 +35,7 @@ import { kubeNotCleaned } from '../../../../roles/kube_scale/functions/remove.js
 import { kubePodsAreDone } from '../../../../roles/kube_verify/functions/verify.js'
 import { vars } from './given.js'
 
-it('a server has the switches of its inventory', () => {
+it('derives server options from inventory variables', () => {
   const usual = {
     agent_token: null,
     k3s_datastore_endpoint: null,
@@ -61,7 +61,7 @@ it('a server has the switches of its inventory', () => {
   })
 })
 
-it('the admission has a mode and a version for each level', () => {
+it('sets a level and a version for each Pod Security admission mode', () => {
   const { defaults, exemptions } = k3sAdmission(vars({ k3s_pod_security: { enforce: 'baseline' } }))
     .plugins[0]!.configuration
   expect(defaults).toEqual({
@@ -75,7 +75,7 @@ it('the admission has a mode and a version for each level', () => {
   expect(exemptions.namespaces).toEqual(['kube-system'])
 })
 
-it('servers outside the run are asked if none of it answers', () => {
+it('queries servers outside the run if none in the run responds', () => {
   const hostvars = { s1: { kube_cluster_info: { answered: false, error: 'down' } }, s2: {} }
   const given = { kube_api_servers: ['s1', 's2'], hostvars, ansible_play_hosts_all: ['s1'] }
   expect(kubeOutsideServers(vars(given))).toEqual(['s2'])
@@ -102,7 +102,7 @@ const removal = {
   leave: [leaving],
 }
 
-it('a node that leaves', () => {
+it('builds the removal arguments and addresses of a leaving node', () => {
   expect(k3sRemoveArguments(vars({ kube_removal: removal, kube_not_drained: [] }))).toEqual([
     'n2=n2-1=10.0.0.2',
   ])
@@ -114,11 +114,11 @@ it('a node that leaves', () => {
 it.each([
   ['s1', 's3'],
   ['s3', 's1'],
-])('%s joins through %s from now on', (host, expected) => {
+])('points %s at %s after a server is removed', (host, expected) => {
   expect(k3sNewServer(vars({ kube_removal: removal, inventory_hostname: host }))).toBe(expected)
 })
 
-it('the hosts of the cluster afterwards', () => {
+it('lists the remaining hosts and the hosts that were not cleaned up', () => {
   const given = {
     groups: { server: ['s1', 's2', 's3', 's4'], kube_join: ['a1'] },
     server_group: 'server',
@@ -134,7 +134,7 @@ it('the hosts of the cluster afterwards', () => {
   expect(kubeNotCleaned(vars({ kube_scale: { leave: ['a1'], idle: ['a2'] }, hostvars }))).toEqual(['a1'])
 })
 
-it('rules of nftables are written once, but for the first', () => {
+it('finds missing and obsolete nftables rules, and always includes the first rule', () => {
   const close = [1, 2, 3].map((at) => ({ comment: `c${at}`, rule: `r${at}` }))
   const present = { rules: [close[0]!, close[1]!, { comment: 'c3', rule: 'old' }] }
   const plan = { nftables: { close } }
@@ -152,12 +152,12 @@ it.each([
   [{ app: '', port: '22' }, false],
   [{ app: '', port: '2222', action: 'deny' }, false],
   [{ app: '', port: '2222', direction: 'out' }, false],
-])('whether ufw lets SSH in on 2222: %j', (rule, expected) => {
+])('detects whether ufw allows SSH on port 2222: %j', (rule, expected) => {
   const rules = [{ action: 'allow', direction: 'in', ...rule }]
   expect(kubeAllowsSsh(vars({ firewall_now: { rules }, firewall_ssh_port: 2222 }))).toBe(expected)
 })
 
-it('load balancers and nodes are known by addresses', () => {
+it('resolves load balancer addresses and finds peers without an address', () => {
   const given = {
     firewall_balancer: 'lb.example',
     firewall_balancer_name: 'lb.example',
@@ -175,7 +175,7 @@ it('load balancers and nodes are known by addresses', () => {
   expect(kubeUnknownPeers(vars({ firewall_peers: peers }))).toEqual(['a'])
 })
 
-it('a reset names what is left, and what it does not know', () => {
+it('lists the leftovers, unknown options and services of a reset', () => {
   expect(k3sResetRest(vars({ k3s_reset_left: ['files /a', 'mounts /c', 'files /b'] }))).toBe(
     'files: /a, /b; mounts: /c',
   )
@@ -192,7 +192,7 @@ it('a reset names what is left, and what it does not know', () => {
   ])
 })
 
-it('the server that changes the token is that of an interrupted run', () => {
+it('resumes a token change on the server of the interrupted run', () => {
   const given = {
     k3s_servers: ['s1', 's2'],
     hostvars: { s1: {}, s2: {} },
@@ -213,7 +213,7 @@ it.each([
   [{ token: 'new' }, /has the token of the inventory/],
   [{}, /on s1$/],
   [{ save_token: '/t' }, /, and in \/t$/],
-])('what is left to do after a change of the token: %j', (given, expected) => {
+])('reports the remaining steps after a token change: %j', (given, expected) => {
   const usual = {
     k3s_token_given: true,
     token: 'old',
@@ -232,12 +232,12 @@ it.each([
   ['clients', 'client', 'Running', false],
   ['clients', 'client', 'Succeeded', true],
   ['clients', 'client', 'Failed', true],
-])('in the stage of %s, a %s that is %s is done: %s', (stage, app, phase, expected) => {
+])('in stage %s, a %s pod in phase %s is done: %s', (stage, app, phase, expected) => {
   const pods = [{ status: { phase }, metadata: { labels: { app } } }]
   expect(kubePodsAreDone(vars({ kube_verify_stage: stage, kube_verify_pods: pods }))).toBe(expected)
 })
 
-it('a manifest is a file, a URL or objects', () => {
+it('accepts a manifest as a file, a URL or objects, and reports invalid items', () => {
   const object = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'a' } }
   const sources = k3sManifestSources(
     vars({ cluster_manifests: ['a.yaml', 'https://e/x', object, { file: 'a', url: 'b' }] }),
@@ -247,7 +247,7 @@ it('a manifest is a file, a URL or objects', () => {
   expect(k3sUnclearManifests(vars({ k3s_addons_sources: [{ file: 'a', state: 'gone' }] }))).toHaveLength(1)
 })
 
-it('a chart has its values as text', () => {
+it('serializes chart values as YAML text', () => {
   const [chart] = k3sCharts(
     vars({ cluster_charts: [{ name: 'c', values: { a: 1 }, spec: { timeout: '5m' } }] }),
   )
@@ -260,7 +260,7 @@ it('a chart has its values as text', () => {
   })
 })
 
-it('etcd has no majority while half of its servers are stopped, and new ones do not count', () => {
+it('detects a lost etcd majority when half of the members are stopped, ignoring new servers', () => {
   const host = (service: string | null, k3s_server_role = 'all') => ({
     k3s_server_role,
     facts: { k3s: { role: service === null ? null : 'server', service } },

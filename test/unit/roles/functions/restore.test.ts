@@ -17,7 +17,7 @@ it.each([
   [{}, /add one of/],
   [{ backup: 'b', snapshot: 'latest' }, /add one of/],
   [{ from: 's9' }, /must be different servers of the inventory \(s1, s2\)/],
-])('why no restore begins: %j', (given, expected) => {
+])('explains why a restore cannot start: %j', (given, expected) => {
   const none = {
     k3s_external_database: false,
     backup: null,
@@ -35,13 +35,13 @@ it.each([
   ],
   [{ k3s_backup_damaged: ['db.tar'] }, 'damaged or missing in the backup: db.tar'],
   [{}, 'a backup of SQLite can only be restored to a cluster of one server'],
-])('why a backup cannot be restored: %j', (given, expected) => {
+])('explains why a backup cannot be restored: %j', (given, expected) => {
   const good = { k3s_restore_manifest: { cluster: 'mine' }, cluster_context: 'mine', k3s_backup_damaged: [] }
   expect(k3sBackupProblem(vars({ ...good, ...given }))).toBe(expected)
 })
 
-describe('tokens', () => {
-  it('of the data: the given one first, else that of the backup or snapshot', () => {
+describe('restore tokens', () => {
+  it('prefers the given token over that of the backup or snapshot', () => {
     const hostvars = { s1: { k3s_snapshot_token: { text: 'K10a::server:x\n' } } }
     const given = { k3s_given_token: null, hostvars, k3s_restore_server: 's1' }
     expect(k3sRestoreToken(vars(given))).toBe('K10a::server:x')
@@ -54,13 +54,13 @@ describe('tokens', () => {
     ['y', 'K10a::server:x', 'K10a::server:y'],
     ['y', null, 'K10::server:y'],
     [undefined, null, null],
-  ])('given as %j, with %j present', (text, present, expected) => {
+  ])('expands the given token %j using the current token %j', (text, present, expected) => {
     const hostvars = { s1: { k3s_snapshot_token_given: text === undefined ? undefined : { text } } }
     const given = { hostvars, k3s_restore_server: 's1', k3s_present_token: present }
     expect(k3sGivenToken(vars(given))).toBe(expected)
   })
 
-  it('of the nodes: the one from before an interruption', () => {
+  it('uses the saved token as the current one when resuming', () => {
     const hostvars = {
       s1: { k3s_kept_token_file: { text: 'old' }, k3s_present_token_file: { text: '' } },
       s2: { k3s_present_token_file: { text: 'new\n' } },
@@ -70,7 +70,7 @@ describe('tokens', () => {
     expect(k3sPresentToken(vars({ ...given, k3s_restore_resumes: false }))).toBe('new')
   })
 
-  it('of an interrupted token change are both replaced', () => {
+  it('replaces both tokens of an interrupted token change', () => {
     const hostvars = { s1: { k3s_previous_token_file: { text: 'K10a::server:old\n' } } }
     const tokens = { k3s_present_token: 'K10a::server:new', k3s_restore_token: 'K10a::server:backup' }
     expect(k3sTokenChanges(vars({ ...tokens, k3s_servers: ['s1'], hostvars }))).toEqual([
@@ -79,7 +79,7 @@ describe('tokens', () => {
     ])
   })
 
-  it('change by their password, by the hash of the CA, or not', () => {
+  it('replaces the password and the CA hash only if they differ', () => {
     const changes = (present: string | null, next: string | null) =>
       k3sTokenChanges(vars({ k3s_present_token: present, k3s_restore_token: next, k3s_servers: [] }))
     expect(changes('K10a::server:x', 'K10b::server:y')).toEqual([
@@ -92,19 +92,19 @@ describe('tokens', () => {
   })
 })
 
-it('settings of S3 lose their prefix, and given ones win', () => {
+it('strips the prefix of S3 settings and lets snapshot_s3 override them', () => {
   const configured = { 'etcd-s3-bucket': 'a', 'etcd-s3-region': 'r', 'etcd-s3': true }
   const settings = k3sS3Settings(vars({ k3s_server_settings: configured, snapshot_s3: { bucket: 'b' } }))
   expect(settings).toEqual({ bucket: 'b', region: 'r' })
 })
 
-it('snapshots are those of servers that listed theirs', () => {
+it('includes only the servers that listed their snapshots', () => {
   const hostvars = { s1: { k3s_snapshot_files: { files: [1] } }, s2: {} }
   const given = { k3s_restore_servers: ['s1', 's2'], hostvars, k3s_snapshot_dir: '/d' }
   expect(k3sSnapshotServers(vars(given))).toEqual([{ host: 's1', directory: '/d', files: [1], state: '' }])
 })
 
-it('the report names what is left to do', () => {
+it('reports the remaining manual steps', () => {
   const given = {
     from: null,
     k3s_restore_time: 'T',

@@ -9,7 +9,7 @@ import {
 } from '../../../../roles/k3s_service/functions/service.js'
 import { vars } from './given.js'
 
-describe('k3s restarts', () => {
+describe('k3sRestart', () => {
   const loaded = { k3s_state: { outdated: false } }
   const file = (read: boolean) => ({ results: [{ changed: true, item: { read } }] })
 
@@ -46,7 +46,7 @@ describe('k3s restarts', () => {
   })
 })
 
-describe('a change of the release', () => {
+describe('a release change', () => {
   const running = { k3s: { service: 'active' } }
   const change = {
     k3s_from_release: 'v1.33.1+k3s1',
@@ -99,7 +99,7 @@ it.each([
   [{ k3s_kubectl_host: 'b', kube_is_server: true }, true],
   [{ k3s_kubectl_host: 'c', kube_is_server: true }, false],
   [{ k3s_kubectl_host: 'b', kube_is_server: true, k3s_is_node: false }, false],
-])('whether a server can be asked about a node: %j', (given, expected) => {
+])('detects whether a server can be queried about a node: %j', (given, expected) => {
   const hostvars = {
     b: { kube_own_facts: { k3s: { service: 'active' } } },
     c: { kube_own_facts: { k3s: { service: null } } },
@@ -113,12 +113,12 @@ it.each([
   [{ cgroup_driver: 'systemd' }, true],
   [{ kube_kubelet_driver: 'systemd' }, true],
   [{ containerd_config_extra: '[a]' }, true],
-])('whether kubelet and the runtime may have different drivers: %j', (given, expected) => {
+])('detects whether the cgroup drivers of kubelet and the runtime may differ: %j', (given, expected) => {
   const usual = { container_runtime: 'k3s', cgroup_driver: 'auto', kube_kubelet_driver: null }
   expect(k3sDriversMayDiffer(vars({ ...usual, ...given }))).toBe(expected)
 })
 
-it('a failure has the reason first, and then what to do', () => {
+it('formats a failure with the reason first and the next step last', () => {
   const failed = { msg: 'k3s failed\nmore', stderr: 'a\nJob for k3s.service failed\n' }
   const given = {
     k3s_unit: 'k3s',

@@ -9,7 +9,7 @@ import {
 } from '../../../../roles/k3s_upgrade/functions/upgrade.js'
 import { vars } from './given.js'
 
-describe('the token of the inventory', () => {
+describe('the inventory token', () => {
   const cluster = {
     k3s_external_database: false,
     k3s_token_given: true,
@@ -26,12 +26,12 @@ describe('the token of the inventory', () => {
     ['that is a number', { k3s_server_token_text: 'K10aa::server:123', token: 123 }],
     ['that nobody gives', { k3s_token_given: false }],
     ['of a cluster that does not exist yet', { k3s_server_token_text: null }],
-  ])('may be one %s', (_, given) => {
+  ])('is accepted %s', (_, given) => {
     expect(problems(given)).toEqual([])
   })
 
   it.each([{ token: 'other' }, { token: 'K10bb::server:secret' }])(
-    'is not that of the cluster: %j',
+    'is rejected if it differs from the cluster token: %j',
     (given) => {
       expect(problems(given)).toEqual([
         expect.stringContaining('is not the token of the cluster, which is on s1'),
@@ -39,7 +39,7 @@ describe('the token of the inventory', () => {
     },
   )
 
-  it('is needed by several servers with an external database', () => {
+  it('is required for several servers with an external database', () => {
     const given = { k3s_external_database: true, k3s_token_given: false }
     expect(problems(given)).toEqual([expect.stringContaining('set token')])
     expect(problems({ ...given, k3s_servers: ['s1'] })).toEqual([])
@@ -53,12 +53,12 @@ it.each([
   ['none in a new cluster', { s1: host(null), s2: host(null) }, ['s1', 's2'], null],
   ['else one outside this run', { s1: host(null) }, ['s1'], 's2'],
   ['no agent that becomes a server', { s1: host('active', 'agent'), s2: host(null) }, ['s1', 's2'], null],
-])('the server to ask is %s', (_, hostvars, own, expected) => {
+])('selects the server to query: %s', (_, hostvars, own, expected) => {
   const run = { ansible_play_hosts: own, ansible_play_hosts_all: own }
   expect(k3sUpgradeApiHost(vars({ k3s_api_servers: ['s1', 's2'], hostvars, ...run }))).toBe(expected)
 })
 
-it('servers outside this run keep their releases', () => {
+it('assumes that servers outside the run keep their release', () => {
   const node = (name: string, labels: object) => ({
     metadata: { name, labels },
     status: { nodeInfo: { kubeletVersion: 'v1' } },
@@ -97,7 +97,7 @@ it.each([
   ],
   ['not for a new cluster', [[null, 'v2']], false],
   ['not where nothing changes', [['v2', 'v2']], false],
-])('a snapshot is saved %s', (_, releases, expected) => {
+])('saves a snapshot only before the first server is upgraded: %s', (_, releases, expected) => {
   const servers = releases.map(([from, to], at) => ({ name: `s${at + 1}`, from, to }))
   const hostvars = Object.fromEntries(
     servers.map(({ name, from }) => [name, { facts: { k3s: { role: 'server', installed: from } } }]),
@@ -108,7 +108,7 @@ it.each([
   expect(k3sUpgradeSaves(vars({ ...given, k3s_other_releases: [{ from: 'v2' }] }))).toBe(false)
 })
 
-it('settings are compared with another server, and with one that runs', () => {
+it('compares settings with another server in the run, or with a running server', () => {
   const given = {
     k3s_server_config: { a: 1 },
     k3s_servers: ['s1', 's2'],

@@ -46,7 +46,7 @@ describe('k8s', () => {
     expect(fields).toMatchObject({ method: 'update', result: { metadata: { labels: { a: 'b' } } } })
   })
 
-  test.each(['present', 'patched'])('state %s keeps the fields that a task does not name', async (state) => {
+  test.each(['present', 'patched'])('state %s keeps the fields that the task does not set', async (state) => {
     await run('k8s', { definition: object('Secret', state, { stringData: { a: 'hunter2' } }), apply: true })
     const args = { state, kind: 'Secret', name: state, definition: { metadata: { labels: { x: 'z' } } } }
     const { change } = await run('k8s', args, { apply: false })
@@ -97,7 +97,7 @@ describe('k8s', () => {
     await converge('k8s', args('2', { field_manager: 'two', force_conflicts: true }))
   })
 
-  test('creates a kind with its object, and patches the object', async () => {
+  test('creates a CRD and its object in one task, and patches the object', async () => {
     const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
     const spec = {
       group: 'lab.example',
@@ -154,7 +154,7 @@ describe('k8s', () => {
     expect((await run('k8s', { template: 'a.yaml' }, { shell: 'bash' })).change).toBeUndefined()
   })
 
-  test('continue_on_error, hidden_fields and validate', async () => {
+  test('supports continue_on_error, hidden_fields and validate', async () => {
     const definition = [configMap('bad', { a: 1 }), configMap('good', { 'a.b': '1', c: '2' })]
     await expect(run('k8s', { definition })).rejects.toMatchObject({
       fields: { invalid: true, changed: false },
@@ -202,7 +202,7 @@ function loggingKubectl(name: string) {
 }
 
 describe('k8s_manifest', () => {
-  test('reads and writes objects of several namespaces with one kubectl each', async () => {
+  test('reads and writes objects in several namespaces with one kubectl call per step', async () => {
     const { path, calls } = loggingKubectl('batch')
     const maps = ['default', 'kube-system', 'batch'].map((namespace) => ({
       ...configMap('', { namespace }),
@@ -224,7 +224,7 @@ describe('k8s_manifest', () => {
     await expect(failed).rejects.not.toThrow('aHVudGVyMg')
   })
 
-  test('does not take a refused login for a missing object', async () => {
+  test('does not mistake an authentication failure for a missing object', async () => {
     const args = { definition: configMap('a', {}), state: 'absent', kubectl: 'kubectl --token=wrong' }
     await expect(run('k8s_manifest', args)).rejects.toThrow('kubectl get failed')
   })
@@ -257,7 +257,7 @@ test.each(shellNames)('k8s_wait in %s follows a new node with a watch', async (s
   )
 })
 
-test('k8s_wait shows why a node is not Ready, and can accept a missing network plugin alone', async () => {
+test('k8s_wait reports why a node is not Ready, and can tolerate only a missing network plugin', async () => {
   const network = 'container runtime network not ready: NetworkReady=false'
   const report = (message: string) =>
     setStatus('node/bare', { conditions: [{ type: 'Ready', status: 'False', message }] })

@@ -48,7 +48,7 @@ describe.each(shellNames)('under %s', (name) => {
     mkdirSync(STATE)
   })
 
-  test('helm_repository', async () => {
+  test('helm_repository adds a repository and detects changes to it', async () => {
     const args = { name: 'a', repo_url: 'https://charts.example/' }
     expect(
       (await play('helm_repository', { ...args, repo_username: 'u', repo_password: 'hunter2' }, true)).change,
@@ -63,7 +63,7 @@ describe.each(shellNames)('under %s', (name) => {
     expect((await play('helm_repository', { name: 'a', repo_state: 'absent' })).change).toBeDefined()
   })
 
-  test('helm', async () => {
+  test('helm installs a release and detects changes to it', async () => {
     const args = { name: 'web', release_namespace: 'shop', chart_ref: 'a/web', release_values: { a: 1 } }
     set('releases', [])
     expect((await play('helm', { ...args, wait: true, timeout: 90 }, true)).change?.summary).toEqual([
@@ -82,7 +82,7 @@ describe.each(shellNames)('under %s', (name) => {
   })
 })
 
-test('definitions: a list in YAML, lists in lists, and what is none', () => {
+test('readDefinitions flattens nested lists and rejects invalid definitions', () => {
   const list = { apiVersion: 'v1', kind: 'List', items: [shop, shop] }
   expect(readDefinitions([JSON.stringify(list), shop], 'x')).toEqual([shop, shop, shop])
   expect(() => readDefinitions({ kind: 'Pod' }, 'x.yaml')).toThrow('x.yaml: an object needs apiVersion')

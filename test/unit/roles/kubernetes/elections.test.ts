@@ -24,7 +24,7 @@ esac
 const elects = 'Error from server: etcdserver: leader changed\n'
 const definition = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data: { it: "isn't\\n" } }
 
-describe.each([['dash'], ['bash'], ['busybox ash']])('in %s, while etcd elects a leader,', (shell) => {
+describe.each([['dash'], ['bash'], ['busybox ash']])('during an etcd leader election, in %s', (shell) => {
   const given = (fails: string) => {
     const folder = temporaryFolder({ kubectl, fails })
     chmodSync(join(folder, 'kubectl'), 0o755)
@@ -34,7 +34,7 @@ describe.each([['dash'], ['bash'], ['busybox ash']])('in %s, while etcd elects a
   }
   const host = () => localHost(shell.split(' '))
 
-  it('a node is asked for again, and changed again', async () => {
+  it('retries reading and changing a node', async () => {
     const api = given(elects)
     const args = k8sNode.args.parse({ name: 'agent-1', schedulable: false, kubectl: api.kubectl })
     const state = await k8sNode.probe(host(), args)
@@ -45,7 +45,7 @@ describe.each([['dash'], ['bash'], ['busybox ash']])('in %s, while etcd elects a
     expect(api.read('log')).toBe('get\nget\ncordon\ncordon\nget\n')
   })
 
-  it('objects are sent again, as they were', async () => {
+  it('retries applying objects with the same input', async () => {
     const api = given('')
     const args = k8sManifest.args.parse({ definition, kubectl: api.kubectl })
     const change = k8sManifest.diff(args, [
@@ -57,7 +57,7 @@ describe.each([['dash'], ['bash'], ['busybox ash']])('in %s, while etcd elects a
     expect(api.read('log')).toBe('apply\napply\n')
   })
 
-  it('another error ends the task at once, with what kubectl said', async () => {
+  it('fails immediately on other errors and reports the kubectl output', async () => {
     const api = given('error: forbidden\n')
     const args = k8sNode.args.parse({ name: 'agent-1', kubectl: api.kubectl })
     await expect(k8sNode.probe(host(), args)).rejects.toThrow('error: forbidden')

@@ -10,7 +10,7 @@ const live = {
   data: { p: 'aHVudGVyMg==' },
 }
 
-test('what the cluster adds is no difference; what is given and differs is', () => {
+test('ignores fields added by the cluster, and detects differences in the given fields', () => {
   const wanted = {
     apiVersion: 'v1',
     kind: 'X',
@@ -23,7 +23,7 @@ test('what the cluster adds is no difference; what is given and differs is', () 
   expect(covers(wanted, { ...now, spec: { list: [{ a: 1 }, { a: 1 }] } })).toBe(false)
 })
 
-test('a secret is compared as the server keeps it, and never shown', () => {
+test('compares a Secret in its stored encoding, and never shows its data', () => {
   expect(covers(secret, live)).toBe(true)
   expect(covers({ ...secret, stringData: { p: 'other' } }, live)).toBe(false)
   for (const shown of [objectText(live), objectText(secret, live)]) {
@@ -32,7 +32,7 @@ test('a secret is compared as the server keeps it, and never shown', () => {
   }
 })
 
-test('kinds with a group are asked for with it', () => {
+test('qualifies a kind with its API version and group', () => {
   expect(resourceWord({ apiVersion: 'apps/v1', kind: 'Deployment' })).toBe('Deployment.v1.apps')
   expect(resourceWord({ apiVersion: 'v1', kind: 'Pod' })).toBe('Pod')
 })
@@ -53,6 +53,6 @@ test.each([
   ],
   ['The connection to the server 127.0.0.1:6443 was refused', false],
   ['Error from server (NotFound): namespaces "shop" not found', false],
-])('what the API server calls invalid is told: %s', (stderr, expected) => {
+])('detects validation errors of the API server: %s', (stderr, expected) => {
   expect(isInvalid(stderr)).toBe(expected)
 })

@@ -18,7 +18,7 @@ const node: NodeInfo = readNode(
 const plan = (args: object) =>
   planNode(k8sNode.args.parse({ name: 'agent-1', ...args }), { node, pods: ['default/web-1'] })
 
-test('annotations are set and removed as labels are; others stay', () => {
+test('sets and removes annotations, and keeps the others', () => {
   const annotations = { 'example.com/owner': "it's\ntwo lines", old: null, gone: null, size: 3, empty: '' }
   const change = plan({ annotations })
   expect(change?.summary).toEqual(['annotate node agent-1: example.com/owner old size'])
@@ -37,12 +37,12 @@ test('annotations are set and removed as labels are; others stay', () => {
   expect(plan({ annotations: { 'example.com/owner': 'ops', gone: null } })).toBeUndefined()
 })
 
-test('a value whose key every object of JavaScript has is not there', () => {
+test('does not mistake Object.prototype keys for labels or annotations', () => {
   expect(plan({ annotations: { constructor: null }, labels: { toString: null } })).toBeUndefined()
   expect(plan({ labels: { valueOf: 'a' } })?.summary).toEqual(['label node agent-1: valueOf=a'])
 })
 
-test('a node that shall be absent has no annotations; a drain has a bound', () => {
+test('rejects annotations with state absent, invalid keys, and a drain without a timeout', () => {
   const refused = (args: object) => k8sNode.args.safeParse({ name: 'a', ...args }).error?.issues[0]?.message
   expect(refused({ state: 'absent', annotations: { a: 'b' } })).toContain('annotations')
   expect(refused({ state: 'absent', drain: {} })).toBeUndefined()
@@ -63,7 +63,7 @@ error when evicting pods/"slow" -n "default" (will retry after 5s): the server i
 error when evicting pods/"went" -n "default" (will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.
 error: unable to drain node "agent-1" due to error: error when evicting pods/"web-1" -n "default": global timeout reached: 10s`
 
-test('a pod that is held back is told with its budgets', () => {
+test('reports pods blocked from eviction with their disruption budgets', () => {
   const pods = list(pod('web-1', 'default', { app: 'web' }), pod('slow', 'default', { app: 'web' }))
   const budgets = list(
     budget('web', 'default', { matchLabels: { app: 'web' } }),
@@ -88,6 +88,6 @@ test.each([
   [{ matchExpressions: [{ key: 'x', operator: 'NotIn', values: ['web'] }] }, true],
   [{ matchExpressions: [{ key: 'app', operator: 'Exists' }] }, true],
   [{ matchExpressions: [{ key: 'app', operator: 'DoesNotExist' }] }, false],
-])('selector %j of a pod with app=web: %s', (selector, expected) => {
+])('selector %j matches a pod with app=web: %s', (selector, expected) => {
   expect(selects(selector, { app: 'web' })).toBe(expected)
 })

@@ -13,7 +13,7 @@ echo 'v1.34.3+k3s1 MemoryPressure=False Ready=True EtcdIsVoter=True 2026-12-23T1
 
 const noon = Date.parse('2026-12-23T12:00:00Z') / 1000
 
-test('after a restart, only what the kubelet has reported since then counts', async () => {
+test('ignores a node status that was reported before the restart', async () => {
   const folder = temporaryFolder({ kubectl })
   chmodSync(join(folder, 'kubectl'), 0o755)
   const look = (wish: object) =>
@@ -32,7 +32,7 @@ test('after a restart, only what the kubelet has reported since then counts', as
   })
 })
 
-test('`since` is about Ready', () => {
+test('`since` requires `ready`', () => {
   const { error } = k8sWait.args.safeParse({ node: 'a', absent: true, since: noon })
   expect(error?.issues[0]?.message).toBe('since needs ready: true')
 })

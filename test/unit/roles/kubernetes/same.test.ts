@@ -160,7 +160,7 @@ if (isRecording)
   })
 
 test.each(['helm3', 'helm4'])(
-  'with %s, the modules give the results of kubernetes.core',
+  'with %s, the modules return the same results as kubernetes.core',
   { timeout: 280_000 },
   async (helm) => {
     const results = await resultsOf(helm, helm, async (args, options) => {

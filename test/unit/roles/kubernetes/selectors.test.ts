@@ -18,7 +18,7 @@ test.each([
   ['a notin (1)', false],
   ['!a', false],
   ['x.io/b=', true],
-])('the label selector %s: %s', (selector, matches) => {
+])('the label selector %s matches: %s', (selector, matches) => {
   expect(hasLabels(pod('p', { labels: { a: '1', 'x.io/b': '' } }), [selector])).toBe(matches)
 })
 
@@ -26,7 +26,7 @@ test('a malformed label selector is an error', () => {
   expect(() => hasLabels(pod('p'), ['a in 1'])).toThrow('a in 1 is not a label selector')
 })
 
-test('a drain selects pods that have ended, and needs an option for local storage', () => {
+test('a drain selects finished pods, and requires delete_emptydir_data for local storage', () => {
   const owned = (kind: string) => ({ ownerReferences: [{ kind }] })
   const spec = { volumes: [{ emptyDir: {} }] }
   const [ended, cache, ...kept] = [

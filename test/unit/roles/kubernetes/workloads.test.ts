@@ -23,7 +23,7 @@ async function create(...items: object[]): Promise<void> {
   await kubectl('create', '--validate=false', '-f', file)
 }
 
-describe('access', () => {
+describe('authentication', () => {
   const namespace = { kind: 'Namespace', name: 'default' }
   const kubeconfig = () => JSON.parse(readFileSync(join(home(), 'kubeconfig'), 'utf8'))
 
@@ -33,7 +33,7 @@ describe('access', () => {
     )
   })
 
-  test('host with a token, and a kubeconfig as a mapping, need no file', async () => {
+  test('connects without a kubeconfig file, given host and api_key or an inline kubeconfig', async () => {
     const { clusters, users } = kubeconfig()
     const direct = {
       host: clusters[0].cluster.server,
@@ -50,7 +50,7 @@ describe('access', () => {
     }
   })
 
-  test('K8S_AUTH_KUBECONFIG precedes KUBECONFIG, and must exist', async () => {
+  test('K8S_AUTH_KUBECONFIG overrides KUBECONFIG, and must exist', async () => {
     await expect(run('k8s_info', namespace, { env: { K8S_AUTH_KUBECONFIG: '~/none' } })).rejects.toThrow(
       `${home()}/none does not exist`,
     )
@@ -60,7 +60,7 @@ describe('access', () => {
 describe('k8s', () => {
   const configMap = (name: string, tier: string) => object('ConfigMap', { name, labels: { tier } })
 
-  test('label_selectors filter what is written, and select what is deleted', async () => {
+  test('label_selectors filter the objects to write, and select the objects to delete', async () => {
     const names = async () => (await kubectl('get', 'cm', '-n', 'shop', '-o', 'name')).match(/\w+$/gm)
     await create(object('Namespace', { name: 'shop' }))
     const definition = [configMap('a', 'web'), configMap('b', 'db'), configMap('c', 'cache')]
@@ -74,7 +74,7 @@ describe('k8s', () => {
     expect(await names()).toBeNull()
   })
 
-  test('generate_name, and delete_options', async () => {
+  test('supports generate_name and delete_options', async () => {
     const { fields } = await run('k8s', { kind: 'ConfigMap', generate_name: 'job-', wait: true })
     expect(fields).toMatchObject({
       duration: 0,
@@ -90,7 +90,7 @@ describe('k8s', () => {
     expect((await get(`cm/${name}`)).metadata.finalizers).toEqual(['orphan'])
   })
 
-  test('src is a URL, or a file of the controller, and append_hash gives the name of kubernetes.core', async () => {
+  test('reads src from a URL or a controller file, and computes append_hash like kubernetes.core', async () => {
     const text = JSON.stringify(object('ConfigMap', { name: 'a' }, { data: { b: 'ü', 10: 'x', 9: 'y' } }))
     const server = createServer((_request, response) => response.end(text)).listen(0, '127.0.0.1')
     onTestFinished(() => void server.close())
@@ -110,7 +110,7 @@ test('k8s_info returns nothing if no object appears in time', async () => {
   expect(fields).toMatchObject({ resources: [], api_found: true })
 })
 
-test('k8s_scale scales by name and by labels, under conditions, and waits', async () => {
+test('k8s_scale scales by name or by labels, checks current_replicas, and waits', async () => {
   const labels = { tier: 'web' }
   const template = { metadata: { labels }, spec: podSpec }
   const spec = { selector: { matchLabels: labels }, template }
@@ -136,7 +136,7 @@ test('k8s_scale scales by name and by labels, under conditions, and waits', asyn
   expect(job.fields).toHaveProperty('result.spec.parallelism', 3)
 })
 
-test('k8s_drain refuses before it cordons, respects budgets, and leaves pods of DaemonSets', async () => {
+test('k8s_drain validates before it cordons, respects budgets, and skips DaemonSet pods', async () => {
   const pod = (name: string, kind?: string) => {
     const ownerReferences = kind && [{ apiVersion: 'apps/v1', kind, name, uid: name }]
     return object(

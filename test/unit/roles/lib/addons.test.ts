@@ -14,8 +14,8 @@ const source = (state: 'present' | 'absent', ...objects: [kind: string, name: st
   objects: objects.map(([kind, name]) => ({ apiVersion: 'v1', kind, metadata: { name } })),
 })
 
-describe('objects of the cluster', () => {
-  it('are applied with namespaces and kinds first', () => {
+describe('planAddons', () => {
+  it('applies namespaces before other objects', () => {
     const plan = planAddons(
       [source('present', ['ConfigMap', 'a'], ['Namespace', 'shop']), source('present', ['Secret', 'b'])],
       [],
@@ -26,7 +26,7 @@ describe('objects of the cluster', () => {
     expect(plan.requested).toEqual(['v1 ConfigMap shop/a', 'v1 Namespace shop/shop', 'v1 Secret shop/b'])
   })
 
-  it('are deleted when they are no longer requested, unless they hold data', () => {
+  it('deletes objects that are no longer requested, unless they contain data', () => {
     const recorded = [
       'v1 ConfigMap shop/a',
       'apps/v1 Deployment shop/web',
@@ -45,23 +45,23 @@ describe('objects of the cluster', () => {
     expect(plan.dropped).toEqual(recorded.slice(1))
   })
 
-  it('are named if they are requested twice', () => {
+  it('reports duplicate objects', () => {
     const twice = source('present', ['ConfigMap', 'a'])
     expect(planAddons([twice, twice], []).duplicates).toEqual(['v1 ConfigMap shop/a'])
   })
 })
 
-describe('a namespace', () => {
+describe('cluster_namespaces', () => {
   it.each([
     [{ cpu: '500m' }, [{ type: 'Container', default: { cpu: '500m' } }]],
     [{ max: { cpu: '2' } }, [{ type: 'Container', max: { cpu: '2' } }]],
     [{ type: 'Pod', max: { cpu: '2' } }, [{ type: 'Pod', max: { cpu: '2' } }]],
     [[{ type: 'Pod' }], [{ type: 'Pod' }]],
-  ])('has limits in a short form: %o', (limits, items) => {
+  ])('expands the short forms of limits: %o', (limits, items) => {
     expect(limitItems(limits)).toEqual(items)
   })
 
-  it('has labels of its Pod Security Standard, a quota and limits', () => {
+  it('builds a namespace with Pod Security labels, a quota and limits', () => {
     const { objects } = namespaceSource('shop', {
       pod_security: { enforce: 'baseline', version: 'v1.34' },
       quota: { pods: 5 },
@@ -77,7 +77,7 @@ describe('a namespace', () => {
     expect(namespaceSource('x', null).objects).toHaveLength(1)
   })
 
-  it('names a standard that does not exist', () => {
+  it('rejects an unknown Pod Security Standard or version', () => {
     expect(podSecurityProblem({ pod_security: 'strict' })).toContain('not enforce: strict')
     expect(podSecurityProblem({ pod_security: { version: '1.34' } })).toContain('not version: 1.34')
     expect(podSecurityProblem({ pod_security: 'restricted' })).toBeUndefined()

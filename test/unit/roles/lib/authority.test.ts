@@ -7,7 +7,7 @@ const ca = (commonName: string, by?: Pair): Pair =>
   issue({ commonName, days: 30, isCa: true, ...(by && { ca: by }) })
 const chain = (...all: Pair[]): string => all.map(({ cert }) => cert).join('')
 
-describe('a new CA continues the present one', () => {
+describe('continuesCa', () => {
   const present = ca('present')
   const other = ca('other')
   const below = ca('below', present)
@@ -22,7 +22,7 @@ describe('a new CA continues the present one', () => {
     expect(continuesCa({ next, present: now })).toBe(expected)
   })
 
-  it('through a root that the present one has signed, as the script of k3s makes them', () => {
+  it('accepts a new root cross-signed by the current one, as the k3s script creates it', () => {
     // One key with two certificates: the self-signed new root, and the same root signed by the old one.
     const fresh = ca('new root')
     const crossSigned = issue({ commonName: 'new root', days: 30, isCa: true, ca: present, key: fresh.key })
@@ -32,7 +32,7 @@ describe('a new CA continues the present one', () => {
   })
 })
 
-it('a new key for service accounts comes first, and the present ones stay', () => {
+it('prepends a new service account key and keeps the existing ones', () => {
   const first = withNewServiceKey('')
   const second = withNewServiceKey(first)
   expect(second.endsWith(first)).toBe(true)

@@ -7,7 +7,7 @@ const file = (path: string, days: number) => `== ${path}\n${issue({ commonName: 
 const expiry = (version: string | null, ...files: string[]) =>
   certificateExpiry([{ host: 's1', version, text: files.join('') }], Date.now())
 
-it('tells the days of each certificate, and the first of each host to expire', () => {
+it('computes the days left for each certificate, and finds the first to expire on each host', () => {
   const rows = expiry(
     'v1.34.1+k3s1',
     file('/tls/a.crt', 200),

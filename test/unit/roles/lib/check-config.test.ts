@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { checkConfigFindings } from '../../../../roles/k3s_distribution/lib/check-config.js'
 
-it('takes the failures of k3s check-config, in colours too, without those of firewalls', () => {
+it('extracts the failures of k3s check-config, ignoring colours and firewall findings', () => {
   const output = `
 Verifying binaries in /var/lib/rancher/k3s/data/current/bin:
 - sha256sum: good

@@ -19,10 +19,10 @@ it.each([
   [usual, 'etcd-snapshot save --name a', `etcd-snapshot save ${plain} --name a`],
   [other, 'etcd-snapshot delete a', 'etcd-snapshot delete --data-dir /data -s https://127.0.0.1:8443 a'],
   [other, 'server --cluster-reset', 'server --data-dir /data --cluster-reset'],
-])('tells k3s where its data and its server are: %o, %s', (installation, words, expected) => {
+])('adds the data directory and server URL to a k3s command: %o, %s', (installation, words, expected) => {
   expect(k3sWords(installation, words.split(' ')).join(' ')).toBe(`k3s ${expected}`)
 })
 
-it('knows the commands of k3s', () => {
+it('rejects an unknown k3s command', () => {
   expect(() => k3sWords(usual, ['secrets-encrypt', 'now'])).toThrow("no command 'secrets-encrypt now'")
 })

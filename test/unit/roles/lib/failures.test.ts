@@ -33,13 +33,13 @@ it.each([
     'E1218 03:40:47.123456    1234 run.go:74] "command failed" err="no space left on device"',
     /disk is full/,
   ],
-])('%s', (_, log, cause) => {
+])('diagnoses the log of %s', (_, log, cause) => {
   const explained = explainFailure([log])
   if (cause === null) expect(explained).toEqual({ cause: null, errors: [] })
   else expect(explained.cause).toMatch(cause)
 })
 
-it('takes the fatal line for the cause, whatever other errors there are, and tells the last errors once', () => {
+it('uses the fatal line as the cause, and deduplicates the last errors', () => {
   const refused = line('error', 'dial tcp 10.0.0.1:6443: connect: connection refused')
   const fatal = line('fatal', 'starting kubernetes: critical configuration value mismatch between servers')
   const { cause, errors } = explainFailure([refused, refused, fatal, refused])
@@ -48,13 +48,13 @@ it('takes the fatal line for the cause, whatever other errors there are, and tel
   expect(errors[0]).toBe('level=error msg="dial tcp 10.0.0.1:6443: connect: connection refused"')
 })
 
-it('calls no failure final that passes by itself', () => {
+it('does not classify transient errors as final', () => {
   for (const passing of ['connect: connection refused', 'too many learner members in cluster'])
     expect(passing).not.toMatch(new RegExp(logPatterns.final))
   expect('etcdserver: too many learner members in cluster').toMatch(new RegExp(logPatterns.passing))
 })
 
-it('tells an end of k3s that repeats from one that a busy machine or another server can cause', () => {
+it('distinguishes permanent k3s exits from those caused by load or by another server', () => {
   const lasting = new RegExp(logPatterns.lasting)
   for (const message of [
     'starting kubernetes: critical configuration value mismatch between servers',
@@ -71,7 +71,7 @@ it('tells an end of k3s that repeats from one that a busy machine or another ser
     expect(line('fatal', message)).not.toMatch(lasting)
 })
 
-it('gives up on an agent that is refused, not on a server whose parts are refused while it starts', () => {
+it('treats a rejected agent as final, but not authorization errors while a server starts', () => {
   const final = new RegExp(logPatterns.final)
   const at = 'Failed to validate connection to cluster at https://a:6443: '
   expect(line('error', `${at}token CA hash does not match the Cluster CA certificate hash`)).toMatch(final)
@@ -85,7 +85,7 @@ it('gives up on an agent that is refused, not on a server whose parts are refuse
   expect('E1218 03:40:47.1 1 reflector.go:1] Failed to watch *v1.Node: Unauthorized').not.toMatch(final)
 })
 
-it('tells of a server that ended what made it end, and not what ended with it', () => {
+it('reports the cause of a server shutdown, not the errors that follow from it', () => {
   const etcd =
     '{"level":"error","ts":"2026-12-18T06:00:58Z","msg":"setting up failed.","error":"server is stopping","stacktrace":"a\\nb"}'
   const log = [

@@ -11,11 +11,11 @@ it.each([
   ['  --docker\n\n', '--docker'],
   [String.raw`--node-label a=b\ c --x=\d`, String.raw`--node-label a=b\ c --x=\d`],
   ['', ''],
-])('%j is one line', (args, line) => {
+])('joins %j into one line', (args, line) => {
   expect(oneLine(args)).toBe(line)
 })
 
-it('reads flags as config.yaml would hold them', () => {
+it('parses flags into config.yaml settings', () => {
   const args = `--disable traefik \\\n --disable=servicelb -d /data "--node-name=a b" --docker --secrets-encryption=false -s https://a:6443`
   expect(readFlags(args)).toEqual({
     disable: ['traefik', 'servicelb'],

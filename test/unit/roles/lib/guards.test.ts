@@ -14,9 +14,12 @@ it.each([
   ['Error from server (Forbidden): forbidden', true, false, false],
   ['Error from server (BadRequest): etcd datastore disabled', false, true, false],
   ['Error from server (NotFound)', false, false, false],
-])('members are unknown after %j (etcd nodes: %s, agentless: %s): %s', (info, etcd, agentless, unknown) => {
-  expect(membersProblem(info, [{ etcd } as KnownNode], agentless) !== undefined).toBe(unknown)
-})
+])(
+  'etcd members are unknown after %j (etcd nodes: %s, agentless: %s): %s',
+  (info, etcd, agentless, unknown) => {
+    expect(membersProblem(info, [{ etcd } as KnownNode], agentless) !== undefined).toBe(unknown)
+  },
+)
 
 const refused = { rc: 1, stderr: 'see server log for details: not authorized' }
 
@@ -25,7 +28,7 @@ it.each([
   [{ rc: 0 }, refused, 'still accepts the old token'],
   [refused, refused, 'refuses the new token'],
   [{ rc: 1, stderr: 'connection refused' }, { rc: 0 }, expect.stringContaining('may still be valid')],
-])('judges a rotation by the answers %j and %j', (old, next, problem) => {
+])('verifies a token rotation from the responses %j and %j', (old, next, problem) => {
   expect(k3sRotationProblem(vars({ k3s_token_tried: { results: [old, next] } }))).toEqual(problem)
 })
 
@@ -42,7 +45,7 @@ it('refuses an upgrade while the release of a server is unknown', () => {
   expect(k3sUnknownReleases(vars({ ...given, k3s_release: given.k3s_running }))).toEqual([])
 })
 
-it('knows the release of a server that is not a node', () => {
+it('reads the release of an agentless server', () => {
   const results = [{ item: 's1', stdout: 'k3s version v1.33.1+k3s1 (0a1b2c3d)' }]
   const given = { k3s_seen_nodes: {}, k3s_server_releases: [], k3s_server_versions: { results } }
   expect(k3sOtherReleases(vars(given))).toMatchObject([{ name: 's1', to: 'v1.33.1+k3s1' }])
@@ -65,7 +68,7 @@ it('starts nodes together only if all servers are known to be new', () => {
   expect([facts, { ...facts, k3s: { role: 'server' } }, null].map(beside)).toEqual([true, false, false])
 })
 
-it('knows the release of the data that an upgrade has saved', () => {
+it('determines the release of data saved before an upgrade', () => {
   const names = [
     'token-v1.33.9+k3s1',
     'token-v1.33.10+k3s1',

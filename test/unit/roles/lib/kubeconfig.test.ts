@@ -9,7 +9,7 @@ const admin = {
 }
 const access = { name: 'shop', server: 'https://192.0.2.1:6443', admin, use: false }
 
-it('makes a kubeconfig where there is none', () => {
+it('creates a kubeconfig if there is none', () => {
   expect(addCluster({}, access)).toEqual({
     apiVersion: 'v1',
     kind: 'Config',

@@ -12,8 +12,8 @@ import { cidrContains } from '../../../../runner/expression/helpers/addresses.js
 const address = (n: number) => `10.0.${n >> 8}.${n & 255}`
 const numbers = (from: number, count: number) => Array.from({ length: count }, (_, n) => from + n)
 
-describe('blocks of addresses', () => {
-  it('hold exactly the given addresses', () => {
+describe('CIDR blocks', () => {
+  it('cover exactly the given addresses', () => {
     const runs = fc.array(fc.tuple(fc.nat(400), fc.nat(100)), { maxLength: 4 })
     fc.assert(
       fc.property(runs, fc.nat(511), (given, gone) => {
@@ -27,7 +27,7 @@ describe('blocks of addresses', () => {
     )
   })
 
-  it('begin above 32 addresses, in both IP versions', () => {
+  it('are used above 32 addresses, for both IP versions', () => {
     expect(compact(numbers(0, 32).map(address))).toHaveLength(32)
     expect(compact([...numbers(0, 33).map(address), 'fd00::1', 'fd00::'])).toEqual([
       '10.0.0.0/27',
@@ -80,7 +80,7 @@ describe('the firewall of a large cluster', () => {
     ])
   })
 
-  it('has one rule for the networks of the nodes, and keeps etcd to the servers', () => {
+  it('has one rule for the node networks, and restricts etcd to the servers', () => {
     const scattered = [0, 1, 2, ...numbers(2, 100).map((n) => n * 3), 1024].map((n) => peer(n))
     expect(sourcesOf(scattered, { nodeNetworks: ['10.0.0.0/23'] })).toEqual([
       servers,
@@ -88,7 +88,7 @@ describe('the firewall of a large cluster', () => {
     ])
   })
 
-  it('keeps a block while nodes are unseen, without the address of a node that has left', () => {
+  it('keeps an existing block while nodes lack facts, minus the addresses of removed nodes', () => {
     const peers = numbers(0, 63).map((n) => peer(n, null))
     const allowed = ['10.0.0.0/26', '192.0.2.0/30'].map((from) => ({ from, ports: ['10250'] }))
     expect(sourcesOf(peers, { allowed, gone: ['10.0.0.63', '192.0.2.3'] } as object)[1]).toEqual([
@@ -98,10 +98,10 @@ describe('the firewall of a large cluster', () => {
   })
 })
 
-describe('a host that is compared with a few others gets the result of all', () => {
+describe('comparing a host with a subset of hosts is equivalent to comparing it with all', () => {
   const few = fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f')
 
-  it('in preflight', () => {
+  it('in preflight checks', () => {
     const identity = fc.record({
       node_name: few,
       machine_id: fc.option(few),
@@ -125,7 +125,7 @@ describe('a host that is compared with a few others gets the result of all', () 
     )
   })
 
-  it('in the choice of its network', () => {
+  it('in node network selection', () => {
     const node = fc.record({
       route: fc.nat(5),
       isSecond: fc.boolean(),

@@ -10,7 +10,7 @@ import {
   settingsProblems,
 } from '../../../../roles/k3s_upgrade/lib/matching-settings.js'
 
-describe('settings that all servers need alike', () => {
+describe('settings that must match on all servers', () => {
   it.each([
     [{ 'flannel-backend': 'none' }, {}, ['flannel-backend']],
     [{ 'flannel-backend': 'vxlan', 'disable-kube-proxy': false }, {}, []],
@@ -23,7 +23,7 @@ describe('settings that all servers need alike', () => {
     expect(differences(a, b)).toEqual(found)
   })
 
-  it('are compared with a server that this run leaves as it is, without showing a secret', () => {
+  it('are compared with an unchanged running server, without revealing secrets', () => {
     const problems = settingsProblems({
       name: 's2',
       wanted: { 'agent-token': 'mine', 'cluster-cidr': '10.99.0.0/16' },
@@ -36,7 +36,7 @@ describe('settings that all servers need alike', () => {
     ])
   })
 
-  it('can correct the networks of a server that fails to start', () => {
+  it('may change the networks of a server that fails to start', () => {
     const running = { name: 's1', config: { 'cluster-cidr': '10.42.0.0/25' }, changes: true, failing: true }
     expect(settingsProblems({ name: 's1', wanted: {}, running })).toEqual([])
   })
@@ -69,7 +69,7 @@ describe('secrets-encryption', () => {
       encryption,
     }).problems
 
-  it('is not switched on in servers that run without it', () => {
+  it('cannot be enabled through the configuration of running servers', () => {
     expect(change(false, true, 'none')).toEqual([
       expect.stringMatching(
         /Secrets could no longer be read.*v1\.34\.1\+k3s1 cannot turn it on later.*upgrade, then run/,
@@ -80,7 +80,7 @@ describe('secrets-encryption', () => {
     ])
   })
 
-  it('may follow where k3s has prepared it, and stays while Secrets are encrypted', () => {
+  it('can be enabled once k3s has prepared it, and cannot be disabled while Secrets are encrypted', () => {
     expect(change(false, true, 'off', 'v1.34.3+k3s3')).toEqual([])
     expect(change(true, true, 'on')).toEqual([])
     expect(change(true, false, 'on')).toEqual([expect.stringContaining('keep secrets-encryption: true')])
@@ -96,7 +96,7 @@ describe('secrets-encryption', () => {
     ['v1.35.0+k3s1', false],
     ['v1.35.0+k3s3', true],
     ['v1.36.0+k3s1', true],
-  ])('%s can turn it on later: %s', (release, can) => {
+  ])('%s can enable it later: %s', (release, can) => {
     expect(canEnableLater(release)).toBe(can)
   })
 
