@@ -35,7 +35,7 @@ it('k3s restarts for every file that it reads at its start, and for no other', a
   }
   const look = { import_tasks: tasks }
   const show = { debug: { msg: '<%= k3s_state.digest %>' } }
-  /** What the files come to before and after each change. */
+  /** Tasks that change each file in turn and print the resulting digest. */
   const changes = [...settings, ...others].flatMap((name) => [
     { copy: { dest: join(dir, name), content: 'changed' } },
     look,

@@ -8,7 +8,7 @@ const files = readdirSync(roles, { recursive: true, encoding: 'utf8' }).filter(
   (path) => path.endsWith('.yaml') && !path.startsWith('tsplay_aliases/'),
 )
 
-/** What each name is set by: `role` for each role that has it. */
+/** Maps each name found in the matching files to the roles that define it. */
 function collect(folders: RegExp, namesOf: (text: string) => string[]): Map<string, Set<string>> {
   const found = new Map<string, Set<string>>()
   for (const path of files.filter((each) => folders.test(each)))

@@ -10,7 +10,7 @@ import { variableFiles } from './variables.js'
 const roles = fileURLToPath(new URL('../../../roles/', import.meta.url))
 const bootScript = `${roles}node_prep/files/boot.sh`
 
-/** Debian on a machine that is no Raspberry Pi; what a test gives wins. */
+/** The default test host: Debian, not a Raspberry Pi. Tests override individual values. */
 const host = {
   node_prep_os: { family: 'debian', id: 'debian', version: '12', major: '12' },
   node_prep_is_pi: false,
@@ -29,7 +29,7 @@ const host = {
   node_prep_look: { stdout_lines: [] as string[] },
 }
 
-/** Variables of the role by their names, as values, for each host that is given. */
+/** Evaluates the named role variables for each of the given hosts. */
 async function values(names: readonly string[], ...hosts: readonly object[]): Promise<unknown[][]> {
   const files = variableFiles('node_prep')
   const vars = Object.fromEntries(Object.keys(host).map((name) => [name, `<%= item.${name} %>`]))

@@ -3,7 +3,7 @@ import { settingsProblems } from '../../../roles/k3s_distribution/lib/settings.j
 import { kubePreflightModule } from '../../../roles/preflight/library/kube_preflight.js'
 import { type Given, onEach } from './variables.js'
 
-/** What `setup` finds on a host that can be a node. */
+/** The facts of a host that passes all checks. */
 const facts = {
   hostname: 'h',
   os: { family: 'debian', id: 'debian', version: '13', major: '13' },
@@ -36,7 +36,7 @@ interface Host {
   vars?: Record<string, unknown>
 }
 
-/** What is said against each host: server s and agents a and b, as different as a test makes them. */
+/** Returns the problems or warnings of server s and agents a and b, with the given overrides. */
 function problems(
   given: Partial<Record<'s' | 'a' | 'b', Host>>,
   vars: Record<string, unknown> = {},
@@ -66,7 +66,7 @@ function problems(
   return { s: check('s'), a: check('a'), b: check('b') }
 }
 
-/** The arguments of the module, and the variables of the role that they have. */
+/** Maps each module argument to the role variable that provides it. */
 const variables = {
   identity: 'preflight_identity',
   taken: 'preflight_taken',
@@ -308,7 +308,7 @@ it.each<[string, string | string[], string | undefined]>([
   expect(found).toEqual(said === undefined ? [] : [expect.stringContaining(said)])
 })
 
-/** A network of pods, and one of services with the same families. */
+/** Returns a pod network setting, with service networks of the same IP families. */
 function networks(cidrs: string) {
   const services = cidrs.split(',').map((cidr) => (cidr.includes(':') ? 'fd43::/112' : '10.43.0.0/16'))
   return { 'cluster-cidr': cidrs, 'service-cidr': services.join(',') }

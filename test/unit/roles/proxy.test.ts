@@ -4,7 +4,7 @@ import { play } from '../../support/playbook.js'
 
 const file = fileURLToPath(new URL('../../../roles/k3s_service/vars/main/environment.yaml', import.meta.url))
 
-/** What a cluster of two nodes looks like, as far as its proxies are concerned; what a test gives wins. */
+/** The proxy-related variables of a two-node cluster. Tests override individual values. */
 const cluster = {
   extra_install_envs: {} as Record<string, string>,
   extra_service_envs: [] as string[],
@@ -24,10 +24,10 @@ const inventory = {
   },
 }
 
-/** The lines of the environment file. */
+/** Returns the lines of the environment file. */
 async function environment(given: Partial<typeof cluster>): Promise<string[]> {
   const tasks = [{ debug: { msg: '<%= toJson(k3s_environment) %>' } }]
-  // As k3s_cluster defines it.
+  // The same expression as in k3s_cluster.
   const lines = '<%= k3sEnvironmentLines({ extra_install_envs, extra_service_envs }) %>'
   const vars = { ...cluster, ...given, k3s_environment_given: lines }
   const book = [{ hosts: 'h1', gather_facts: false, vars, vars_files: [file], tasks }]

@@ -10,7 +10,7 @@ const shells = [['dash'], ['bash'], ['busybox', 'ash']].filter(([name]) =>
   ['/bin/', '/usr/bin/'].some((dir) => existsSync(dir + name)),
 )
 
-/** A k3s that has the nodes of a folder, a file each: what `kubectl` is asked goes to `log`. */
+/** A fake k3s with one NAME.node file per node. It appends each `kubectl` call to `log`. */
 const k3s = `#!/bin/sh
 cd "$(dirname "$0")" || exit 1
 echo "$*" >>log

@@ -10,7 +10,7 @@ import { temporaryFolder } from '../../support/playbook.js'
 
 const script = fileURLToPath(new URL('../../../roles/k3s_reset/files/host.sh', import.meta.url))
 
-/** What the role `k3s_service` makes of a server with OpenRC, as far as a reset has to find it, and what the user made beside it. */
+/** The files that `k3s_service` creates on an OpenRC server, and two files created by the user. */
 const files = {
   'etc/init.d/k3s': '',
   'etc/logrotate.d/k3s': '',
@@ -29,7 +29,7 @@ describe.each(shells())('a reset with OpenRC, under $name', ({ argv, env, close 
     rmSync(programs, { recursive: true, force: true })
   })
 
-  /** What it finds, of the service and of files, below a folder that stands for the root of a system. */
+  /** Returns the services and files that the script finds, with `dir` as the root of the system. */
   const look = (dir: string, keep = '', also = '') => {
     const place = (path: string) => join(dir, path)
     const words = [place('data'), place('data'), place('units'), place('bin'), keep, also, '5', dir]
@@ -44,7 +44,7 @@ describe.each(shells())('a reset with OpenRC, under $name', ({ argv, env, close 
       .filter((line) => /^(service|files|left settings) /.test(line))
       .map((line) => line.replace(`${dir}/`, ''))
   }
-  /** OpenRC of a host where k3s has this status: 0 runs, 3 is stopped. */
+  /** Installs a fake rc-service that reports this status for k3s: 0 is running, 3 is stopped. */
   const openrc = (status: number) => {
     const text = `#!/bin/sh\n[ "$*" = "k3s status" ] || exit 1\nexit ${status}\n`
     spawnSync('sh', ['-c', 'cat >"$0" && chmod +x "$0"', join(programs, 'rc-service')], { input: text })
@@ -85,7 +85,7 @@ describe.each(shells())('a reset with OpenRC, under $name', ({ argv, env, close 
 
 describe.each(shells())('a reset finds only what k3s owns, under $name', ({ argv, env, close }) => {
   afterAll(close)
-  /** Everything that it would remove, and what it would leave to others, on a host with these files. */
+  /** Returns the paths that a reset would remove or leave on a host with these files. */
   const look = (files: Record<string, string>, also = '', data = 'data') => {
     const dir = temporaryFolder(files)
     const words = [data, data, 'etc/systemd/system', 'bin'].map((name) => join(dir, name))
@@ -172,19 +172,19 @@ describe.each(shells())('what a file of a runtime was, under $name', ({ argv, en
     return stdout
   }
   const remember = script.replace('k3s_reset/files/host.sh', 'node_prep/files/remember.sh')
-  /** A file that was like this, or was not there. */
+  /** Sets up a host whose file has the content `before`, or does not exist. */
   const host = (before?: string) => {
     const dir = temporaryFolder(before === undefined ? {} : { 'daemon.json': before })
     const [file, record] = [join(dir, 'daemon.json'), join(dir, 'etc/rancher/k3s/.tsplay-host')]
     const words = ['data', 'data', 'units', 'bin'].map((name) => join(dir, name))
     return {
       file,
-      /** What the role does: it keeps what was there, and writes unless it is cut off. */
+      /** Simulates the role: records the original, then writes the file unless `cut` interrupts the run. */
       becomes: (text: string, cut = false): void => {
         run(remember, record, `file ${file} ${createHash('sha256').update(text).digest('hex')}`)
         if (!cut) writeFileSync(file, text)
       },
-      /** How a reset would deal with it. */
+      /** Returns the action that a reset would take for the file. */
       found: (): string =>
         run(script, 'look', ...words, '', '', '5', dir)
           .split('\n')

@@ -16,7 +16,7 @@ import { temporaryFolder } from '../../support/playbook.js'
 
 const script = fileURLToPath(new URL('../../../roles/k3s_restore/files/reset-etcd.sh', import.meta.url))
 
-/** Records what it is told, and reads the snapshot as k3s's releases do, the faulty ones included. */
+/** A fake k3s that records its arguments, and reads the snapshot path as real releases do, including their bugs. */
 const k3s = `#!/bin/sh
 echo "$*" >"$SEEN/words"
 for word; do

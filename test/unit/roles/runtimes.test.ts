@@ -12,7 +12,7 @@ const roles = fileURLToPath(new URL('../../../roles/', import.meta.url))
 
 const runtimeFiles = [...variableFiles('container_runtime'), `${roles}k3s_distribution/vars/runtime.yaml`]
 
-/** What the role cgroup_driver asks hosts and its defaults. */
+/** Default values for the variables and task results that the role cgroup_driver reads. */
 const asked = {
   cgroup_docker_file: {},
   cgroup_containerd_file: {},
@@ -27,7 +27,7 @@ const asked = {
   containerd_cni_conf_dir: '/k3s/net.d',
 }
 
-/** A variable of roles, as JSON, where others are given. */
+/** Evaluates a role variable with the given overrides. */
 async function value(
   files: readonly string[],
   name: string,
@@ -272,7 +272,7 @@ describe("k3s's own containerd", () => {
   })
 })
 
-/** A run of the role that would only check, in an inventory that says this. */
+/** Runs the role in check mode with the given variables. */
 const checked = (given: Record<string, unknown>) => {
   const dir = temporaryFolder()
   symlinkSync(roles, join(dir, 'roles'))

@@ -24,7 +24,7 @@ const known = (name: string, server: boolean) => ({
 })
 const answer = { answered: true, nodes: [known('s1', true), known('a1', false)], agentless: [] }
 
-/** s1 and s2 answer, and have two nodes; s3 is down. */
+/** s1 and s2 respond and report two nodes; s3 is down. */
 const playbook = `- hosts: k3s_cluster
   gather_facts: false
   tasks:

@@ -7,7 +7,7 @@ import { play, temporaryFolder } from '../../support/playbook.js'
 
 const templates = fileURLToPath(new URL('../../../roles/k3s_service/templates/', import.meta.url))
 
-/** What the role would write, with these variables. */
+/** Renders a template of the role with these variables. */
 async function rendered(template: string, vars: Record<string, unknown>): Promise<string> {
   const dir = temporaryFolder()
   const all = {
@@ -29,7 +29,7 @@ async function rendered(template: string, vars: Record<string, unknown>): Promis
   expect(ran.exitCode, ran.stdout).toBe(0)
   return readFileSync(join(dir, 'out'), 'utf8')
 }
-/** Runs a program of sh; its output. */
+/** Runs a shell script and returns its stdout. */
 function sh(program: string): string {
   const { status, stdout, stderr } = spawnSync('sh', ['-c', program], { encoding: 'utf8' })
   expect([status, stderr]).toEqual([0, ''])

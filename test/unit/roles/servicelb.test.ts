@@ -3,7 +3,7 @@ import { onEach } from './variables.js'
 
 const key = 'svccontroller.k3s.cattle.io'
 
-/** The labels of hosts a and b for ServiceLB. */
+/** Returns the ServiceLB labels of hosts a and b. */
 function labels(a: object, b: object) {
   const magic = { groups: { server: ['a'], agent: ['b'] }, ansible_play_hosts: ['a', 'b'], facts: {} }
   return onEach(

@@ -6,7 +6,7 @@ import { play } from '../../support/playbook.js'
 const folder = resolve(import.meta.dirname, '../../../playbooks')
 const playbooks = readdirSync(folder).filter((name) => name.endsWith('.yaml'))
 
-/** They change each host for itself. */
+/** These playbooks change each host independently. */
 const allowed = ['conformance.yaml', 'prepare.yaml', 'unlock.yaml']
 
 describe.each([

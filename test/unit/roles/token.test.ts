@@ -29,12 +29,12 @@ describe.each(shells())('a token is replaced, under $name', ({ argv, env, close 
       return stdout.trim().split('\n').filter(Boolean)
     }
     const files = ['units/k3s.service.env', 'data/server/token'].map((name) => join(dir, name))
-    // A folder has the time when a name in it came or went.
+    // The mtime of a directory changes when a file is created or deleted in it.
     const times = () => ['units', 'data/server'].map((name) => statSync(join(dir, name)).mtimeMs)
     const before = times()
     expect(run('look')).toEqual(files)
     expect(times()).toEqual(before)
-    // Where that is said under no_log, names of files would be hidden in all that follows.
+    // The script must not print file names: under no_log, they would be masked in all later output.
     expect(run('write')).toEqual(['changed'])
     expect(files.map((path) => readFileSync(path, 'utf8'))).toEqual([
       "K3S_TOKEN='new-token'\nOTHER=old-token\n",

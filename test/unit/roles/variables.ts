@@ -12,7 +12,7 @@ import { read } from '../syntax/support.js'
 
 const folder = fileURLToPath(new URL('../../../roles/', import.meta.url))
 
-/** The files of a role's defaults and vars, after those of its dependencies. */
+/** Returns the defaults and vars files of a role, preceded by those of its dependencies. */
 export function variableFiles(role: string): string[] {
   const meta = `${folder}${role}/meta/main.yaml`
   const entries = (existsSync(meta) && parse(readFileSync(meta, 'utf8')).dependencies) || []
@@ -33,15 +33,15 @@ const layersOf = (role: string): Layer[] =>
     return { name, vars: variablesFromNode(node as MappingNode, name, () => expect.unreachable()) }
   })
 
-/** What a host has beside the variables of the roles. */
+/** The variables of a host in addition to those of the roles. */
 export interface Given {
-  /** What tasks have set and registered, and what the inventory says. */
+  /** Inventory variables, and variables set or registered by tasks. */
   readonly vars?: Record<string, unknown>
-  /** What the runner gives: `facts`, `groups`, `ansible_play_hosts`. */
+  /** The variables that the runner provides: `facts`, `groups`, `ansible_play_hosts`. */
   readonly magic: Record<string, unknown>
 }
 
-/** A variable of roles on each of some hosts, which know each other by `hostvars`. */
+/** Evaluates a role variable on each host. The hosts can read each other's variables through `hostvars`. */
 export function onEach<Name extends string>(
   roles: readonly string[],
   hosts: Readonly<Record<Name, Given>>,

@@ -9,7 +9,7 @@ import {
 const cluster: ClusterNetwork = { families: [4], flannel: true }
 const none = { nodeIp: null, flannelIface: null }
 
-/** A host whose default route leads over its first interface. */
+/** Builds a host network whose default route uses the first interface. */
 const hostNetwork = (interfaces: Readonly<Record<string, readonly string[]>>): HostNetwork => {
   const all = Object.entries(interfaces).map(([name, addresses]) => ({ name, addresses }))
   const first = all[0]!
@@ -38,7 +38,7 @@ const node = (
   current: null,
   ...more,
 })
-/** A machine of VirtualBox: each has the same address towards the outside. */
+/** A VirtualBox machine. All of them have the same NAT address on the default route. */
 const virtualBox = (nth: number, more: Partial<NetworkNode> = {}, address = `192.168.56.1${nth}`) =>
   node(
     `h${nth}`,
@@ -46,7 +46,7 @@ const virtualBox = (nth: number, more: Partial<NetworkNode> = {}, address = `192
     hostNetwork({ eth0: ['10.0.2.15'], eth1: [`192.168.56.1${nth}`], cni0: ['10.42.0.1'] }),
     more,
   )
-/** A machine with a public address and one in a private network, by which the inventory names it. */
+/** A machine with a public and a private address. The inventory lists the private one. */
 const twoNetworks = (nth: number, more: Partial<NetworkNode> = {}) =>
   node(`h${nth}`, `10.9.0.${nth}`, hostNetwork({ eth0: [`203.0.113.${nth}`], eth1: [`10.9.0.${nth}`] }), more)
 

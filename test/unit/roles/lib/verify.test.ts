@@ -44,7 +44,7 @@ interface Created {
     ]
   }
 }
-/** What the module says at a stage, for objects that the cluster has by then. */
+/** Runs one stage of the module against the given cluster objects. */
 function verify(stage: string, objects: readonly object[], more: object = {}) {
   const args = kubeVerifyModule.args.parse({
     stage,
@@ -146,7 +146,7 @@ describe('the checks of each node', () => {
       pod('memory', name, ended('', 137)),
     ],
   })
-  /** Later answers and pods replace those of a working node. */
+  /** Evaluates two healthy nodes. The given answers and pods override the healthy defaults. */
   const result = ({
     answers = [] as string[],
     pods = [] as object[],
