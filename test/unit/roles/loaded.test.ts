@@ -5,7 +5,7 @@ import { play, temporaryFolder } from '../../support/playbook.js'
 
 const tasks = fileURLToPath(new URL('../../../roles/k3s_service/tasks/state.yaml', import.meta.url))
 
-it('k3s restarts for every file that it reads at its start, and for no other', async () => {
+it('restarts k3s only for changes to files that it reads at startup', async () => {
   const settings = [
     'etc/config.yaml',
     'etc/config.yaml.d/a.yaml',

@@ -77,7 +77,7 @@ const variables = {
 }
 const fine = { s: [], a: [], b: [] }
 
-it('nothing is said against hosts that can be nodes', () => {
+it('reports no problems for suitable hosts', () => {
   expect(problems({})).toEqual(fine)
 })
 
@@ -162,7 +162,7 @@ it.each<[string, Host, RegExp]>([
     { vars: { preflight_look: { stdout_lines: ['unoffered containerd'] } } },
     /^runtime: .* set containerd_packages: \[containerd.io\] and container_runtime_repository: \{/,
   ],
-])('refuses a host with %s, and that host alone', (_, host, message) => {
+])('rejects only the host with %s', (_, host, message) => {
   expect(problems({ a: host })).toEqual({ ...fine, a: [expect.stringMatching(message)] })
 })
 
@@ -174,7 +174,7 @@ it('accepts a missing module if node_prep installs its package', () => {
   expect(problems({ a: rocky })).toEqual(fine)
 })
 
-it('leaves alone what is as well: swap, a Raspberry Pi that is going to count memory, a node that has its name', () => {
+it('accepts swap, a Raspberry Pi without the memory controller, and an existing node with its own name', () => {
   const swapping = { facts: { memory: { total_mb: 4000, swap_mb: 512 } } }
   const pi = {
     facts: { raspberry_pi: 'Raspberry Pi 5', cgroup: { version: 2, controllers: ['cpu', 'cpuset'] } },
@@ -186,7 +186,7 @@ it('leaves alone what is as well: swap, a Raspberry Pi that is going to count me
   expect(problems({ s: swapping, a: pi, b: node })).toEqual(fine)
 })
 
-it('refuses hosts that share a name, a MAC address or a machine-id, on either side', () => {
+it('rejects both hosts if they share a name, a MAC address or a machine-id', () => {
   expect(problems({ a: { facts: { hostname: 'b' } } })).toEqual({
     s: [],
     a: ["hostname: 'b' is also the name of b: nodes need unique names"],
@@ -202,7 +202,7 @@ it('refuses hosts that share a name, a MAC address or a machine-id, on either si
 
 const uuid = '4c4c4544-0042-3510-8054-b4c04f564433'
 
-it('refuses a new host with the product_uuid of another, and warns an installed one', () => {
+it('rejects a duplicate product_uuid on a new host, and only warns on an installed one', () => {
   const node = {
     firmware: { product_uuid: uuid },
     k3s: { role: 'agent', service: 'active', installed: null },
@@ -271,7 +271,7 @@ it.each([
     '10.42.0.0/16,fd00:42::/63',
     ['networks: cluster-cidr fd00:42::/63 has room for 2 nodes with a /64 each, not for 3'],
   ],
-])('of the network %s says %j', (cidr, said) => {
+])('for the pod network %s, reports %j', (cidr, said) => {
   expect(problems({}, { server_config_yaml: networks(cidr) }).a).toEqual(said)
 })
 
@@ -302,7 +302,7 @@ it.each<[string, string | string[], string | undefined]>([
     'fd00:42::/63 has room for 2 nodes with a /64 each',
   ],
   ['10.42.0.0/16,fd00:42::/48', 'node-cidr-mask-size=64', 'is for one family, but cluster-cidr has two'],
-])('counts nodes in %s by the size that %s gives each of them', (cidr, args, said) => {
+])('computes the node capacity of %s with %s', (cidr, args, said) => {
   const config = { ...networks(cidr), 'kube-controller-manager-arg': args }
   const found = problems({}, { server_config_yaml: config }).s
   expect(found).toEqual(said === undefined ? [] : [expect.stringContaining(said)])
@@ -314,7 +314,7 @@ function networks(cidrs: string) {
   return { 'cluster-cidr': cidrs, 'service-cidr': services.join(',') }
 }
 
-it('refuses names of files that lead elsewhere', () => {
+it('rejects names in k3s_files that are not plain file names', () => {
   const files = ['audit.yaml', '../k3s.yaml', '', '.hidden']
   expect(settingsProblems({ release: null, missing_at: null, files })).toEqual([
     expect.stringMatching(/^files: '\.\.\/k3s\.yaml' in k3s_files is not a file name/),
@@ -323,21 +323,21 @@ it('refuses names of files that lead elsewhere', () => {
   ])
 })
 
-it('leaves out the checks that are named', () => {
+it('skips the checks listed in preflight_skip', () => {
   const host = { facts: { hostname: 'localhost', init: 'runit' } }
   expect(problems({ a: host }, { preflight_skip: ['hostname'] }).a).toEqual([
     expect.stringMatching(/^system: the init is runit/),
   ])
 })
 
-it('accepts cgroup v1 where kubelet does', () => {
+it('accepts cgroup v1 if kubelet does', () => {
   const old = { facts: { cgroup: { version: 1, controllers: ['cpu', 'memory'] } } }
   expect(problems({ a: old }, { k3s_version: 'v1.34.2+k3s1' })).toEqual(fine)
   const allowed = { k3s_version: 'v1.35.0+k3s1', agent_config_yaml: 'kubelet-arg: [fail-cgroupv1=false]' }
   expect(problems({ a: old }, allowed)).toEqual(fine)
 })
 
-it('a new node tries the load balancer that it joins through, once a server runs', () => {
+it('tests the load balancer from a new node only if a server is running', () => {
   const tried = (service: string, api_endpoint: string) => {
     const running = { ...facts, k3s: { role: 'server', service, installed: null } }
     const magic = { groups: { server: ['s'], agent: ['a'] }, ansible_play_hosts: ['s', 'a'] }

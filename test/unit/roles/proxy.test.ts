@@ -41,14 +41,14 @@ const nodes = '192.0.2.11,10.0.0.12,192.0.2.12'
 const inside = '10.42.0.0/16,10.43.0.0/16,.svc,.cluster.local'
 
 describe('the environment of k3s behind a proxy', () => {
-  it('names whatever the cluster reaches without one', async () => {
+  it('adds all cluster addresses to NO_PROXY', async () => {
     expect(await environment({ extra_service_envs: [proxy] })).toEqual([
       proxy,
       `NO_PROXY=${itself},${nodes},k3s.example.com,${inside}`,
     ])
   })
 
-  it('keeps what the user says, under the user’s names, and adds what that does not cover', async () => {
+  it('keeps the user’s entries and variable names, and adds only uncovered addresses', async () => {
     const install = { http_proxy: 'http://p:1', no_proxy: 'old.example.org' }
     const given = ['no_proxy="registry.local, 192.0.2.0/24,.example.com"', 'K3S_DEBUG=true']
     const [first, ...rest] = await environment({
@@ -63,12 +63,12 @@ describe('the environment of k3s behind a proxy', () => {
     ])
   })
 
-  it('has what the installer of k3s would keep of its own environment', async () => {
+  it('includes the variables that the k3s installer would preserve', async () => {
     const install = { KINE_TLS: 'x', K3S_DEBUG: 'true', INSTALL_K3S_EXEC: 'server', HOME: '/root' }
     expect(await environment({ extra_install_envs: install })).toEqual(['KINE_TLS=x', 'K3S_DEBUG=true'])
   })
 
-  it('tells containerd alone, where the proxy is for its images alone', async () => {
+  it('sets CONTAINERD_NO_PROXY if only containerd has a proxy', async () => {
     const given = ['CONTAINERD_HTTP_PROXY=http://p:1', 'NO_PROXY=registry.local']
     expect(await environment({ extra_service_envs: given })).toEqual([
       ...given,
@@ -77,13 +77,13 @@ describe('the environment of k3s behind a proxy', () => {
   })
 
   it.each([[['A=b', 'no equals sign']], [['NO_PROXY=a.example.com']], [['HTTP_PROXY=', 'NO_PROXY=a']]])(
-    'is what the user gave where there is none: %j',
+    'is unchanged if no proxy is set: %j',
     async (given) => {
       expect(await environment({ extra_service_envs: given })).toEqual(given)
     },
   )
 
-  it('leaves out nothing where nothing goes through it', async () => {
+  it('adds nothing to NO_PROXY=*', async () => {
     expect(await environment({ extra_service_envs: [proxy, 'NO_PROXY=*'] })).toEqual([proxy, 'NO_PROXY=*'])
   })
 })

@@ -5,7 +5,7 @@ import { play, temporaryFolder } from '../../support/playbook.js'
 
 const sum = (text: string) => createHash('sha256').update(text).digest('hex')
 
-it('files of a release are compared with their checksums on the controller', async () => {
+it('verifies the checksums of release files on the controller', async () => {
   const root = temporaryFolder({
     k3s: 'binary',
     'k3s-airgap-images-amd64.tar': 'images',
@@ -26,7 +26,7 @@ it('files of a release are compared with their checksums on the controller', asy
   expect(messages[1]).toContain(files[0])
 })
 
-it('finds the release in the directory, in one below it, or in one beside it', async () => {
+it('finds the release in the directory, a subdirectory or a sibling directory', async () => {
   const root = temporaryFolder({
     'v1.34.2+k3s1/k3s': 'old',
     'v1.35.0+k3s1/k3s': 'new',

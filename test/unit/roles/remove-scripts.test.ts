@@ -47,7 +47,7 @@ function run(
 }
 
 describe.each(shells)('in %s', (...shell) => {
-  it('a server without an agent gets a node, by which k3s removes its member', () => {
+  it('creates a Node for an agentless server, so that k3s removes its etcd member', () => {
     const { lines, read, calls } = run(shell, 'remove.sh', ['5', 'edge=edge-0a1b2c3d=fd00::2'], {})
     expect(lines).toEqual(['gone edge'])
     expect(JSON.parse(read('created'))).toMatchObject({
@@ -68,19 +68,19 @@ describe.each(shells)('in %s', (...shell) => {
     expect(order[0]).toBeGreaterThan(0)
   })
 
-  it('the removal of a member is asked for again where etcd refused it', () => {
+  it('retries a member removal that etcd refused', () => {
     const given = { 's1.node': 'present true- - -', refuses: '' }
     const { lines, calls } = run(shell, 'remove.sh', ['5', 's1'], given)
     expect(lines).toEqual(['gone s1'])
     expect(calls.filter((call) => call.includes('annotate'))).toHaveLength(2)
   })
 
-  it('the API is asked again while etcd elects a leader', () => {
+  it('retries API calls during an etcd leader election', () => {
     const given = { 's1.node': 'present true- - -', elects: '' }
     expect(run(shell, 'remove.sh', ['5', 's1'], given).lines).toEqual(['gone s1'])
   })
 
-  it('an agent leaves without etcd, and one that is gone already leaves nothing', () => {
+  it('removes an agent without touching etcd, and reports a missing node as absent', () => {
     const { lines, calls } = run(shell, 'remove.sh', ['5', 'a1', 'a2'], { 'a1.node': 'present - - -' })
     expect(lines).toEqual(['gone a1', 'absent a2'])
     expect(calls.filter((call) => call.includes('annotate'))).toEqual([])

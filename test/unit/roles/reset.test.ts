@@ -59,14 +59,14 @@ describe.each(shells())('a reset with OpenRC, under $name', ({ argv, env, close 
   const theirs = ['left settings etc/conf.d/k3s', 'left settings var/log/k3s-audit.log']
   const last = 'files etc/rancher/k3s'
 
-  test('finds the service, its log and what turns that over, and tells what the user made', () => {
+  test('finds the service, its logs and its logrotate file, and reports the files of the user', () => {
     openrc(0)
     expect(look(temporaryFolder(files))).toEqual(['service k3s', ...ours, ...theirs, last])
     openrc(3)
     expect(look(temporaryFolder(files))).toEqual([...ours, ...theirs, last])
   })
 
-  test('keeps logs, and takes settings, where that is asked for', () => {
+  test('keeps logs and removes user settings on request', () => {
     openrc(3)
     const found = look(temporaryFolder(files), 'logs', 'settings')
     expect(found).toEqual([
@@ -77,13 +77,13 @@ describe.each(shells())('a reset with OpenRC, under $name', ({ argv, env, close 
     ])
   })
 
-  test('takes a log and its rotation for somebody else’s where no service of OpenRC is', () => {
+  test('leaves the log and the logrotate file if there is no OpenRC service', () => {
     const found = look(temporaryFolder({ 'etc/logrotate.d/k3s': '', 'var/log/k3s.log': '' }))
     expect(found).toEqual(['left settings etc/logrotate.d/k3s', 'left settings var/log/k3s.log'])
   })
 })
 
-describe.each(shells())('a reset finds only what k3s owns, under $name', ({ argv, env, close }) => {
+describe.each(shells())('the files that a reset finds, under $name', ({ argv, env, close }) => {
   afterAll(close)
   /** Returns the paths that a reset would remove or leave on a host with these files. */
   const look = (files: Record<string, string>, also = '', data = 'data') => {
@@ -109,16 +109,16 @@ describe.each(shells())('a reset finds only what k3s owns, under $name', ({ argv
     'var/lib/cni/x': '',
   }
 
-  test('not on a host that never had it', () => {
+  test('finds nothing on a host that never had k3s', () => {
     expect(look({ ...kubeadm, 'data/photos/1.jpg': '', 'data/server/index.html': '' })).toEqual([])
   })
 
-  test('unless what a network has left is asked for', () => {
+  test('finds CNI files only on request', () => {
     const files = { 'etc/cni/net.d/10-x.conf': '', 'etc/calico/x': '' }
     expect([look(files), look(files, 'cni')]).toEqual([[], ['files etc/cni/net.d']])
   })
 
-  test('with vpn-auth, the routes that k3s advertises to Tailscale', () => {
+  test('finds Tailscale routes only if vpn-auth is set', () => {
     const routes = (config: string) => {
       const dir = temporaryFolder({
         'programs/tailscale': '#!/bin/sh\n',
@@ -138,12 +138,12 @@ describe.each(shells())('a reset finds only what k3s owns, under $name', ({ argv
     expect(routes('token: x\n')).toEqual([])
   })
 
-  test('but in a data directory that has files of others as well', () => {
+  test('finds only the k3s subdirectories of a shared data directory', () => {
     const files = { 'data/photos/1.jpg': '', 'data/server/db/state.db': '', 'data/agent/x': '' }
     expect(look(files)).toEqual(['files data/agent', 'files data/server'])
   })
 
-  test('but beside another kubelet, whose files stay unless they are asked for', () => {
+  test('leaves the files of another kubelet unless they are requested', () => {
     const files = { ...kubeadm, 'bin/k3s': '' }
     const shared = ['var/lib/kubelet', 'var/lib/cni']
     expect(look(files)).toEqual(['files bin/k3s', ...shared.map((path) => `left kubelet ${path}`)])
@@ -155,12 +155,12 @@ describe.each(shells())('a reset finds only what k3s owns, under $name', ({ argv
     ['continued lines', `${exec} \\\n    server \\\n`, true],
     ['a backup job', `${exec} etcd-snapshot save\n`, false],
     ['a mention of k3s', '[Service]\nExecStart=/bin/echo k3s server\n', false],
-  ])('services that run it: %s', (_, text, found) => {
+  ])('finds only units that run a k3s node: %s', (_, text, found) => {
     expect(look({ [unit]: text }).includes(`files ${unit}`)).toBe(found)
   })
 })
 
-describe.each(shells())('what a file of a runtime was, under $name', ({ argv, env, close }) => {
+describe.each(shells())('the original state of a runtime file, under $name', ({ argv, env, close }) => {
   afterAll(close)
   const run = (file: string, ...words: string[]): string => {
     const [command, ...rest] = argv
@@ -194,7 +194,7 @@ describe.each(shells())('what a file of a runtime was, under $name', ({ argv, en
     }
   }
 
-  test('is kept as it was before the first change', () => {
+  test('is saved before the first change only', () => {
     const { file, becomes, found } = host('{}')
     becomes('once')
     expect([readFileSync(`${file}.before-tsplay`, 'utf8'), found()]).toEqual(['{}', 'settings file'])
@@ -202,7 +202,7 @@ describe.each(shells())('what a file of a runtime was, under $name', ({ argv, en
     expect([readFileSync(`${file}.before-tsplay`, 'utf8'), found()]).toEqual(['{}', 'settings file'])
   })
 
-  test('is known where there was none', () => {
+  test('is recorded as absent if the file did not exist', () => {
     const { file, becomes, found } = host()
     becomes('once')
     becomes('twice')
@@ -211,7 +211,7 @@ describe.each(shells())('what a file of a runtime was, under $name', ({ argv, en
     expect(found()).toBe('')
   })
 
-  test('is left to somebody who has changed it, before a change of ours or after', () => {
+  test('is not restored if the user has edited the file', () => {
     for (const theirs of [1, 2]) {
       const { file, becomes, found } = host('{}')
       becomes('once')
@@ -222,7 +222,7 @@ describe.each(shells())('what a file of a runtime was, under $name', ({ argv, en
     }
   })
 
-  test('is the same after a run that was cut before it wrote', () => {
+  test('is preserved if a run is interrupted before it writes', () => {
     const { file, becomes, found } = host('{}')
     becomes('once', true)
     expect(found()).toBe('settings file')

@@ -37,7 +37,7 @@ fi
 exit "\${FAILS:-0}"
 `
 
-describe.each(shells())('etcd is reset, under $name', ({ argv, env, close }) => {
+describe.each(shells())('reset-etcd.sh under $name', ({ argv, env, close }) => {
   afterAll(close)
   const run = (words: readonly string[], options: { stdin?: string; env?: NodeJS.ProcessEnv } = {}) => {
     const dir = temporaryFolder({ 'bin/k3s': k3s, 'data/server/db/reset-flag': '', environment: 'A="b c"\n' })
@@ -68,7 +68,7 @@ describe.each(shells())('etcd is reset, under $name', ({ argv, env, close }) => 
     }
   }
 
-  test('to its own data, whatever the configuration says of S3, also after an interruption', () => {
+  test('resets etcd to its own data with S3 disabled, even after an interruption', () => {
     expect(run(['own', '', '--tls-san', 'x'])).toMatchObject({
       status: 0,
       stderr: '',
@@ -77,7 +77,7 @@ describe.each(shells())('etcd is reset, under $name', ({ argv, env, close }) => 
     })
   })
 
-  test('to a snapshot on the disk, which may be compressed', () => {
+  test('restores a plain or compressed local snapshot', () => {
     const plain = run(['file', 'DIR/plain'])
     expect(plain.words).toMatch(/ --etcd-s3=false --cluster-reset-restore-path=\/plain$/)
     const packed = run(['file', 'DIR/packed.zip'])
@@ -85,20 +85,20 @@ describe.each(shells())('etcd is reset, under $name', ({ argv, env, close }) => 
     expect([plain.data, packed.data, packed.left]).toEqual(['the data', 'the data', ['server']])
   })
 
-  test('to a compressed snapshot on a host without unzip', () => {
+  test('restores a compressed snapshot on a host without unzip', () => {
     const programs = temporaryFolder({})
     for (const name of ['cat', 'grep', 'gzip', 'ln', 'mkdir', 'mktemp', 'rm', 'sh', 'tail'])
       symlinkSync(`/bin/${name}`, join(programs, name))
     expect(run(['file', 'DIR/packed.zip'], { env: { PATH: programs } }).data).toBe('the data')
   })
 
-  test('to a snapshot in S3, with settings that the configuration lacks', () => {
+  test('restores a snapshot from S3 with additional settings', () => {
     const { words, data, config, left } = run(['s3', 'a.zip'], { stdin: 'etcd-s3-bucket: b\n' })
     expect(words).toMatch(/ --etcd-s3=true --etcd-snapshot-dir=\S+ --cluster-reset-restore-path=a\.zip$/)
     expect([data, config, left]).toEqual(['from S3', 'etcd-s3-bucket: b', ['server']])
   })
 
-  test('or tells why not, and leaves nothing', () => {
+  test('reports a failure and leaves no temporary files', () => {
     expect(run(['own', ''], { env: { FAILS: '3' } })).toMatchObject({
       status: 3,
       stderr: expect.stringContaining('k3s could not restore the data'),

@@ -41,14 +41,14 @@ async function value(
   return JSON.parse(ran.messages[0]!.replace(/^h1: /, ''))
 }
 
-describe('the settings of a containerd', () => {
+describe('the containerd configuration', () => {
   const settings = (text: string, more: Record<string, unknown> = {}) =>
     value(variableFiles('cgroup_driver'), 'cgroup_containerd_wanted', {
       cgroup_containerd_file: { text },
       ...more,
     })
 
-  it('are made where there are none', async () => {
+  it('is created if there is none', async () => {
     const made = (await settings('')) as string
     expect(made).toBe(`version = 2
 
@@ -65,7 +65,7 @@ describe('the settings of a containerd', () => {
     expect(await settings(made)).toBe(made)
   })
 
-  it('switch the plugin on and keep every other line', async () => {
+  it('is edited to enable the CRI plugin, keeping unrelated lines', async () => {
     const before = `# mine
 version = 2
 disabled_plugins = ["cri", "aufs"]
@@ -97,7 +97,7 @@ imports = ["/etc/containerd/conf.d/*.toml"]
     expect(await settings(after, { cluster_pause_image: 'new/pause:$1' })).toBe(after)
   })
 
-  it.each(["'", '"'])('of version 3 are found in quotes of the kind %s', async (quote) => {
+  it.each(["'", '"'])('in version 3 format is edited with %s quotes', async (quote) => {
     const cri = `${quote}io.containerd.cri.v1.runtime${quote}`
     const before = `version = 3
 disabled_plugins = [
@@ -130,13 +130,13 @@ disabled_plugins = [
       'cgroupfs',
       '[plugins."x".runtimes.nvidia.options]\n  SystemdCgroup = true\n[plugins."x".runtimes.runc.options]\n',
     ],
-  ])('tell the driver %s', async (driver, stdout) => {
+  ])('is parsed for the cgroup driver %s', async (driver, stdout) => {
     const given = { cgroup_answer: { rc: 0, stdout } }
     expect(await value(variableFiles('cgroup_driver'), 'cgroup_driver_now', given)).toBe(driver)
   })
 })
 
-describe('what the k3s of a host is told of its runtime', () => {
+describe('runtime-in-use.sh', () => {
   const unit = (words: string) => ({ service: `[Service]\nExecStart=/usr/local/bin/k3s agent ${words}\n` })
   const installed =
     "[Service]\nExecStart=/usr/local/bin/k3s \\\n    agent \\\n\t'--container-runtime-endpoint' \\\n\t'unix:///a' \\\n"
@@ -162,7 +162,7 @@ describe('what the k3s of a host is told of its runtime', () => {
       },
       'runtime true\n',
     ],
-  ])('%s', (_, files, said) => {
+  ])('detects the configured runtime: %s', (_, files, said) => {
     const dir = temporaryFolder(files)
     const words = [
       `${roles}k3s_distribution/files/runtime-in-use.sh`,
@@ -179,7 +179,7 @@ describe('what the k3s of a host is told of its runtime', () => {
   })
 })
 
-it('docker keeps the settings that are there', async () => {
+it('preserves existing Docker settings', async () => {
   const text = '{"log-driver":"journald","exec-opts":["native.cgroupdriver=cgroupfs","isolation=x"]}'
   const given = { cgroup_docker_file: { text } }
   expect(await value(variableFiles('cgroup_driver'), 'cgroup_docker_wanted', given)).toEqual({
@@ -188,7 +188,7 @@ it('docker keeps the settings that are there', async () => {
   })
 })
 
-describe("k3s's own containerd", () => {
+describe('the embedded containerd', () => {
   const cluster = {
     registries_config_yaml: null,
     container_runtime: 'k3s',
@@ -214,14 +214,14 @@ describe("k3s's own containerd", () => {
     ['v1.31.6+k3s1', 'config-v3.toml.tmpl'],
     ['v1.31.5+k3s1', 'config.toml.tmpl'],
     ['v1.30.9+k3s1', 'config.toml.tmpl'],
-  ])('of %s reads %s', async (release, name) => {
+  ])('in %s uses the template %s', async (release, name) => {
     const made = await files({ k3s_release: release, containerd_config_extra: '[a]\nb = 1' })
     expect(made).toEqual({
       [`/data/agent/etc/containerd/${name}`]: '# Written by tsplay.\n{{ template "base" . }}\n\n[a]\nb = 1\n',
     })
   })
 
-  it('takes snapshotter, pause image and default runtime, but for what the user says himself', async () => {
+  it('gets the snapshotter, pause image and default runtime, unless the user config sets them', async () => {
     const given = {
       k3s_snapshotter: 'stargz',
       cluster_pause_image: 'r/pause:3',
@@ -238,7 +238,7 @@ describe("k3s's own containerd", () => {
     })
   })
 
-  it('gets the RuntimeClass of NVIDIA where k3s does not bring it', async () => {
+  it('gets the NVIDIA RuntimeClass if k3s does not include it', async () => {
     const gpu = { nvidia_runtime: true }
     const path = '/data/server/manifests/tsplay-runtime-class.yaml'
     expect((await files({ ...gpu, k3s_release: 'v1.28.9+k3s1' }))[path]).toContain('handler: nvidia')
@@ -246,7 +246,7 @@ describe("k3s's own containerd", () => {
     expect(await files({ ...gpu, k3s_release: 'v1.28.9+k3s1', k3s_is_first_server: false })).toEqual({})
   })
 
-  it('loses what the role has written and nobody asks for any longer, and nothing else', async () => {
+  it('deletes only the files of the role that are no longer needed', async () => {
     const config = '/etc/rancher/k3s'
     const written = [
       `${config}/registries.yaml`,
@@ -297,7 +297,7 @@ it.each([
     { cgroup_driver: 'cgroupfs', extra_server_args: '--kubelet-arg=cgroup-driver=systemd' },
     'kubelet-arg sets cgroup-driver=systemd, but cgroup_driver is cgroupfs: both must be the same',
   ],
-])('what cannot be done is refused before anything is: %j', async (given, said) => {
+])('rejects invalid settings before any change: %j', async (given, said) => {
   const ran = await checked(given)
   expect(ran.exitCode, ran.stderr).toBe(2)
   expect(ran.stdout).toContain(said)
@@ -306,19 +306,28 @@ it.each([
   ])
 })
 
-it.each(['zypper', 'pacman', 'apk', 'dnf', null])('a repository with %s', (packageManager) => {
-  const given = { askedDriver: null, driver: 'systemd', kubeletDriver: null, docker: false, repository: true }
-  expect(runtimeProblems({ ...given, runtime: 'docker', packageManager })).toHaveLength(
-    packageManager === 'dnf' ? 0 : 1,
-  )
-  expect(runtimeProblems({ ...given, runtime: 'k3s', packageManager })).toEqual([])
-})
+it.each(['zypper', 'pacman', 'apk', 'dnf', null])(
+  'allows a custom repository only with a supported package manager: %s',
+  (packageManager) => {
+    const given = {
+      askedDriver: null,
+      driver: 'systemd',
+      kubeletDriver: null,
+      docker: false,
+      repository: true,
+    }
+    expect(runtimeProblems({ ...given, runtime: 'docker', packageManager })).toHaveLength(
+      packageManager === 'dnf' ? 0 : 1,
+    )
+    expect(runtimeProblems({ ...given, runtime: 'k3s', packageManager })).toEqual([])
+  },
+)
 
 it.each([
   [{ 'kubelet-arg': ['v=2', 'cgroup-driver=cgroupfs'] }, 'cgroupfs'],
   [{ 'kubelet-arg': '--cgroup-driver=systemd' }, 'systemd'],
   [{}, null],
-])('the driver that kubelet is told by %j', async (k3s_settings, driver) => {
+])('reads the kubelet cgroup driver from %j', async (k3s_settings, driver) => {
   const found = await value(variableFiles('k3s_cluster'), 'kube_kubelet_driver', {
     k3s_settings,
   })

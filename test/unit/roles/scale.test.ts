@@ -41,7 +41,7 @@ const playbook = `- hosts: k3s_cluster
   tasks: [{ debug: { msg: joins } }]
 `
 
-it('takes a server without an agent for one that is in the cluster when it answers', async () => {
+it('treats an agentless server as a cluster member if it responds', async () => {
   const dir = temporaryFolder()
   symlinkSync(roles, join(dir, 'roles'))
   const ran = await play(playbook, { dir, files: { 'inventory.yaml': inventory } })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { onEach } from './variables.js'
 
-describe('the files of the service', () => {
+describe('the service files', () => {
   const host = {
     k3s_openrc: false,
     k3s_unit: 'k3s',
@@ -23,12 +23,12 @@ describe('the files of the service', () => {
     ).map(({ dest }) => dest)
   const common = ['/units/k3s.env', '/etc/k/config.yaml.d/00.yaml']
 
-  it('are those of its init', () => {
+  it('depend on the init system', () => {
     expect(files({})).toEqual(['/units/k3s.service', ...common])
     expect(files({ k3s_openrc: true })).toEqual(['/etc/init.d/k3s', '/etc/logrotate.d/k3s', ...common])
   })
 
-  it('have the admission of servers alone, and those of the user', () => {
+  it('include k3s_files, and the admission configuration on servers only', () => {
     const given = { k3s_pod_security: {}, k3s_files: { 'audit.yaml': 'a' } }
     expect(files(given)).toEqual([
       '/units/k3s.service',

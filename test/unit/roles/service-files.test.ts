@@ -36,10 +36,10 @@ function sh(program: string): string {
   return stdout
 }
 
-describe('the service of OpenRC', () => {
+describe('the OpenRC service', () => {
   const args = '--node-label "a=b c" --kubelet-arg $x'
 
-  it('is a script that any sh reads', async () => {
+  it('is a valid POSIX shell script', async () => {
     const text = await rendered('openrc.ejs', { k3s_args: args })
     expect(spawnSync('sh', ['-n'], { input: text, encoding: 'utf8' })).toMatchObject({
       status: 0,
@@ -50,7 +50,7 @@ describe('the service of OpenRC', () => {
     if (!checked.error) expect(checked.stdout).toBe('')
   })
 
-  it('runs what the unit of systemd runs, and starts it again for ever', async () => {
+  it('runs the same command as the systemd unit, and restarts it without a limit', async () => {
     const text = await rendered('openrc.ejs', { k3s_args: args })
     const told = sh(
       `${text}\nprintf '%s\\n' "$command $command_args" "$supervisor $respawn_delay $respawn_max"`,
@@ -68,7 +68,7 @@ describe('the service of OpenRC', () => {
       expect(unit).toContain(`\n${line}\n`)
   })
 
-  it('hands the environment on word for word', async () => {
+  it('passes environment variables through unchanged', async () => {
     const lines = ['HTTP_PROXY=http://me:a b@proxy', "NAME=it's $HOME"]
     const environment = await rendered('environment.ejs', { k3s_environment: lines })
     const dir = temporaryFolder({ 'k3s.env': environment })

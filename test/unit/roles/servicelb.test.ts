@@ -13,11 +13,11 @@ function labels(a: object, b: object) {
   )
 }
 
-it('are none of anybody where nobody is chosen', () => {
+it('sets no labels if no host is selected', () => {
   expect(labels({}, {})).toEqual({ a: {}, b: {} })
 })
 
-it('are those of hosts that are chosen, or have a pool; the others lose them', () => {
+it('labels hosts that are selected or have a pool, and removes the labels from the others', () => {
   const unused = { [`${key}/enablelb`]: null, [`${key}/lbpool`]: null }
   expect(labels({ k3s_servicelb: true }, {})).toEqual({
     a: { ...unused, [`${key}/enablelb`]: 'true' },
@@ -29,19 +29,22 @@ it('are those of hosts that are chosen, or have a pool; the others lose them', (
   })
 })
 
-it.each([[['edge', 'dmz']], ['edge, dmz']])('are one for each pool of a host in several: %j', (pools) => {
-  expect(labels({ k3s_servicelb_pool: pools }, { k3s_servicelb_pool: 'edge' })).toEqual({
-    a: {
-      [`${key}/enablelb`]: 'true',
-      [`${key}/lbpool`]: null,
-      [`lbpool.${key}/edge`]: 'true',
-      [`lbpool.${key}/dmz`]: 'true',
-    },
-    b: {
-      [`${key}/enablelb`]: 'true',
-      [`${key}/lbpool`]: 'edge',
-      [`lbpool.${key}/edge`]: null,
-      [`lbpool.${key}/dmz`]: null,
-    },
-  })
-})
+it.each([[['edge', 'dmz']], ['edge, dmz']])(
+  'sets one label per pool for a host in several pools: %j',
+  (pools) => {
+    expect(labels({ k3s_servicelb_pool: pools }, { k3s_servicelb_pool: 'edge' })).toEqual({
+      a: {
+        [`${key}/enablelb`]: 'true',
+        [`${key}/lbpool`]: null,
+        [`lbpool.${key}/edge`]: 'true',
+        [`lbpool.${key}/dmz`]: 'true',
+      },
+      b: {
+        [`${key}/enablelb`]: 'true',
+        [`${key}/lbpool`]: 'edge',
+        [`lbpool.${key}/edge`]: null,
+        [`lbpool.${key}/dmz`]: null,
+      },
+    })
+  },
+)

@@ -8,10 +8,10 @@ import { temporaryFolder } from '../../support/playbook.js'
 
 const script = fileURLToPath(new URL('../../../roles/k3s_token/files/replace.sh', import.meta.url))
 
-describe.each(shells())('a token is replaced, under $name', ({ argv, env, close }) => {
+describe.each(shells())('replace.sh under $name', ({ argv, env, close }) => {
   afterAll(close)
 
-  it('where it stands, and a check writes nothing, not even for a moment', () => {
+  it('replaces the token in place, and creates no temporary files in check mode', () => {
     const dir = temporaryFolder({
       'units/k3s.service.env': "K3S_TOKEN='old-token'\nOTHER=old-token\n",
       'units/k3s.service': '[Service]\n',

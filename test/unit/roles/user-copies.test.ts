@@ -11,7 +11,7 @@ const config = (...servers: string[]): string =>
   `apiVersion: v1\nclusters:\n${servers.map((server) => `- cluster:\n    server: https://${server}:6443\n  name: x\n`).join('')}`
 const copy = config('127.0.0.1')
 
-describe.each(shells())('copies of the kubeconfig of k3s, under $name', ({ argv, env, close }) => {
+describe.each(shells())('user-copies.sh under $name', ({ argv, env, close }) => {
   afterAll(close)
   const found = (files: Record<string, string>): string[] => {
     const home = temporaryFolder(files)
@@ -27,7 +27,7 @@ describe.each(shells())('copies of the kubeconfig of k3s, under $name', ({ argv,
       .map((path) => path.replace(join(home, '/'), ''))
   }
 
-  test('are those of today and before, and their folder where it has nothing else', () => {
+  test('finds the kubeconfig copy and its backups, and their directory if it has no other files', () => {
     expect(found({ '.kube/config': copy, '.kube/config.12.2026-12-23@12:50:55~': config('[::1]') })).toEqual([
       '.kube/config',
       '.kube/config.12.2026-12-23@12:50:55~',
@@ -35,7 +35,7 @@ describe.each(shells())('copies of the kubeconfig of k3s, under $name', ({ argv,
     ])
   })
 
-  test('are no kubeconfigs of other clusters', () => {
+  test('ignores kubeconfigs of other clusters and unrelated files', () => {
     const several = config('127.0.0.1', 'k3s.example.com')
     expect(found({ '.kube/config': several, '.kube/config.12~': config('192.0.2.1') })).toEqual([])
     expect(found({ '.kube/config': copy, '.kube/mine': copy })).toEqual(['.kube/config'])

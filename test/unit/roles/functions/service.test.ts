@@ -9,7 +9,7 @@ import {
 } from '../../../../roles/k3s_service/functions/service.js'
 import { vars } from './given.js'
 
-describe('k3sRestart', () => {
+describe('whether k3s restarts', () => {
   const loaded = { k3s_state: { outdated: false } }
   const file = (read: boolean) => ({ results: [{ changed: true, item: { read } }] })
 

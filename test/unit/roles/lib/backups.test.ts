@@ -10,6 +10,6 @@ it.each([
   ['never the new one, though the clock of its server is behind', [1, 2, 3].map(at), 1, 1, [3, 2].map(at)],
   ['the first of two that were made in one second', [at(1), at(2), `${at(2)}-2`], 3, 2, [at(2), at(1)]],
   ['never one that a user has named', ['before-upgrade', 'zz', ...[1, 2].map(at)], 2, 1, [at(1)]],
-])('%s', (_, names, newest, keep, expired) => {
+])('selects backups to delete: %s', (_, names, newest, keep, expired) => {
   expect(expiredBackups({ names, newest: at(newest), keep })).toEqual(expired)
 })

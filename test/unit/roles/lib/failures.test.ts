@@ -33,7 +33,7 @@ it.each([
     'E1218 03:40:47.123456    1234 run.go:74] "command failed" err="no space left on device"',
     /disk is full/,
   ],
-])('diagnoses the log of %s', (_, log, cause) => {
+])('diagnoses a log line: %s', (_, log, cause) => {
   const explained = explainFailure([log])
   if (cause === null) expect(explained).toEqual({ cause: null, errors: [] })
   else expect(explained.cause).toMatch(cause)

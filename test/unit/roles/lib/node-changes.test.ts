@@ -26,7 +26,7 @@ const node = (labels: Record<string, string>, taints: [string, string, string][]
   },
 })
 
-describe('a node beside the inventory', () => {
+describe('kubeNodeChanges', () => {
   const gpu = node({ pool: 'gpu', 'kubernetes.io/os': 'linux' }, [
     ['gpu', 'true', 'NoSchedule'],
     ['own', '', 'NoExecute'],
@@ -40,11 +40,11 @@ describe('a node beside the inventory', () => {
     [{ labels: {}, taints: ['own:NoExecute', 'gpu=true:NoSchedule'] }, {}, false],
     [{ labels: {}, taints: ['gpu=true:NoSchedule'] }, {}, true],
     [{ labels: {}, taints: [] }, {}, true],
-  ])('%j: it gets the labels %j', (wanted, labels, differs) => {
+  ])('for %j, changes the labels %j', (wanted, labels, differs) => {
     expect(nodeChanges(gpu, wanted)).toEqual({ labels, schedulable: false, differs })
   })
 
-  it('is given back where an interrupted upgrade has left it cordoned', () => {
+  it('uncordons a node that an interrupted upgrade left cordoned', () => {
     expect(nodeChanges(node({ 'tsplay.dev/cordoned': 'upgrade' }), { labels: {} })).toEqual({
       labels: { 'tsplay.dev/cordoned': null },
       schedulable: true,
@@ -53,7 +53,7 @@ describe('a node beside the inventory', () => {
   })
 })
 
-it('has a line with its roles and its release', () => {
+it('formats a node with its readiness, roles and release', () => {
   expect(nodeLine(node({}))).toBe('a1  Ready  agent  v1.35.5+k3s1')
   const labels = { 'node-role.kubernetes.io/control-plane': 'true', 'node-role.kubernetes.io/etcd': 'true' }
   expect(nodeLine({ ...node(labels), status: { nodeInfo: { kubeletVersion: 'v1' } } })).toBe(

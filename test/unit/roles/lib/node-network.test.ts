@@ -52,7 +52,7 @@ const twoNetworks = (nth: number, more: Partial<NetworkNode> = {}) =>
 
 const planned = (nodes: readonly NetworkNode[], of = cluster) => planNodeNetwork('h1', nodes, of)
 
-describe('k3s chooses by the default route', () => {
+describe('k3s keeps the address of the default route', () => {
   it.each([
     [
       'where the inventory names that address',
@@ -96,13 +96,13 @@ describe('a node gets node-ip and flannel-iface', () => {
     expect(planned([make(1, { current }), make(2)])).toEqual({ ...current, problem: null })
   })
 
-  it('although it runs, where its default address is also that of another', () => {
+  it('even if it is running, when another host has the same default address', () => {
     expect(planned([virtualBox(1, { current: none }), virtualBox(2)])).toMatchObject({
       nodeIp: '192.168.56.11',
     })
   })
 
-  it('of both families, where the cluster has both', () => {
+  it('for both IP families in a dual-stack cluster', () => {
     const dual = { ...cluster, families: [4, 6] as const }
     const both = node(
       'h1',
@@ -114,15 +114,15 @@ describe('a node gets node-ip and flannel-iface', () => {
   })
 })
 
-describe('what the user has set', () => {
-  it('is taken, with the interface of the address', () => {
+describe('a configured node-ip or flannel-iface', () => {
+  it('is kept, and the interface is derived from the address', () => {
     const wanted = { nodeIp: '192.168.56.11', flannelIface: null }
     expect(planned([virtualBox(1, { wanted }, 'h1')])).toMatchObject({ ...wanted, flannelIface: 'eth1' })
     const own = { nodeIp: null, flannelIface: 'eth1' }
     expect(planned([virtualBox(1, { wanted: own }), virtualBox(2)])).toMatchObject(own)
   })
 
-  it('needs no interface where the default route leads over it, and changes none on a node that runs', () => {
+  it('gets no flannel-iface if it is on the default route or the node is already running', () => {
     const wanted = { nodeIp: '10.9.0.1', flannelIface: null }
     expect(planned([node('h1', 'h1', hostNetwork({ eth0: ['10.9.0.1'] }), { wanted })])).toMatchObject(wanted)
     expect(planned([twoNetworks(1, { wanted, current: wanted })])).toMatchObject(wanted)
@@ -130,7 +130,7 @@ describe('what the user has set', () => {
   })
 })
 
-it('refuses hosts with the same address whose inventory tells no other, and says what to set', () => {
+it('rejects hosts with the same default address and no alternative, and suggests cluster_node_ip', () => {
   expect(planned([virtualBox(1, {}, 'h1'), virtualBox(2, {}, 'h2')]).problem).toBe(
     'this host and h2 have the same address on the default route, 10.0.2.15, so nodes could not reach each other: ' +
       'set cluster_node_ip: 192.168.56.11 for this host',

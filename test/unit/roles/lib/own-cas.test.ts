@@ -52,7 +52,7 @@ async function read(changed: Files, { chains = true, present = '', folder = '' }
   return { warnings, files: Object.fromEntries(files.map(({ dest, content }) => [dest, content])) }
 }
 
-it('gives a server the CAs and their keys, and nothing else that is in the files', async () => {
+it('installs only the CAs and their keys, dropping other content of the files', async () => {
   const { files, warnings } = await read({
     'ca.crt': `text\n${api.cert}${root.key}${middle.cert}`,
     'ca.key': api.key + root.key,
@@ -63,7 +63,7 @@ it('gives a server the CAs and their keys, and nothing else that is in the files
   expect(warnings).toEqual([])
 })
 
-it('reads the subdirectory tls, CRLF, a BOM and UTF-16', async () => {
+it('accepts a tls subdirectory, CRLF, a BOM and UTF-16', async () => {
   const files = {
     'ca.crt': `\ufeff${api.cert.replaceAll('\n', '\r\n')}`,
     'ca.key': Buffer.from(`\ufeff${api.key}`, 'utf16le'),
@@ -71,7 +71,7 @@ it('reads the subdirectory tls, CRLF, a BOM and UTF-16', async () => {
   expect(await read(files, { folder: 'tls' })).toEqual(await read({}))
 })
 
-it('warns of a chain in a CA for clients, and drops chains where they are not allowed', async () => {
+it('warns about a chain in a client CA, and drops chains if the layout disallows them', async () => {
   const files = { 'etcd/ca.crt': etcd.cert + root.cert }
   expect((await read(files)).warnings).toEqual([
     expect.stringContaining('the issuers in etcd/ca.crt are trusted'),
@@ -125,11 +125,11 @@ it.each<[string, Files, RegExp]>([
     { 'ca.key': generateKeyPairSync('ed25519').privateKey.export(pkcs8) },
     /ca.key must be an RSA key/,
   ],
-])('refuses %s', async (_, files, message) => {
+])('rejects %s', async (_, files, message) => {
   await expect(read(files)).rejects.toThrow(message)
 })
 
-it('refuses a chain that is longer than the root allows', async () => {
+it('rejects a chain that exceeds the path length of the root', async () => {
   writeFileSync(join(top, 'root.key'), root.key)
   const limited = (length: number) => {
     const words = `req -x509 -key root.key -subj /CN=root -config /dev/null -addext basicConstraints=critical,CA:true,pathlen:${length}`
@@ -141,7 +141,7 @@ it('refuses a chain that is longer than the root allows', async () => {
   await limited(2)
 })
 
-it('accepts a server with the same CAs, and names those that differ', async () => {
+it('accepts a server with the same CAs, and reports CAs that differ', async () => {
   await read({}, { present: `== ca\n${api.cert}${root.cert}` })
   await expect(read({}, { present: `== ca\n${api.cert}== etcd/ca\n${root.cert}` })).rejects.toThrow(
     /s1 already has other CAs in \/pki \(etcd\/ca.crt\).*Advice$/,

@@ -11,7 +11,7 @@ const requestOf = (options: object) =>
   (module.run(module.args.parse(options), {} as never) as { fields: { request: UserRequest } }).fields.request
 const alice = (more: object = {}) => requestOf({ user: 'alice', ...more })
 
-it('reads the options', () => {
+it('parses the options', () => {
   expect(requestOf({})).toBeNull()
   expect(alice({ user_groups: 'ops, dev,ops', lifetime: '8h' })).toMatchObject({
     groups: ['dev', 'ops'],
@@ -33,7 +33,7 @@ it.each([
   [{ role: 'edit', namespace: 'shop', all_namespaces: true }, /cannot be used with namespace/],
   [{ role: 'edit', all_namespaces: false }, /needs -e namespace/],
   [{ revoke: true, role: 'edit' }, /cannot be used with role/],
-])('refuses %j', (options, message) => {
+])('rejects %j', (options, message) => {
   expect(() => alice(options)).toThrow(message)
 })
 
@@ -41,13 +41,13 @@ it.each([
   [{ role: 'edit' }, [expect.stringContaining('edit in ALL namespaces')]],
   [{ role: 'edit', all_namespaces: true }, []],
   [{ role: 'edit', namespace: 'shop' }, []],
-])('warns of a role for all namespaces unless it is confirmed: %j', (options, warnings) => {
+])('warns about a cluster-wide role unless it is confirmed: %j', (options, warnings) => {
   expect(module.run(module.args.parse({ user: 'alice', ...options }), {} as never)).toMatchObject({
     fields: { warnings },
   })
 })
 
-it('writes a request that OpenSSL verifies, also a long one', () => {
+it('creates a long signing request that OpenSSL verifies', () => {
   const groups = ['a', 'b', 'c', 'd'].map((letter) => letter.repeat(64))
   const { request: input } = newSigningRequest('zoë', groups)
   const { stdout, stderr } = spawnSync(
@@ -59,7 +59,7 @@ it('writes a request that OpenSSL verifies, also a long one', () => {
   expect(stdout).toContain(`${groups.map((group) => `O=${group}, `).join('')}CN=zoë`)
 })
 
-it('keeps a certificate until the request, the key or the CA changes, or two thirds of its time have passed', () => {
+it('reuses a certificate until the request, key or CA changes, or two thirds of its lifetime have passed', () => {
   const [ca, other] = [issue({ commonName: 'ca', days: 99 }), issue({ commonName: 'ca', days: 99 })]
   const { cert, key } = issue({ commonName: 'alice', days: 30, ca })
   const entry = credentialsOf(alice(), btoa(cert), key)

@@ -4,7 +4,7 @@ import { maskText } from '../../../../roles/kube_plan/lib/masks.js'
 import type { Recorded } from '../../../../roles/kube_plan/lib/plan.js'
 import { settingChanges } from '../../../../roles/kubeadm_node/lib/setting-changes.js'
 
-it('orders the steps, and merges those of a batch and equal settings', () => {
+it('orders the steps, and merges steps of one batch and identical settings', () => {
   const release = [{ name: 'release', before: 'v1', after: 'v2' }]
   const steps = (
     host: string,
@@ -52,7 +52,7 @@ it('orders the steps, and merges those of a batch and equal settings', () => {
   ])
 })
 
-it('gives the commands for kubectl', () => {
+it('prints the commands for using kubectl', () => {
   const given = { ansible_inventory_sources: [`${process.cwd()}/my hosts.yaml`], cluster_context: 'shop' }
   expect(kubeAccessCommands(given)).toEqual([
     "  tsplay -i 'my hosts.yaml' kubeconfig.yaml",
@@ -63,7 +63,7 @@ it('gives the commands for kubectl', () => {
   ])
 })
 
-describe('the masks of a diff', () => {
+describe('diff masks', () => {
   it.each([
     'token: HIDE',
     '"agent-token": "HIDE HIDE"',
@@ -102,7 +102,7 @@ describe('the masks of a diff', () => {
     '  - anonymous-auth=false',
     'ExecStart=/bin/k3s server --secrets-encryption --disable traefik --datastore-keyfile=/k',
     'Environment=K3S_TOKEN_FILE=/etc/token',
-  ])('leave %j', (text) => {
+  ])('leave %j unchanged', (text) => {
     expect(maskText(text)).toBe(text)
   })
 })

@@ -19,7 +19,7 @@ it.each([
   )
 })
 
-it('keeps the places of nodes, and fills the rest in inventory order', () => {
+it('prefers existing nodes, then other hosts in inventory order', () => {
   expect(beyondSize(one, groups, [])).toEqual(['b', 'c'])
   expect(beyondSize([['gpu', 2]], groups, ['c'])).toEqual(['b'])
   expect(beyondSize(one, groups, ['c', 'b'])).toEqual(['c', 'a'])

@@ -34,21 +34,21 @@ describe('flannel', () => {
     ],
     [{ conf: conf({ Type: 'extension' }) }, 'other', [], null],
     [{ conf: 'no JSON' }, 'vxlan', ['8472/udp'], 'vxlan'],
-  ])('with %j is %s on %j', (given, name, open, kernelModule) => {
+  ])('with %j, uses the backend %s and the ports %j', (given, name, open, kernelModule) => {
     expect(flannelName(given)).toBe(name)
     expect(flannelBackend(given)).toEqual({ ports: open, kernelModule })
   })
 })
 
 describe('the ports of k3s', () => {
-  it('are those of the documentation', () => {
+  it('match the k3s documentation', () => {
     expect(ports(server, {}, 'servers')).toEqual(['2379-2380/tcp'])
     expect(ports(server, {}, 'nodes')).toEqual(['6443/tcp', '10250/tcp', '8472/udp'])
     expect(ports(agent, {}, 'nodes')).toEqual(['10250/tcp', '8472/udp'])
     expect(ports(agent, {}, 'host')).toEqual(['6444/tcp', '10248/tcp', '10249/tcp', '10256/tcp'])
   })
 
-  it('follow https-listen-port: the API server itself takes the next one', () => {
+  it('follow https-listen-port, with the API server itself on the next port', () => {
     const taken = ports(server, { api: 8443 })
     expect(taken).toContain('8443/tcp')
     expect(taken).toContain('8444/tcp')
@@ -56,7 +56,7 @@ describe('the ports of k3s', () => {
     expect(ports(agent, { api: 8443 })).toContain('6444/tcp')
   })
 
-  it('follow K3S_P2P_PORT, on agents with the port of the API', () => {
+  it('include K3S_P2P_PORT and the API port on agents with the embedded registry', () => {
     expect(ports(agent, { registry: 5005 }, 'nodes')).toEqual([
       '5005/tcp',
       '6443/tcp',
@@ -66,7 +66,7 @@ describe('the ports of k3s', () => {
   })
 })
 
-it('counts out a range', () => {
+it('expands a port range', () => {
   expect(singlePorts('2379-2381/tcp')).toEqual(['2379/tcp', '2380/tcp', '2381/tcp'])
   expect(singlePorts('8472/udp')).toEqual(['8472/udp'])
 })

@@ -10,7 +10,7 @@ const of = (folder: string) => [`${folder}/k3s`, `${folder}/k3s-airgap-images-am
 const [old, next] = ['v1.34.2+k3s1', 'v1.35.0+k3s1']
 const several = [...of(`/srv/${old}`), ...of(`/srv/${next}`)]
 
-describe('the folder of a release', () => {
+describe('findReleaseFolder', () => {
   it.each([
     ['one of several', '/srv', several, next, `/srv/${next}`],
     ['another one beside it', `/srv/${old}`, several, next, `/srv/${next}`],
@@ -19,7 +19,7 @@ describe('the folder of a release', () => {
     ['the folder itself, by its name', `/srv/${old}`, of(`/srv/${old}`), old, `/srv/${old}`],
     ['the only one, without a version', '/srv', of(`/srv/${old}`), null, `/srv/${old}`],
     ['one beside files without a name', '/srv', [...of('/srv'), ...several], next, `/srv/${next}`],
-  ])('is %s', (_, root, files, release, folder) => {
+  ])('finds the directory: %s', (_, root, files, release, folder) => {
     expect(findReleaseFolder(root, files, release)).toBe(folder)
   })
 
@@ -40,12 +40,12 @@ describe('the folder of a release', () => {
     ],
     ['several, without a version', '/srv', several, null, /set k3s_version to one of/],
     ['nothing', '/srv', [], next, /contains no release of k3s/],
-  ])('is refused: %s', (_, root, files, release, message) => {
+  ])('fails for %s', (_, root, files, release, message) => {
     expect(() => findReleaseFolder(root, files, release)).toThrow(message)
   })
 })
 
-it('gives each architecture its files', () => {
+it('selects the files for each architecture', () => {
   const files = [...of('/srv'), '/srv/k3s-arm64', '/srv/k3s-killall.sh', '/srv/other/k3s']
   expect(releaseFiles('/srv', files, 'amd64')).toEqual({
     binary: '/srv/k3s',
@@ -59,7 +59,7 @@ it('gives each architecture its files', () => {
   expect(() => releaseFiles('/srv', files, 'arm')).toThrow('/srv has no k3s-armhf')
 })
 
-it('checks files against the list beside them, not that of another release', () => {
+it('verifies each file against the checksum list in its own directory', () => {
   const lists = [
     { path: '/a/sha256sum-amd64.txt', text: '11  k3s\n' },
     { path: '/b/sha256sum-amd64.txt', text: '22 *k3s\n' },

@@ -33,11 +33,11 @@ const remove = (nodes: ClusterNode[], names: string[], force = false) =>
   })
 const three = [server('s1'), server('s2'), server('s3')]
 
-describe('the list of nodes', () => {
+describe('the node list', () => {
   const line = (name: string, conditions: string, etcd = '', removed = '') =>
     [name, '', conditions, '10.0.0.1,', etcd, etcd, removed, 'v1.34.8+k3s1'].join('\t')
 
-  it('tells servers, voters and removed members apart', () => {
+  it('distinguishes servers, voters and removed members', () => {
     const text = `${line('s1', 'Ready=True,EtcdIsVoter=True,', 'true')}\n${line('s2', 'Ready=False,', 'true', 's2-0a1b2c3d')}\n${line('a1', 'Ready=True,')}\n`
     expect(parseNodes(text)).toMatchObject([
       { name: 's1', ready: true, voter: true, server: true, etcd: true, addresses: ['10.0.0.1'] },
@@ -46,7 +46,7 @@ describe('the list of nodes', () => {
     ])
   })
 
-  it('has the members of etcd whose servers run no agent', () => {
+  it('includes the etcd members of agentless servers', () => {
     const members = parseMembers(
       JSON.stringify({
         members: [
@@ -73,13 +73,13 @@ describe('the list of nodes', () => {
 })
 
 describe('a removal', () => {
-  it('stops a server before its member leaves, where the others are a majority without it', () => {
+  it('stops a server before removing its member only if the others keep the quorum', () => {
     expect(remove(three, ['s1'])).toMatchObject({ plan: { apiHost: 's2', stopFirst: true } })
     expect(remove(three.slice(0, 2), ['s1'])).toMatchObject({ plan: { apiHost: 's2', stopFirst: false } })
     expect(remove([server('s1'), agent('a1')], ['a1'])).toMatchObject({ plan: { stopFirst: true } })
   })
 
-  it('counts members of servers without an agent, and removes them', () => {
+  it('counts and removes the etcd members of agentless servers', () => {
     const member = { name: 's3-0a1b2c3d', address: '10.0.0.3', learner: false }
     const down = server('s3', { ready: false, member })
     expect(remove([...three.slice(0, 2), down], ['s2'], true)).toMatchObject({
@@ -92,11 +92,11 @@ describe('a removal', () => {
     [three, ['s9'], /called s9; the nodes are s1, s2, s3/],
     [[server('s1'), agent('a1')], ['s1'], /last server.*reset\.yaml/],
     [[server('s1'), server('s2', { ready: false })], ['s1'], /none of the remaining servers answers \(s2\)/],
-  ])('%# is refused', (nodes, names, problem) => {
+  ])('rejects an impossible request: %#', (nodes, names, problem) => {
     expect(remove(nodes, names)).toEqual({ problem: expect.stringMatching(problem) })
   })
 
-  it('never leaves etcd without a majority, at no step', () => {
+  it('preserves the etcd quorum at every step', () => {
     fc.assert(
       fc.property(
         fc.array(fc.boolean(), { minLength: 1, maxLength: 7 }),
@@ -117,7 +117,7 @@ describe('a removal', () => {
     )
   })
 
-  it('says what is left to do, and that a host which was down joins again', () => {
+  it('reports the remaining steps, and warns that an unreachable host will rejoin', () => {
     const removed = [server('s1'), agent('a1'), agent('a9', { host: null })]
     const nodes = [server('s2'), server('s3')]
     const lines = reportRemoval({
@@ -138,8 +138,8 @@ describe('a removal', () => {
   })
 })
 
-describe('a restart of a server', () => {
-  it('waits for all other members, those without a node included', () => {
+describe('a server restart', () => {
+  it('requires all other etcd members to be healthy', () => {
     expect(restartProblem('s1', three)).toBeUndefined()
     expect(restartProblem('s1', [...three, server('s4', { ready: false })])).toContain('s4')
     expect(restartProblem('s1', [...three, server('s4', { voter: false })])).toContain('s4')

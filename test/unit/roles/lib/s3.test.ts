@@ -3,7 +3,7 @@ import { signedUrl, snapshotListUrl, snapshotsInListing } from '../../../../role
 
 const keys = { accessKey: 'AKIAIOSFODNN7EXAMPLE', secretKey: 'wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY' }
 
-it('signs a request as the example in the documentation of Amazon S3', () => {
+it('reproduces the signature example in the Amazon S3 documentation', () => {
   const request = {
     origin: 'https://examplebucket.s3.amazonaws.com',
     path: '/test.txt',
@@ -23,19 +23,19 @@ it.each([
   [{ endpoint: 'minio:9000', insecure: true }, 'http://minio:9000/b?'],
   [{ endpoint: 'minio:9000', 'bucket-lookup-type': 'dns' }, 'https://b.minio:9000/?'],
   [{ 'bucket-lookup-type': 'path' }, 'https://s3.us-east-1.amazonaws.com/b?'],
-])('finds the bucket: %o', (settings, start) => {
+])('builds the bucket URL: %o', (settings, start) => {
   const all = { bucket: 'b', 'access-key': 'k', 'secret-key': 's', ...settings }
   const url = snapshotListUrl(all, new Date())!
   expect(url.startsWith(start)).toBe(true)
   expect(url.includes('prefix=a%2Fb%2F')).toBe('folder' in settings)
 })
 
-it('needs a bucket and keys', () => {
+it('requires a bucket and keys', () => {
   expect(snapshotListUrl({ bucket: 'b' }, new Date())).toBeUndefined()
   expect(snapshotListUrl({ 'access-key': 'k', 'secret-key': 's' }, new Date())).toBeUndefined()
 })
 
-it('reads the answer', () => {
+it('parses a bucket listing', () => {
   const xml = `<?xml version="1.0"?><ListBucketResult><Name>b</Name>
     <Contents><Key>a/</Key><Size>0</Size></Contents>
     <Contents><Key>a/x-s1-1790000000.zip</Key><LastModified>2026-01-01T00:00:00.000Z</LastModified><Size>12</Size></Contents>

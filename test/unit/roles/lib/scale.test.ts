@@ -8,7 +8,7 @@ import { planScale } from '../../../../roles/kube_scale/lib/scale.js'
 
 const node = (host: string, ready = true) => ({ name: host, host, ready })
 
-describe('a plan', () => {
+describe('planScale', () => {
   it.each([
     ['new hosts join', [node('a1')], ['a1', 'a2'], undefined, { join: ['a2'], leave: [], stay: ['a1'] }],
     [
@@ -30,7 +30,7 @@ describe('a plan', () => {
     expect(planScale({ nodes, candidates, replicas })).toMatchObject(plan)
   })
 
-  it('changes as few nodes as possible, and each host once', () => {
+  it('changes as few nodes as possible, and assigns each host one action', () => {
     const hosts = ['a1', 'a2', 'a3', 'a4', 'a5']
     fc.assert(
       fc.property(fc.subarray(hosts), fc.nat({ max: 5 }), (members, replicas) => {
@@ -62,7 +62,7 @@ describe('a pool', () => {
     ['gpu', 2, /gpu has 1 hosts.*from 0 to 1/],
     ['gpu', -1, /from 0 to 1/],
     [null, 1, /replicas=1 needs a pool/],
-  ])('%s of %s is refused', (pool, replicas, problem) => {
+  ])('rejects pool %s with replicas=%s', (pool, replicas, problem) => {
     expect(choose(pool, replicas)).toEqual({ problem: expect.stringMatching(problem) })
   })
 
@@ -71,7 +71,7 @@ describe('a pool', () => {
     expect(choose(null, null)).toEqual({ candidates: ['s1', 'a1', 'a2'] })
   })
 
-  it('has a line in the report', () => {
+  it('is summarized in one line of the report', () => {
     const nodes = [
       { ...node('s1'), cordoned: false },
       { ...node('a2', false), cordoned: true },
@@ -110,20 +110,20 @@ describe('new nodes', () => {
       ...more,
     })
 
-  it('are no servers beside one that keeps its data in SQLite', () => {
+  it('cannot be servers if the cluster uses SQLite', () => {
     expect(join()).toMatch(/s1 keeps the data in SQLite, which s2 cannot share: run cluster\.yaml/)
     expect(join({ join: ['a1'] })).toBeUndefined()
     expect(join({ externalDatabase: true })).toBeUndefined()
     expect(join({ nodes: [{ ...s1, etcd: true }] })).toBeUndefined()
   })
 
-  it('are not newer than the servers', () => {
+  it('cannot be newer than the servers', () => {
     expect(join({ join: ['a1'], release: 'v1.35.0+k3s1' })).toMatch(
       /older release: s1\. Run upgrade\.yaml first/,
     )
   })
 
-  it('join through a server of the cluster, where the endpoint is one that is not in it', () => {
+  it('join through another server if the endpoint server does not respond', () => {
     const host = (name: string, address: string) => ({
       name,
       server: true,

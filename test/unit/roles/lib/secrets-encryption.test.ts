@@ -24,20 +24,20 @@ const plan = (output: string, more: Partial<Parameters<typeof planEncryption>[0]
 const commands = (found: ReturnType<typeof plan>) =>
   'steps' in found ? found.steps.map(({ command }) => command.join(' ')) : found.problem
 
-describe('encryption that is turned on', () => {
-  it('in a cluster that was made without it is prepared, configured on all servers, and gets a key', () => {
+describe('enabling encryption', () => {
+  it('configures all servers and then rotates the keys if the cluster never had encryption', () => {
     const found = plan(never, { enable: true })
     expect(commands(found)).toEqual(['enable', 'rotate-keys'])
     expect('steps' in found && found.steps.map(({ configure }) => configure)).toEqual([true, false])
     expect(plan(prepared, { enable: true, interrupted: true })).toEqual(found)
   })
 
-  it('needs a release that can do that, and the setting in the inventory', () => {
+  it('requires a supported release and the setting in the inventory', () => {
     expect(commands(plan(never, { enable: true, release: 'v1.34.3+k3s1' }))).toMatch(/upgrade first/)
     expect(commands(plan(never, { enable: true, wanted: false }))).toMatch(/add secrets-encryption: true/)
   })
 
-  it('again uses the keys that are there', () => {
+  it('reuses the existing keys if encryption was enabled before', () => {
     expect(commands(plan(off, { enable: true }))).toEqual(['enable', 'rotate-keys'])
     expect(commands(plan(off, { enable: true, release: 'v1.29.1+k3s1' }))).toEqual([
       'enable',
@@ -47,15 +47,15 @@ describe('encryption that is turned on', () => {
   })
 })
 
-describe('a new key', () => {
+describe('key rotation', () => {
   it.each([
     ['v1.34.8+k3s1', ['rotate-keys']],
     ['v1.30.4+k3s1', ['prepare', 'rotate', 'reencrypt']],
-  ])('takes %s these steps: %j', (release, steps) => {
+  ])('on %s, runs the steps %j', (release, steps) => {
     expect(commands(plan(on, { rotate: true, release }))).toEqual(steps)
   })
 
-  it('is for Secrets that are encrypted', () => {
+  it('requires encryption to be enabled already', () => {
     expect(commands(plan(off, { rotate: true }))).toMatch(/not encrypted.*enable=true/)
     expect(commands(plan(on, { rotate: true, interrupted: true }))).toMatch(/interrupted.* -e enable=true/)
     expect(commands(plan(on, { rotate: true, enable: true }))).toMatch(/cannot be used together/)

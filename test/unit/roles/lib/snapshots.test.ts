@@ -16,7 +16,7 @@ const disk = (host: string, ...names: string[]) =>
   )
 
 describe('snapshots', () => {
-  it('are the files of their directory, by the time in their names', () => {
+  it('are listed from their directory, with the time parsed from their names', () => {
     const files = [
       file('/snap/etcd-snapshot-s1-1790000000'),
       file('/snap/mine', 7),
@@ -29,7 +29,7 @@ describe('snapshots', () => {
     ])
   })
 
-  it('in S3 are those that k3s lists there, whole ones only', () => {
+  it('in S3 are read from the k3s listing, excluding incomplete ones', () => {
     const listed = (snapshotName: string, location: string, readyToUse = true) => ({
       spec: { snapshotName, location, nodeName: 's3' },
       status: { creationTime: '2026-12-18T05:00:00Z', size: '2048', readyToUse },
@@ -53,7 +53,7 @@ describe('snapshots', () => {
     expect([snapshotsInS3(''), snapshotsInS3('{"items":null}')]).toEqual([[], []])
   })
 
-  it('are chosen by name, or the newest of the first server that has one', () => {
+  it('are selected by name, and latest is the newest on the first server that has any', () => {
     const all = [
       ...disk('s1', 'x-s1-1790000000', 'x-s1-1790043200'),
       ...disk('s2', 'x-s2-1790043202'),
@@ -65,7 +65,7 @@ describe('snapshots', () => {
     expect([chooseSnapshot(all, 'y'), chooseSnapshot([], 'latest')]).toEqual([undefined, undefined])
   })
 
-  it('latest is the one that an interrupted restore was reading, for a day', () => {
+  it('are resumed for one day after an interrupted restore', () => {
     const states = ['', '2026-12-18T05:00:00Z reset 100', 'snapshot-x-s1-1790000000 reset 1000']
     expect(interruptedSnapshot(states, 2000)).toBe('x-s1-1790000000')
     expect(interruptedSnapshot(states, 90_000)).toBeUndefined()
@@ -79,7 +79,7 @@ describe('the token of a snapshot', () => {
   )
   const at = (month: number, day = 15) => Date.UTC(2026, month - 1, day) / 1000
 
-  it('is the one that was valid then', () => {
+  it('is the one that was valid when the snapshot was taken', () => {
     expect([1, 2, 3].map((month) => tokenFileAt(at(month), files))).toEqual([
       '/server/token-until-2026-02-01T000000Z',
       '/server/token-until-2026-03-01T000000Z',
@@ -87,7 +87,7 @@ describe('the token of a snapshot', () => {
     ])
   })
 
-  it('is the old or the new one while the token is being changed', () => {
+  it('is the old or the new one during a token change, depending on the time', () => {
     const changing = [
       ...files,
       file('/server/.tsplay-token-before', at(4)),

@@ -29,7 +29,7 @@ const node = (name: string, conditions: Record<string, boolean>, more = {}): Clu
 const status = (hosts: HostView[], items: ClusterItem[] | null, asked = true) =>
   statusOf({ distribution: 'k3s', cluster: 'c', hosts, items, asked, minDays: 30, now: new Date(0) })
 
-it('finds nothing wrong in a cluster that is as the inventory says', () => {
+it('reports no problems for a cluster that matches the inventory', () => {
   const state = status(
     [view('s1'), view('a1')],
     [node('s1', { Ready: true, EtcdIsVoter: true }), node('a1', { Ready: true })],
@@ -58,11 +58,11 @@ it.each([
   ],
   ['another release', { wanted: 'v1.35.0+k3s1' }, 'a1: the inventory sets v1.35.0+k3s1'],
   ['files that were changed', { digests: ['2', '1'] }, 'a1: its configuration changed after it started'],
-])('names %s', (_, more, problem) => {
+])('reports %s', (_, more, problem) => {
   expect(status([view('a1', more)], [node('a1', { Ready: true })]).problems).toContain(problem)
 })
 
-it('names nodes, voters and pods that are not well', () => {
+it('reports unhealthy nodes, etcd members and pods', () => {
   const pod = (phase: string, ready: boolean): ClusterItem => ({
     kind: 'Pod',
     metadata: { namespace: 'n', name: phase },
@@ -100,7 +100,7 @@ it('names nodes, voters and pods that are not well', () => {
   ])
 })
 
-it('does not call servers dead that --limit leaves out', () => {
+it('does not report servers as down if --limit excludes them', () => {
   const state = status([view('a1')], null, false)
   expect(state.problems).toEqual([])
   expect(statusLines(state, { distribution: 'k3s', asked: false, database: false })[0]).toMatch(
@@ -114,7 +114,7 @@ it('does not call servers dead that --limit leaves out', () => {
   ])
 })
 
-it('warns of a zone with the majority of etcd, by the labels of nodes and the inventory of other members', () => {
+it('warns if one zone has the etcd majority, using node labels and inventory zones', () => {
   const member = (name: string, zone: string) =>
     node(name, { Ready: true, EtcdIsVoter: true }, { metadata: { name, labels: { zone } } })
   const withZone = (zone: string) =>

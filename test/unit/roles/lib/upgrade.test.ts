@@ -21,7 +21,7 @@ const node: NodeChange = {
 const check = (changed: Partial<NodeChange>, more: Partial<ChangeRequest> = {}) =>
   checkChange({ node: { ...node, ...changed }, servers: [], encryption: 'none', ...more })
 
-describe('the upgrade path of etcd', () => {
+describe('the etcd upgrade path', () => {
   it.each([
     ['v1.32.10+k3s1', '3.5.0'],
     ['v1.32.11+k3s3', '3.5.26'],
@@ -33,7 +33,7 @@ describe('the upgrade path of etcd', () => {
     ['v1.36.1+k3s1', '3.6.4'],
     ['v1.36.2+k3s1', '3.6.12'],
     ['v1.37.1+k3s1', '3.7.0'],
-  ])('%s has etcd %s or its kind', (release, etcd) => {
+  ])('treats %s as having etcd %s', (release, etcd) => {
     expect(etcdOf(release)).toBe(etcd)
   })
 
@@ -42,7 +42,7 @@ describe('the upgrade path of etcd', () => {
     ['v1.33.5+k3s1', 'v1.33.12+k3s1', 'v1.33.10+k3s1'],
     ['v1.32.9+k3s1', 'v1.33.11+k3s1', 'v1.33.10+k3s1'],
     ['v1.36.1+k3s1', 'v1.37.0+k3s1', 'v1.36.4+k3s1'],
-  ])('goes from %s to %s through %s', (from, to, through) => {
+  ])('from %s to %s requires an intermediate upgrade to %s', (from, to, through) => {
     expect(etcdProblem(from, to)).toContain(`Upgrade all servers to ${through} first`)
     expect(check({ from, to }).problems.join()).toContain(through)
     expect(etcdProblem(from, through)).toBeUndefined()
@@ -54,11 +54,11 @@ describe('the upgrade path of etcd', () => {
     ['v1.33.5+k3s1', 'v1.33.10+k3s1'],
     ['v1.34.2+k3s1', 'v1.35.0+k3s1'],
     ['v1.36.2+k3s1', 'v1.37.1+k3s1'],
-  ])('is open from %s to %s', (from, to) => {
+  ])('allows a direct upgrade from %s to %s', (from, to) => {
     expect(etcdProblem(from, to)).toBeUndefined()
   })
 
-  it('does not concern servers with another database, agents, and an upgrade that has begun', () => {
+  it('is not checked without etcd, for new nodes, or once the upgrade has begun', () => {
     const old = { from: 'v1.33.6+k3s1', to: 'v1.34.2+k3s1' }
     expect(check({ ...old, etcd: false }).problems).toEqual([])
     expect(check({ ...old, from: null }).problems).toEqual([])
@@ -67,8 +67,8 @@ describe('the upgrade path of etcd', () => {
   })
 })
 
-describe('what a release asks of a node', () => {
-  it('is cgroup v2, or an argument of kubelet, from v1.35 on', () => {
+describe('release requirements', () => {
+  it('include cgroup v2 or a kubelet override from v1.35 on', () => {
     const old = { cgroup: 1, from: 'v1.34.8+k3s1', to: 'v1.35.0+k3s1' } as const
     const [problem = ''] = check(old).problems
     expect(problem).toMatch(/s1: .*systemd\.unified_cgroup_hierarchy=1.*fail-cgroupv1=false.*kubelet-arg/)
@@ -86,11 +86,11 @@ describe('what a release asks of a node', () => {
     [['fail-cgroupv1'], true],
     [['config=/etc/kubelet.yaml'], false],
     [['config-dir=/etc/kubelet.d', 'fail-cgroupv1=True'], true],
-  ])('is not refused where kubelet is told to accept it, or may be: %j', (args, refuses) => {
+  ])('allow cgroup v1 if the kubelet arguments may override the check: %j', (args, refuses) => {
     expect(refusesCgroupV1('v1.35.5+k3s1', args)).toBe(refuses)
   })
 
-  it('is told once, by the upgrade that reaches it', () => {
+  it('are reported only by the upgrade that introduces them', () => {
     const told = (from: string | null, to: string, disabled: string[] = []) =>
       notesOn({ ...node, from, to, disabled }).warnings.join()
     expect(told('v1.36.1+k3s1', 'v1.36.3+k3s1')).toContain('kubernetesIngressNGINX')
@@ -120,7 +120,7 @@ describe('version skew', () => {
     )
   })
 
-  it('names the way for a server that would skip a minor or go back', () => {
+  it('suggests a remedy if a server would skip a minor version or be downgraded', () => {
     expect(check({ from: 'v1.33.10+k3s1', to: 'v1.35.0+k3s1' }).problems[0]).toContain(
       'upgrade to v1.34 first',
     )
@@ -128,7 +128,7 @@ describe('version skew', () => {
   })
 })
 
-describe('the place of a host in the cluster', () => {
+describe('the role and cluster membership of a host', () => {
   const place: NonNullable<ChangeRequest['place']> = {
     installed: 'server',
     running: true,
@@ -147,19 +147,19 @@ describe('the place of a host in the cluster', () => {
     [{}, false, [/is installed as server and cannot become an agent/]],
     [{ installed: 'agent' }, true, [/is installed as agent and cannot become a server/]],
     [{ nodeId: true }, true, [/with-node-id.*use node-name instead/]],
-  ])('is checked: %j', (given, server, expected) => {
+  ])('are validated: %j', (given, server, expected) => {
     const { problems } = check({ server, from: null, to: null }, { place: { ...place, ...given } })
     expect(problems).toEqual(expected.map((text) => expect.stringMatching(text)))
   })
 })
 
-describe('a way back to the old release', () => {
+describe('rollback to the previous release', () => {
   it.each([
     [true, 'v1.34.8+k3s1', 'v1.34.7+k3s1', true],
     [true, 'v1.34.8+k3s1', 'v1.33.11+k3s1', false],
     [true, 'v1.33.12+k3s1', 'v1.33.10+k3s1', false],
     [false, 'v1.34.8+k3s1', 'v1.33.10+k3s1', true],
-  ])('server: %s, from %s to %s: %s', (server, from, to, possible) => {
+  ])('server: %s, from %s to %s, is possible: %s', (server, from, to, possible) => {
     const problem = rollbackProblem(server, from, to)
     expect(problem === undefined).toBe(possible)
     if (!possible) expect(problem).toContain('restore.yaml')

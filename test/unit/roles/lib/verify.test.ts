@@ -66,7 +66,7 @@ it('starts a pod on every node that is Ready', () => {
   expect(objects.slice(3).map(({ spec }) => spec.nodeName)).toEqual(['s1', 'a1'])
 })
 
-it('lets each node ask every pod, the service by address and name, and its port on each node', () => {
+it('probes every pod, the service by address and name, and every node port from each node', () => {
   const { objects } = verify('clients', [...servers, service])
   expect(objects.map(({ spec }) => spec.nodeName)).toEqual(['s1', 'a1'])
   expect(objects[0]!.spec.containers[0].env.find(({ name }) => name === 'PROBES')?.value.split(' ')).toEqual([
@@ -83,13 +83,13 @@ describe('the result', () => {
   const result = (...clients: readonly object[]) =>
     verify('result', [...servers, service, ...clients]).problems
 
-  it('has no problems where every request was answered', () => {
+  it('has no problems if every request succeeded', () => {
     expect(
       result(pod('client', 's1', ended('passed\n', 0)), pod('client', 'a1', ended('passed\n', 0))),
     ).toEqual([])
   })
 
-  it('names the nodes between which something fails, and where to look', () => {
+  it('reports the nodes of each failed connection, with a hint', () => {
     expect(result(pod('client', 's1', ended('1\n3\n5\n', 1)), pod('client', 'a1', ended('2\n', 1)))).toEqual([
       'pods on s1 cannot reach pods on a1 (10.42.1.5:8080): check 8472/udp between these nodes',
       'pods on s1 cannot resolve server.verify.svc.cluster.local: check CoreDNS',
@@ -98,7 +98,7 @@ describe('the result', () => {
     ])
   })
 
-  it('tells why pods do not start, and what that leaves open', () => {
+  it('reports why pods do not start, and which checks were skipped', () => {
     const waiting = { reason: 'ImagePullBackOff', message: 'Back-off pulling image "busybox"' }
     const pods = [pod('server', 's1', { phase: 'Pending', containerStatuses: [{ state: { waiting } }] })]
     expect(verify('result', [...pods, service], { checks: ['pods'] }).problems).toEqual([
@@ -108,7 +108,7 @@ describe('the result', () => {
   })
 })
 
-it('the pods do what they say: one answers with its node, the other reports the requests that fail', async () => {
+it('the client script reports the requests that fail', async () => {
   const answering = createServer(({ url }, response) => response.end(url === '/' ? 's1' : ''))
   await new Promise<void>((done) => answering.listen(0, '127.0.0.1', done))
   const own = `http://127.0.0.1:${(answering.address() as AddressInfo).port}/`
@@ -136,7 +136,7 @@ it('the pods do what they say: one answers with its node, the other reports the 
   }
 })
 
-describe('the checks of each node', () => {
+describe('the per-node checks', () => {
   const checks = ['logs', 'exec', 'volume', 'memory', 'cgroups']
   const working = (name: string) => ({
     answers: [`logs ${name} 0 ${name}`, `exec ${name} 0 ${name}`, `cgroups ${name} 0 systemd`],
@@ -161,7 +161,7 @@ describe('the checks of each node', () => {
     })
   }
 
-  it('pass, and name a node whose runtime was not asked', () => {
+  it('pass, with a warning for a node whose runtime was not queried', () => {
     expect(result({})).toMatchObject({
       problems: [],
       lines: [`each node passes these checks: ${checks.join(', ')}`],

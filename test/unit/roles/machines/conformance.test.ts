@@ -3,7 +3,7 @@ import { type KubeletFiles, readKubelet } from '../../../../roles/node_conforman
 import { judge } from '../../../../roles/node_conformance/lib/result.js'
 import { nodeConformanceCheckModule } from '../../../../roles/node_conformance/library/node_conformance_check.js'
 
-describe('a kubelet', () => {
+describe('readKubelet', () => {
   const files: KubeletFiles = {
     argv: ['kubelet'],
     config: { staticPodPath: '/a' },
@@ -11,7 +11,7 @@ describe('a kubelet', () => {
     listening: [22],
   }
 
-  it('has the settings of its flags, else of its file', () => {
+  it('prefers flags over the configuration file', () => {
     expect(readKubelet(files)).toEqual({ manifests: '/a', runtime: 'unix:///run/containerd/containerd.sock' })
     const argv = ['kubelet', '--pod-manifest-path', '/b', '--container-runtime-endpoint=unix:///c']
     expect(readKubelet({ ...files, argv })).toEqual({ manifests: '/b', runtime: 'unix:///c' })
@@ -22,7 +22,7 @@ describe('a kubelet', () => {
     [{ servers: ['https://localhost.example.com:6443'] }, /belongs to the cluster/],
     [{ listening: [6443] }, /belongs to the cluster/],
     [{ config: {} }, /needs static pods/],
-  ])('is refused with %j', (change, message) => {
+  ])('rejects a kubelet with %j', (change, message) => {
     expect(readKubelet({ ...files, ...change })).toEqual({ problem: expect.stringMatching(message) })
   })
 })
@@ -38,7 +38,7 @@ it.each([
   ['0\nRan 0 of 9 Specs in 1 seconds', false, /no test ran/],
   ['0', false, /without a summary/],
   ['timeout', false, /did not end in time/],
-])('judges %j', (output, passed, text) => {
+])('evaluates the test output %j', (output, passed, text) => {
   expect(judge(output)).toEqual({ passed, text: expect.stringMatching(text) })
 })
 
@@ -47,6 +47,6 @@ it.each([
   ['(?i)pod(?P<a>s)(?s:.)', true],
   ['[a', false],
   ['a(?!b)', false],
-])('checks the focus %s', (focus, valid) => {
+])('validates the focus pattern %s', (focus, valid) => {
   expect(nodeConformanceCheckModule.args.safeParse({ image: 'a', timeout: 1, focus }).success).toBe(valid)
 })

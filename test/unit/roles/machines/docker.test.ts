@@ -23,21 +23,21 @@ const running = having(
 )
 const names = (list: readonly { name: string }[]) => list.map(({ name }) => name)
 
-describe('the plan', () => {
+describe('planCluster', () => {
   it.each([
     [{ version }, 'rancher/k3s:v1.34.2-k3s1'],
     [{ version, image: 'mirror:5000/k3s' }, 'mirror:5000/k3s:v1.34.2-k3s1'],
     [{ image: 'own:1' }, 'own:1'],
-  ])('has the image of %j', (request, image) => {
+  ])('selects the image for %j', (request, image) => {
     expect(plan(request).settings.image).toBe(image)
   })
 
-  it('keeps what the request omits, and fills gaps', () => {
+  it('keeps existing settings that the request omits, and fills gaps in the agent numbers', () => {
     const { settings: kept, wanted, surplus } = plan({}, running)
     expect([kept, wanted.length, surplus]).toEqual([settings, 11, []])
   })
 
-  it('starts, creates and removes agents, and deletes only its own nodes without a container', () => {
+  it('starts, creates and removes agents, and deletes only its own stale nodes', () => {
     const nodes = new Map(['a-server-1', 'a-agent-1', 'a-agent-10', 'machine'].map((name) => [name, 'Ready']))
     const { start, create, surplus, stale } = plan({ agents: 2 }, { ...running, nodes })
     expect([names(start), names(create), surplus, stale]).toEqual([
@@ -48,7 +48,7 @@ describe('the plan', () => {
     ])
   })
 
-  it('accepts other settings while no container has run', () => {
+  it('accepts changed settings if no container has run yet', () => {
     expect(plan({ port: 7443 }, having('a-server-1|created|a|'))).toMatchObject({
       fresh: true,
       discard: ['a-server-1'],
@@ -75,12 +75,12 @@ describe('the plan', () => {
       /has image "rancher\S+", other run_args, and only/,
     ],
     [{}, having('a-agent-1|running|a|'), /a-server-1 is gone/],
-  ])('refuses %j', (request, found, message) => {
+  ])('rejects %j', (request, found, message) => {
     expect(() => plan(request, found)).toThrow(message)
   })
 })
 
-it('gives each node its own address, and publishes the API of a local cluster on loopback only', () => {
+it('assigns each node a unique address, and publishes the API of a local cluster on loopback only', () => {
   const { settings, wanted } = plan({ version, servers: 7, agents: 200 })
   const all = wanted.map((node) => runArguments('a', '192.168.0.0/24', settings, node))
   const option = (name: string) => all.flat().filter((word) => word.startsWith(`--${name}`))
@@ -88,7 +88,7 @@ it('gives each node its own address, and publishes the API of a local cluster on
   expect([option('publish'), option('cluster-init').length]).toEqual([['--publish=127.0.0.1:6443:6443'], 1])
 })
 
-it('takes only its own entries out of a kubeconfig', () => {
+it('removes only its own entries from a kubeconfig', () => {
   const [own, other] = [{ name: 'docker-a' }, { name: 'b' }]
   const without = (kubeconfig: object) =>
     k3sDockerOtherContexts({ k3s_kubeconfig_old: { ...kubeconfig }, k3s_docker_context: own.name })

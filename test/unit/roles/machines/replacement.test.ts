@@ -26,9 +26,12 @@ const request: ReplacementRequest = {
 const node = (host: string, state = {}) => ({ name: host, host, ready: true, cordoned: false, ...state })
 
 describe('the request', () => {
-  it.each([{}, { old }, { sizes: [], replicas: 2 }])('names old hosts of the pool only: %j', (change) => {
-    expect(dividePool({ ...request, ...change })).toEqual({ size: 2, old, others })
-  })
+  it.each([{}, { old }, { sizes: [], replicas: 2 }])(
+    'selects only old hosts that are in the pool: %j',
+    (change) => {
+      expect(dividePool({ ...request, ...change })).toEqual({ size: 2, old, others })
+    },
+  )
 
   it.each<[Partial<ReplacementRequest>, RegExp]>([
     [{ pool: null }, /name the pool/],
@@ -38,7 +41,7 @@ describe('the request', () => {
     [{ replicas: 1 }, /contradicts the inventory/],
     [{ old: ['o1', 'x', 'constructor'] }, /x, constructor names no host of web/],
     [{ old: ['former', 'n1', 'n2'] }, /the size 2, but only 1 hosts that are not old: add 1/],
-  ])('is refused with %j', (change, message) => {
+  ])('is rejected with %j', (change, message) => {
     expect(dividePool({ ...request, ...change })).toEqual({ problem: expect.stringMatching(message) })
   })
 })
@@ -47,11 +50,11 @@ describe('the successors', () => {
   const pool = { size: 2, old, others }
   const plan = { old, successors: ['n1', 'n2'] }
 
-  it('are working nodes first, then other nodes, then new hosts', () => {
+  it('are healthy nodes first, then other nodes, then new hosts', () => {
     expect(chooseSuccessors(pool, [node('n2', { ready: false }), node('n3')])).toEqual(['n3', 'n2'])
   })
 
-  it('fill the pool from any state of an interrupted run, while no node leaves', () => {
+  it('fill the pool after any interruption, without removing a node', () => {
     fc.assert(
       fc.property(fc.subarray(web), (members) => {
         const nodes = members.map((host) => node(host))
@@ -66,7 +69,7 @@ describe('the successors', () => {
     )
   })
 
-  it('join without a visit to an old node that is down', () => {
+  it('join without contacting an old node that is down', () => {
     const { join, stay } = planJoins(plan, [node('o1', { ready: false }), node('o2')])
     expect([join, stay]).toEqual([['n1', 'n2'], ['o2']])
   })
@@ -78,7 +81,7 @@ describe('the successors', () => {
     [[node('o1'), node('n1'), node('n2')], ['o1', 'n2'], true, /have failed: n1\./],
     [[node('o1'), node('n1', { cordoned: true })], web, false, /cordoned nodes cannot take pods: n1/],
     [[node('o1')], others, false, /--limit excludes o1:/],
-  ])('are checked: %#', (nodes, active, joined, message) => {
+  ])('are validated: %#', (nodes, active, joined, message) => {
     expect(successorsProblem(plan, nodes, active, joined)).toEqual(message && expect.stringMatching(message))
   })
 })
