@@ -24,7 +24,7 @@
       private: false
       when: vars.node === undefined
   tasks:
-    - name: Set what to remove
+    - name: Set the removal options
       set_fact:
         cluster_remove_names: <%= [String(vars.node)] %>
         cluster_remove_force: <%= toBool(vars.force ?? false) %>
@@ -43,7 +43,7 @@
     - import_role: { name: kube_ownership, tasks_from: require }
       when: kube_staying.includes(inventory_hostname)
 
-- name: Check the host that leaves
+- name: Check the leaving host
   hosts: <%= kube_leaving %>
   become: true
   gather_facts: false
@@ -51,7 +51,7 @@
   tasks:
     - import_role: { name: kube_remove, tasks_from: check-host }
 
-- name: Give nodes that joined through it another server
+- name: Point the remaining nodes at another server
   hosts: <%= kube_staying %>
   become: true
   gather_facts: false
@@ -69,7 +69,7 @@
 
     - import_role: { name: kube_remove, tasks_from: check-removed }
 
-- name: Close the firewalls of the other nodes
+- name: Update the firewalls of the remaining nodes
   hosts: <%= kube_staying %>
   become: true
   gather_facts: false

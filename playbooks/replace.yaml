@@ -54,14 +54,14 @@
     - meta: end_play
       when: kube_removal.leave.length === 0
 
-    - name: Group the hosts that leave
+    - name: Group the leaving hosts
       group_by: { key: kube_leave }
       when: kube_leaving_node !== null
 
     - import_role: { name: kube_remove, tasks_from: remove-nodes }
       vars: { kube_remove_successors: <%= kube_replacement.successor_nodes %> }
 
-- name: Close the firewalls to the old nodes
+- name: Remove the old nodes from the firewalls
   hosts: "<%= kube_leaving.length > 0 ? kube_future_nodes : [] %>"
   become: true
   gather_facts: false

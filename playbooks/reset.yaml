@@ -10,7 +10,7 @@
 
 - import_playbook: parts/shared/kubespray.yaml
 
-- name: Name the hosts and their clusters
+- name: List the hosts and their clusters
   hosts: <%= kube_hosts %>
   become: true
   gather_facts: false
@@ -46,7 +46,7 @@
 
 - import_playbook: parts/<%= kube_distribution %>/reset.yaml
 
-- name: Name the data that remains
+- name: List the data that was not deleted
   hosts: <%= kube_hosts %>
   gather_facts: false
   tasks:

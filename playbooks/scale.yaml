@@ -45,7 +45,7 @@
       vars: { cluster_remove_names: <%= kube_scale_removals %> }
 
 # The plays below select their hosts from the groups kube_join, kube_leave, kube_stay and kube_idle.
-- name: Gather facts of the joining hosts and of the nodes beside them
+- name: Gather facts of the joining hosts and the existing nodes
   hosts: <%= kube_checked_nodes %>
   become: true
   gather_facts: true
@@ -122,7 +122,7 @@
 - import_playbook: parts/<%= kube_distribution %>/scale-join.yaml
 
 # Includes existing nodes, because an interrupted run may have joined them without setting their labels.
-- name: Set the labels that need the API
+- name: Set the reserved node labels
   hosts: <%= kube_future_nodes %>
   become: true
   gather_facts: false

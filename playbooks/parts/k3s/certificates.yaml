@@ -21,7 +21,7 @@
   tasks:
     - include_role: { name: k3s_certificates, tasks_from: new-ca.yaml }
 
-- name: Install them on the first server
+- name: Install the new CAs and keys on the first server
   hosts: <%= k3s_server_hosts %>
   become: true
   any_errors_fatal: true
@@ -30,7 +30,7 @@
   tasks:
     - include_role: { name: k3s_certificates, tasks_from: first.yaml }
 
-- name: Install them on the other servers, one at a time
+- name: Install the new CAs and keys on the other servers, one at a time
   hosts: <%= k3s_server_hosts %>
   become: true
   serial: 1
@@ -40,7 +40,7 @@
   tasks:
     - include_role: { name: k3s_certificates, tasks_from: install-ca.yaml }
 
-- name: Install them on the agents
+- name: Install the new CAs and keys on the agents
   hosts: <%= k3s_agents %>
   become: true
   serial: <%= vars.batch ?? '25%' %>

@@ -11,7 +11,7 @@
     - include_role: { name: k3s_upgrade, tasks_from: not-installed }
       when: facts.k3s.role === null
 
-- name: Check the upgrade and bring the release to every node
+- name: Check the upgrade and copy the release to every node
   hosts: <%= k3s_hosts %>
   become: true
   any_errors_fatal: true

@@ -15,5 +15,5 @@
 
     - include_role: { name: kubeadm_cluster, tasks_from: plan }
 
-    - name: Keep the plan for the patterns of later plays
+    - name: Store the plan for later plays
       group_by: { key: kubeadm_planned }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Gives the servers the address api_vip, before any node needs it.
 
-- name: Set up the address of the API
+- name: Set up the virtual API address
   hosts: <%= kube_balancers %>
   become: true
   gather_facts: false

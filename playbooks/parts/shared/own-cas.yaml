@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Checks cluster_ca_dir before any host is contacted, and then the CAs of the servers.
 
-- name: Check your own CAs
+- name: Check the custom CAs
   hosts: "<%= kube_has_own_cas ? kube_servers : [] %>"
   become: true
   gather_facts: false

@@ -1,8 +1,8 @@
-- name: Check that the server can hold api_vip
+- name: Check that the server can use api_vip
   assert: { that: api_vip_problem === null, fail_msg: "<%= api_vip_problem ?? '' %>", quiet: true }
 
 # All servers must list each other as peers: a server that receives no VRRP advertisements would also claim the address.
-- name: Check that all servers will know this one
+- name: Check that the run includes all servers
   assert:
     that: facts.api_vip || api_vip_servers.every(host => ansible_play_hosts_all.includes(host))
     fail_msg: "a new server of api_vip changes all servers: run this without --limit"

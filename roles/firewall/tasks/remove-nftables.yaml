@@ -1,4 +1,4 @@
-- name: Look for the files of this role
+- name: Check for nftables files of this role
   stat: { path: <%= item %> }
   loop: [<%= firewall_open_file %>, <%= firewall_nft_file %>]
   register: firewall_files

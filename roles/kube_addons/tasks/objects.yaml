@@ -24,7 +24,7 @@
     quiet: true
   run_once: true
 
-- name: Read what earlier runs have applied
+- name: Read the record of applied objects
   command:
     argv: <%= [...kube_kubectl_argv, 'get', 'configmap', 'tsplay-addons', '-n', 'kube-system', '-o', 'json', '--ignore-not-found'] %>
   delegate_to: <%= k3s_addons_speaker %>
@@ -44,7 +44,7 @@
 - include_tasks: apply.yaml
   when: k3s_addons_record.rc === 0
 
-- name: Show what will be applied once the cluster runs
+- name: List the objects to apply once the cluster is running
   debug: { msg: <%= k3s_addons.requested %> }
   run_once: true
   when: k3s_addons_record.rc !== 0 && k3s_addons.requested.length > 0

@@ -12,7 +12,7 @@
   block:
     - import_tasks: read.yaml
 
-    - name: Add the cluster to its data
+    - name: Merge the cluster into the kubeconfig
       k3s_kubeconfig:
         name: <%= cluster_context %>
         server: <%= vars.k3s_url ?? kubeUrl({ api_endpoint, api_port }) %>

@@ -8,7 +8,7 @@
       stat: { path: <%= k3s_kubeconfig_path %>, follow: true }
       register: k3s_kubeconfig_stat
 
-    - name: Read the present kubeconfig
+    - name: Read the existing kubeconfig
       slurp: { src: <%= k3s_kubeconfig_path %> }
       when: k3s_kubeconfig_stat.stat?.exists === true
       register: k3s_kubeconfig_now

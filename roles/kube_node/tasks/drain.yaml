@@ -22,7 +22,7 @@
     kube_node_drained.failed && (cluster_upgrade_drain === 'always' || !/declare no controller/.test(kube_node_drained.stderr ?? ''))
   register: kube_node_drained
 
-- name: Show why the pods stay
+- name: Report why the node was not drained
   debug:
     msg: >-
       <%= kube_node_name %> was not drained: <%= /declare no controller[^:]*: *([^\n]*)/.exec(kube_node_drained.stderr)?.[1].replace(/\]?, continuing.*/, '') %>

@@ -6,7 +6,7 @@
   ignore_unreachable: true
   register: kube_other_servers
 
-- name: Remember the installations of these servers
+- name: Store the installations of these servers
   set_fact: { kube_installation: <%= item %>, kube_keeps_settings: true }
   delegate_to: <%= item.item %>
   delegate_facts: true

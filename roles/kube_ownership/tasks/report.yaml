@@ -1,3 +1,3 @@
-- name: Name the hosts that are left alone
+- name: Report hosts that will not be changed
   debug: { msg: <%= kube_owner.reason %> }
   when: kube_is_foreign

@@ -1,3 +1,3 @@
-- name: Refuse a host that is not of this cluster
+- name: Check that the host belongs to this cluster
   fail: { msg: "<%= kube_owner.reason %>. <%= kube_owner_advice[kube_owner.state] %>. Nothing was changed" }
   when: kube_is_foreign && !(vars.kube_restores === true && vars.kube_awaits_restore)

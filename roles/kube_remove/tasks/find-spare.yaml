@@ -1,6 +1,6 @@
 - import_tasks: query-nodes.yaml
 
-- name: Look for an installation on the hosts, because no server answers
+- name: Check the hosts for an installation if no server responds
   stat: { path: <%= kube_paths.config_file %> }
   ignore_unreachable: true
   when: kube_answers.length === 0
@@ -17,7 +17,7 @@
   register: kube_pools
 
 # Uses add_host rather than group_by, because --limit may exclude these hosts.
-- name: Leave the spare hosts out
+- name: Exclude the spare hosts
   add_host: { name: <%= item %>, groups: kube_spare }
   loop: <%= kube_pools.spare %>
   changed_when: false

@@ -10,7 +10,7 @@
   run_once: true
   register: kube_removal
 
-- name: Read who has cordoned nodes
+- name: Read the labels of cordoned nodes
   k8s_node: { name: <%= item %>, kubectl: <%= kube_kubectl %> }
   delegate_to: <%= kube_removal.api_host %>
   loop: <%= kube_removal.nodes.filter(node => node.cordoned).map(node => node.name) %>

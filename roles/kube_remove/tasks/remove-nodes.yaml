@@ -1,4 +1,4 @@
-- name: Prepare the hosts that leave
+- name: Prepare the leaving hosts
   any_errors_fatal: true
   block:
     - include_tasks: await-successors.yaml
@@ -43,7 +43,7 @@
     - include_tasks: await-successors.yaml
       when: kube_remove_successors.length > 0
 
-    - name: Stop the service on the hosts that leave
+    - name: Stop the service on the leaving hosts
       script: "service.sh <%= kube_removal.stop_first ? 'stop' : 'hold' %> <%= kube_units.map(quote).join(' ') %>"
       when: kube_leaving_node !== null && !kube_not_drained.includes(kube_leaving_node.name)
       ignore_unreachable: true
@@ -62,17 +62,17 @@
         kube_not_removed: <%= kube_not_removed_reasons %>
       run_once: true
 
-    - name: Stop the service where its member had to leave first
+    - name: Stop the service after its etcd member is removed
       script: service.sh stop <%= kube_units.map(quote).join(' ') %>
       when: "!kube_removal.stop_first && kube_leaving_node !== null && kube_removed_names.includes(kube_leaving_node.name)"
       ignore_unreachable: true
       changed_when: false
 
-    - name: Start the service again on nodes that stay
+    - name: Restart the service on nodes that were not removed
       script: service.sh start <%= kube_units.map(quote).join(' ') %>
       when: vars.kube_leaving_stopped?.changed === true && !kube_removed_names.includes(kube_leaving_node.name)
 
-    - name: Uncordon the nodes that stay
+    - name: Uncordon the nodes that were not removed
       k8s_node: { name: <%= item %>, schedulable: true, labels: { tsplay.dev/cordoned: null }, kubectl: <%= kube_kubectl %> }
       delegate_to: <%= kube_removal.api_host %>
       loop: <%= kube_drained_names.filter(name => !kube_removed_names.includes(name)) %>

@@ -1,6 +1,6 @@
 - import_tasks: query-nodes.yaml
 
-- name: Show the nodes and what is left to do
+- name: Show the nodes and the remaining steps
   kube_removal_report:
     answers: <%= kube_answers %>
     hosts: <%= kube_inventory_hosts %>

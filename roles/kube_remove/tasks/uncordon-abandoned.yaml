@@ -1,4 +1,4 @@
-- name: Uncordon the nodes of an interrupted removal that stay
+- name: Uncordon nodes left cordoned by an interrupted removal
   k8s_node: { name: <%= item %>, schedulable: true, labels: { tsplay.dev/cordoned: null }, kubectl: <%= kube_kubectl %> }
   delegate_to: <%= kube_removal.api_host %>
   loop: <%= kube_abandoned_names.filter(name => !kube_removal.leave.some(node => node.name === name)) %>

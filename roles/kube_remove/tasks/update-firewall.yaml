@@ -1,5 +1,5 @@
 # Runs on the cluster's nodes, to allow the joining nodes and block the removed ones.
-- name: Gather the facts that the rules need
+- name: Gather facts for the firewall rules
   setup: {}
 
 - import_role: { name: firewall }

@@ -1,11 +1,11 @@
 - include_role: { name: kube_ownership }
   when: vars.kube_owner === undefined
 
-- name: Name the hosts that are left alone
+- name: Report hosts that will not be changed
   debug: { msg: <%= kube_owner.reason %> }
   when: kube_scale.idle.includes(inventory_hostname) && kube_owner.reason !== null
 
-- name: Check whether an interrupted run has left an installation
+- name: Check for leftovers of an interrupted run
   stat: { path: <%= kube_paths.config %> }
   ignore_unreachable: true
   when: kube_scale.idle.includes(inventory_hostname) && kube_owner.removable

@@ -19,6 +19,6 @@
   register: kube_scale
 
 # Creates the groups kube_join, kube_leave, kube_stay and kube_idle for later plays.
-- name: Group the hosts by what happens to them
+- name: Group the hosts by planned action
   group_by: { key: "kube_<%= kube_scale.action[inventory_hostname] %>" }
   when: kube_scale.action[inventory_hostname] !== undefined

@@ -1,6 +1,6 @@
 # Runs on a host whose node was removed, or on which an interrupted run left an installation.
 # Only the latter needs facts here; kube_remove's check-host.yaml has gathered those of a removed host.
-- name: Gather the facts that the removal needs
+- name: Gather facts for the uninstall
   setup: {}
   when: vars.kube_idle_files?.stat?.exists === true
 

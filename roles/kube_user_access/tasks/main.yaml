@@ -32,7 +32,7 @@
   debug: { msg: "<%= [`kubeconfig: ${k3s_person_file}`, ...k3sPersonReport(k3s_person, k3s_person_plan.access, k3s_person_certificate)] %>" }
   when: "!k3s_person.revoke"
 
-- name: Warn of a role for all namespaces
+- name: Warn about a cluster-wide role
   set_summary: { title: Warning, lines: <%= k3s_person_options.warnings %> }
   when: k3s_person_options.warnings.length > 0
 

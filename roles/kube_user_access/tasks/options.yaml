@@ -10,7 +10,7 @@
     revoke: <%= vars.revoke ?? null %>
   register: k3s_person_options
 
-- name: Keep the request
+- name: Store the request
   set_fact:
     k3s_person: <%= k3s_person_options.request %>
     k3s_person_file: <%= vars.kubeconfig ?? `${vars.inventory_dir ?? '.'}/kubeconfigs/${k3s_person_options.request.user}@${cluster_context}.yaml` %>

@@ -28,7 +28,7 @@
     - import_tasks: delete.yaml
       vars: { kube_verify_done: true }
 
-- name: Report what does not work
+- name: Check that all tests passed
   assert:
     that: kube_verify_plan.problems.length === 0
     fail_msg: <%= kube_verify_plan.problems.join('; ') %>

@@ -8,7 +8,7 @@
   block:
     - include_role: { name: cgroup_driver, tasks_from: ask }
 
-    - name: Keep the cgroup driver for the test
+    - name: Store the cgroup driver for the test
       set_fact:
         kube_verify_runtime: { node: <%= kube_node_name %>, driver: "<%= kubeRuntimeDriver({ container_runtime, cgroup_said: kube_verify_said }) %>" }
       vars:

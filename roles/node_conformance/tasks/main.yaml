@@ -26,7 +26,7 @@
       environment: { TEST_ARGS: <%= conformance_args %> }
       changed_when: false
 
-    - name: Wait for the end of the test
+    - name: Wait for the test to finish
       script: wait.sh <%= conformance_work %>
       until: conformance_run.stdout?.trim() !== 'running'
       retries: <%= conformance_timeout %>
@@ -43,7 +43,7 @@
       loop: <%= conformance_files.files.map(file => file.path) %>
       changed_when: false
   always:
-    - name: Remove what the test has left
+    - name: Clean up after the test
       script: clean.sh <%= conformance_places %>
       changed_when: false
 
