@@ -133,7 +133,7 @@ export interface Batch {
   readonly play: Play
   readonly playName: string
   readonly playVars: ReadonlyMap<string, unknown>
-  readonly allHosts: readonly string[]
+  allHosts: readonly string[]
   readonly hosts: readonly HostRun[]
   readonly forceHandlers: boolean
   /** Set by `meta: end_play`: no further batch runs. */

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { type Diagnostic, formatDiagnostic, InputError } from '../errors.js'
 import { type Addition, type LoadedInventory, readHostKey } from '../inventory/index.js'
 import { ModuleFailure } from '../modules/kit/module.js'
@@ -8,8 +9,8 @@ export interface LiveInventory {
   readonly current: LoadedInventory
   /** Hosts of later plays must be asked for again. */
   readonly hasChanged: boolean
-  /** @throws ModuleFailure with what is wrong with the name, or with the variables of a group that is now there */
-  add(addition: Addition): void
+  /** Returns the name of the host if the inventory changes. @throws ModuleFailure for an invalid name or invalid `group_vars` */
+  add(addition: Addition): string | undefined
   /** Call it when a task is over on all hosts: known hosts join known groups only then, in one step. */
   finishTask(): void
   /** Reads the sources anew and puts in again what was added. @throws ModuleFailure with the mistakes in them */
@@ -36,8 +37,12 @@ export function createLiveInventory(loaded: LoadedInventory, hosts: Map<string, 
     add(addition) {
       const one = named(addition)
       additions.push(one)
-      if (!onlyJoins(current, one)) take((report) => current.grown([...waiting.splice(0), one], report))
-      else if (!one.groups.every((group) => current.groups.get(group)!.hosts.has(one.host))) waiting.push(one)
+      const joins = onlyJoins(current, one)
+      if (joins && one.groups.every((group) => current.groups.get(group)!.hosts.has(one.host)))
+        return undefined
+      if (joins) waiting.push(one)
+      else take((report) => current.grown([...waiting.splice(0), one], report))
+      return one.host
     },
     finishTask() {
       if (waiting.length > 0) take((report) => current.grown(waiting.splice(0), report))
@@ -46,13 +51,16 @@ export function createLiveInventory(loaded: LoadedInventory, hosts: Map<string, 
   }
 }
 
-/** The host and its groups exist, so the addition cannot fail. */
+/** The host, its groups and its variables exist, so the addition cannot fail. */
 function onlyJoins(
   { hosts, groups }: LoadedInventory,
   { host, groups: wanted, parents, vars }: Addition,
 ): boolean {
-  if (parents.some((parent) => parent !== 'all')) return false
-  return hosts.has(host) && vars.size === 0 && wanted.every((group) => groups.has(group))
+  const known = hosts.get(host)?.vars
+  if (!known || parents.some((parent) => parent !== 'all')) return false
+  const isSet = ([name, value]: [string, unknown]) =>
+    isDeepStrictEqual(known.get(name)?.value.constant?.value, value)
+  return [...vars].every(isSet) && wanted.every((group) => groups.has(group))
 }
 
 /** `host:port` names the port too, as in inventory files. */

@@ -81,13 +81,13 @@ function assemble(draft: Draft, dirs: readonly string[], options: InventoryOptio
 }
 
 function addTo(draft: Draft, { host, groups, parents, vars }: Addition): void {
+  const known = draft.hosts.get(host) ?? addHost(draft, 'all', host)
   for (const group of groups) {
     const isNew = !draft.groups.has(group)
     for (const parent of parents.length > 0 ? parents : ['all'])
       if (isNew || parent !== 'all') addChild(draft, parent, group)
     addHost(draft, group, host)
   }
-  const known = draft.hosts.get(host) ?? addHost(draft, 'all', host)
   for (const [name, value] of vars)
     known.vars.set(name, {
       value: constant(value),
@@ -107,7 +107,7 @@ function readHostList(source: string, draft: Draft, report: Report): void {
     try {
       const { names, port } = readHostKey(item)
       for (const name of names) {
-        const { vars } = addHost(draft, 'all', name)
+        const { vars } = addHost(draft, 'ungrouped', name)
         if (port !== undefined) vars.set('ansible_port', portVariable(port, span))
       }
     } catch (error) {

@@ -101,3 +101,140 @@ the vars of a block win over those of an import:
   files:
     t.yml: [{ block: [{ name: show, debug: { msg: "{{ x }}" } }], vars: { x: block } }]
     site.yml: [{ hosts: a, gather_facts: false, tasks: [{ import_tasks: t.yml, vars: { x: import } }] }]
+
+an item sees the registered result of the previous item:
+  files:
+    site.yml:
+      - hosts: a
+        gather_facts: false
+        vars: { found: "{{ result.stdout | default('') == 'b' }}" }
+        tasks:
+          - { name: first, stat: { path: / } }
+          - { name: try, command: "echo {{ item }}", loop: [a, b, c, d], register: result, when: not found }
+          - { name: tried, debug: { msg: "{{ result.results | map(attribute='stdout', default='-') }}" } }
+          - { name: again, stat: { path: / } }
+          - { name: look, stat: { path: "{{ seen.stat.path | default('') }}/{{ item }}" }, loop: [usr, bin], register: seen }
+          - { name: seen, debug: { msg: "{{ seen.results | map(attribute='stat.path') }}" } }
+
+a failure in always that exceeds max_fail_percentage stops the other hosts:
+  files:
+    site.yml:
+      - hosts: all
+        gather_facts: false
+        max_fail_percentage: 0
+        tasks:
+          - block: [{ name: work, debug: { msg: x } }]
+            always: [{ name: fail, fail: {}, when: inventory_hostname == 'b' }, { name: after, debug: { msg: x } }]
+
+an added host joins the hosts of the play, if the inventory changes:
+  files:
+    t.yml:
+      - { name: before, debug: { msg: "{{ listed }}" } }
+      - { name: add, add_host: { name: d, x: 1 }, changed_when: false }
+      - { name: after, debug: { msg: "{{ listed }}" } }
+    group_vars/all.yml: { listed: ["{{ ansible_play_hosts }}", "{{ ansible_play_hosts_all }}", "{{ ansible_play_batch }}"] }
+    site.yml:
+      - { hosts: "all:!c", gather_facts: false, serial: 1, tasks: [{ import_tasks: t.yml }] }
+      - { hosts: a, gather_facts: false, tasks: [{ import_tasks: t.yml }] }
+
+run_once shares its variables with hosts that are not at the task:
+  files:
+    v.yml: { y: included }
+    t.yml:
+      - { name: set, set_fact: { x: fact }, run_once: true, register: result }
+      - { name: vars, include_vars: v.yml, run_once: true }
+    site.yml:
+      - hosts: all
+        gather_facts: false
+        tasks:
+          - { include_tasks: t.yml, when: inventory_hostname == 'b' }
+          - { name: show, debug: { msg: "{{ x }} {{ y }} {{ result.changed }}" } }
+
+run_once shares only the variables that the task sets for its own host:
+  files:
+    own.yml: { z: own }
+    v.yml: { y: included }
+    site.yml:
+      - hosts: all
+        gather_facts: false
+        tasks:
+          - { name: own, set_fact: { x: "{{ inventory_hostname }}" } }
+          - { name: own vars, include_vars: own.yml, when: inventory_hostname == 'a' }
+          - { name: skipped, set_fact: { x: skipped }, run_once: true, when: false }
+          - { name: other, set_fact: { x: other }, run_once: true, delegate_to: c, delegate_facts: true }
+          - { name: self, set_fact: { x: self }, run_once: true, delegate_to: a, delegate_facts: true }
+          - { name: vars, include_vars: v.yml, run_once: true }
+          - { name: show, debug: { msg: "{{ x }} {{ y }} {{ z is defined }}" } }
+
+a failure with run_once stops hosts that are not at the task:
+  files:
+    t.yml: [{ name: fail, fail: {}, run_once: true }]
+    site.yml:
+      - hosts: all
+        gather_facts: false
+        tasks: [{ include_tasks: t.yml, when: inventory_hostname == 'b' }, { name: after, debug: { msg: x } }]
+
+a role that has run still runs the roles that it imports:
+  files:
+    roles/inner/tasks/main.yml: [{ name: inner, debug: { msg: x } }]
+    roles/outer/tasks/main.yml: [{ name: outer, debug: { msg: x } }, { block: [{ import_role: { name: inner } }] }]
+    site.yml: [{ hosts: a, gather_facts: false, roles: [outer, outer] }]
+
+an added host comes first in all:
+  files:
+    site.yml:
+      - { hosts: a, gather_facts: false, tasks: [{ name: add, add_host: { name: d, groups: made }, changed_when: false }] }
+      - { hosts: all, gather_facts: false, serial: 1, tasks: [{ name: show, debug: { msg: "{{ groups.all }}" } }] }
+
+a host that failed in an earlier play keeps its place in a batch:
+  files:
+    site.yml:
+      - { hosts: all, gather_facts: false, tasks: [{ name: fail, fail: {}, when: inventory_hostname == 'b' }] }
+      - { hosts: all, gather_facts: false, serial: 2, tasks: [{ name: show, debug: { msg: x } }] }
+
+always does not run for a block that has not begun:
+  files:
+    site.yml:
+      - hosts: all
+        gather_facts: false
+        tasks:
+          - { name: fail, fail: {}, when: inventory_hostname == 'b', any_errors_fatal: true }
+          - { block: [{ name: work, debug: { msg: x } }], always: [{ name: clean, debug: { msg: x } }] }
+
+the condition of import_playbook applies to the handlers of roles only:
+  files:
+    roles/r/handlers/main.yml: [{ name: of role, debug: { msg: x }, listen: topic }]
+    p.yml:
+      - hosts: a
+        gather_facts: false
+        roles: [r]
+        tasks: [{ name: change, debug: { msg: x }, changed_when: true, notify: topic, register: result }]
+        handlers: [{ name: of play, debug: { msg: x }, listen: topic }]
+    site.yml: [{ import_playbook: p.yml, when: result is not defined }]
+
+handlers run although the tags of their play are not selected:
+  options: [--tags=task]
+  files:
+    site.yml:
+      - hosts: a
+        gather_facts: false
+        tags: [play]
+        tasks: [{ name: change, debug: { msg: x }, changed_when: true, notify: h, tags: [task] }]
+        handlers: [{ name: h, debug: { msg: x } }]
+
+end_host in always keeps the failure:
+  files:
+    site.yml:
+      - hosts: a,b
+        gather_facts: false
+        tasks: [{ block: [{ name: fail, fail: {}, when: inventory_hostname == 'b' }], always: [{ meta: end_host }] }]
+      - { hosts: all, gather_facts: false, tasks: [{ name: after, debug: { msg: x } }] }
+
+end_batch skips the always section of a failed host:
+  files:
+    site.yml:
+      - hosts: all
+        gather_facts: false
+        tasks:
+          - block: [{ name: fail, fail: {}, when: inventory_hostname == 'c' }, { meta: end_batch }]
+            always: [{ name: clean, debug: { msg: x } }]

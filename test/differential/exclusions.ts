@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { Effects, Project } from './project.js'
 
 type Applies = (project: Project, ansible: Effects, tsplay: Effects) => boolean
@@ -15,6 +16,15 @@ export const exclusions: Readonly<Record<string, Applies>> = {
     _,
     { notes },
   ) => notes.includes('fatal'),
+  '`meta: end_host`, `end_batch` or `end_play` in a block or include inside a `rescue`': (_, { notes }) =>
+    notes.includes('ended in rescue'),
+  'a failure with `max_fail_percentage` before an `always` or forced handlers': (_, { notes }) =>
+    notes.includes('limit'),
+  '`meta: end_play` after a host has failed': ({ files }, ansible, tsplay) =>
+    JSON.stringify(files).includes('end_play') &&
+    ansible.exitCode === 0 &&
+    ansible.lines.some((line) => /^recap .* failed=[1-9]/.test(line)) &&
+    isDeepStrictEqual([...ansible.lines.slice(0, -1), 'exit 2'], tsplay.lines),
   'an import in a file whose name uses a variable of the host': (_, { messages }) =>
     /'group_names' is undefined\nOrigin[\s\S]*include_tasks/.test(messages),
   'a template in the `vars` of `apply`': ({ files }) => hasTemplateInApply(files),

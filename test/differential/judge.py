@@ -12,6 +12,7 @@ import sys
 from ansible import cli
 from ansible._internal._task import TaskContext
 from ansible.cli.playbook import PlaybookCLI
+from ansible.executor.play_iterator import PlayIterator
 from ansible.executor.task_executor import TaskExecutor
 from ansible.executor.task_queue_manager import FinalQueue, TaskQueueManager
 from ansible.executor.task_result import _RawTaskResult
@@ -25,11 +26,11 @@ statuses = {'v2_runner_on_ok': 'ok', 'v2_runner_on_failed': 'failed', 'v2_runner
 
 
 def record(_manager, event, *args, **_options):
-    global forces_handlers
+    global play
     if event.endswith('task_start'):
         running['step'] += 1
     elif event == 'v2_playbook_on_play_start':
-        forces_handlers = args[0].force_handlers
+        play = args[0]
     elif event == 'v2_playbook_on_stats':
         outcome['recap'] = {host: args[0].summarize(host) for host in args[0].processed}
     elif event in statuses:
@@ -39,15 +40,18 @@ def record(_manager, event, *args, **_options):
         items = [item for item in data.get('results', [data]) if not item.get('skipped') and not item.get('failed')]
         says = [item.get('msg') for item in items] if task.action.endswith('debug') else []
         outcome['results'].append(dict(running, task=task.name, module=task.action, host=result.host.name, status=status, says=says))
-        if status == 'failed' and not task.ignore_errors and (task.any_errors_fatal or task.run_once) and has_ending(task):
-            outcome['notes'].append('fatal')
+        if status == 'failed' and not task.ignore_errors and has_ending(task):
+            if task.any_errors_fatal or task.run_once:
+                outcome['notes'].append('fatal')
+            if play.max_fail_percentage is not None:
+                outcome['notes'].append('limit')
 
 
 def has_ending(task):
     """Whether a rescue, an always or forced handlers still run after this task fails."""
     while task and not getattr(task, 'rescue', None) and not getattr(task, 'always', None):
         task = task._parent
-    return bool(task) or forces_handlers
+    return bool(task) or play.force_handlers
 
 
 def process_includes(results, **options):
@@ -58,6 +62,13 @@ def process_includes(results, **options):
                 each._vars[each._vars['ansible_loop_var']] for each in files if result.host in each._hosts]:
             outcome['notes'].append('reordered')
     return files
+
+
+def end_host(iterator, name):
+    was_removed = name in iterator._play._removed_hosts
+    ansible_end_host(iterator, name)
+    if not was_removed and iterator._check_failed_state(iterator.get_state_for_host(name)):
+        outcome['notes'].append('ended in rescue')
 
 
 class InlineWorker:
@@ -121,6 +132,7 @@ def run(request):
 
 TaskQueueManager.send_callback = record
 included_files, IncludedFile.process_include_results = IncludedFile.process_include_results, process_includes
+ansible_end_host, PlayIterator.end_host = PlayIterator.end_host, end_host
 FinalQueue.send_callback = lambda *_args: None
 process_pending, strategy.StrategyBase._process_pending_results = strategy.StrategyBase._process_pending_results, process_results
 if '--workers' not in sys.argv:

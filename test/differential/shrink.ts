@@ -8,6 +8,7 @@ const essential = new Set([
   'hosts',
   'gather_facts',
   'msg',
+  'changed_when',
   'file',
   'role',
   'files',

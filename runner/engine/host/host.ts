@@ -42,6 +42,8 @@ export interface HostRun {
   /** The cache of home directories, for expanding `~user/` paths. */
   readonly homes: Map<string, Promise<string>>
   readonly stats: HostStats
+  /** The number of steps that it has finished. */
+  steps: number
   /** True if the run or play is ending early: `rescue` sections are skipped, but `always` sections still run. */
   stopping?: boolean
   /** True if the connection was lost and the host may reconnect to run the enclosing `always` sections. */
@@ -73,6 +75,7 @@ export function createHostRun(name: string): HostRun {
     planned: [],
     homes: new Map(),
     stats: emptyStats(),
+    steps: 0,
   }
 }
 

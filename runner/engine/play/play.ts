@@ -98,7 +98,7 @@ export async function runPlay(
   const scope = taskScope(run, { ...batchOf(play), allHosts, hosts: active }, createHostRun('localhost'))
   const index = run.options.shard && { index: given.index }
   run.emit({ type: 'play_started', play: playName, hosts: active.map((host) => host.name), ...index })
-  const cut = batchesOf(run, play, active, names.length, scope)
+  const cut = batchesOf(run, play, active, names, scope)
   const batches = (cut ?? []).map(
     (hosts): Batch => ({ ...batchOf(play), ...given, playName, allHosts, hosts }),
   )
@@ -121,11 +121,16 @@ function batchesOf(
   run: Run,
   play: Play,
   active: readonly HostRun[],
-  total: number,
+  names: readonly string[],
   scope: Scope,
 ): HostRun[][] | undefined {
   try {
-    return cutBatches(active, batchSizes(play.serial, total, scope))
+    const sizes = batchSizes(play.serial, names.length, scope)
+    if (!isJinja(play.span.file) || run.shard) return cutBatches(active, sizes)
+    // In Ansible, a host that failed in an earlier play keeps its place in a batch.
+    return cutBatches(names, sizes)
+      .map((each) => activeHosts(run, each))
+      .filter((each) => each.length > 0)
   } catch (error) {
     failHosts(run, active, error)
     return undefined
@@ -167,6 +172,8 @@ function percentageOf(compiled: Compiled | undefined, scope: Scope): number | un
 
 async function runBatch(run: Run, given: Batch, controllers: ControllerFactory): Promise<boolean> {
   const batch = { ...given, includedHandlers: [] }
+  if (run.inventory.hasChanged && isJinja(batch.play.span.file) && batch.play.serial.length > 0)
+    batch.allHosts = playHosts(run, { ...batch.play, order: 'inventory' })
   const stepper = createResumableStepper(run, batch, controllers)
   const gather = gathering(run, batch)
   const play = gather ? { ...batch.play, nodes: [gather, ...batch.play.nodes] } : batch.play

@@ -76,7 +76,7 @@ export function createResumableStepper(run: Run, batch: Batch, controllers: Cont
       }
       const [first] = done
       if (first) stepper.invalidate()
-      if (first && done.size < group.length && stepper.runsOnce(first[0].step, first[0].host)) {
+      if (first && stepper.runsOnce(first[0].step, first[0].host)) {
         const others = group.filter((each) => !done.has(each))
         const hosts = others.map(({ host }) => host)
         this.share(first[0].step, first[0].host, hosts, first[1])
@@ -154,6 +154,7 @@ async function performQuietly(
 }
 
 function restore(batch: Batch, task: Task, past: StepRecord, host: HostRun): StepOutcome {
+  const before = { variables: host.variables, included: host.included }
   for (const [name, value] of Object.entries(past.vars ?? {})) setVariable(host, name, constant(value))
   for (const name of past.hidden ?? []) setVariable(host, name, missingValue(name))
   const waiting = new Set(past.notified)
@@ -164,6 +165,7 @@ function restore(batch: Batch, task: Task, past: StepRecord, host: HostRun): Ste
   return {
     result: { failed: past.failed === true },
     status: past.status,
+    before,
     removed: false,
     fatal: past.endsBlock ? 'block' : undefined,
   }

@@ -1,6 +1,7 @@
 import type { HostTaskResult, TaskInfo, TaskStatus } from '../../events.js'
+import { isJinja } from '../../expression/language.js'
 import { factModules } from '../../modules/facts/groups.js'
-import type { Meta, Task } from '../../plan/plays.js'
+import type { Include, Meta, Task } from '../../plan/plays.js'
 import type { Batch, Run } from '../context.js'
 import type { ControllerFactory } from '../controller.js'
 import {
@@ -32,8 +33,8 @@ export interface StepOutcome {
   readonly result: StepResult
   /** Set only if the step is a task. */
   readonly status?: TaskStatus | undefined
-  /** The names of the variables that the step set, including computed names. */
-  readonly factNames?: readonly string[] | undefined
+  /** The host's variables before the task, from which `share` derives those that it set. Absent with `delegate_facts`. */
+  readonly before?: Pick<HostRun, 'variables' | 'included'> | undefined
   /** True if the host was removed from the play. */
   readonly removed: boolean
   /** True if the host was removed because it was unreachable. */
@@ -105,6 +106,7 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
     }
   }
   const performTask = async (step: Step, task: Task, host: HostRun, info: TaskInfo): Promise<StepOutcome> => {
+    const before = { variables: host.variables, included: host.included }
     const leftOut = prefetcher.takeLeftOut(step, task, host)
     const begun = leftOut ? undefined : prefetcher.take(step, task, host)
     const running = runTask(contextOf(task, host, info, step.always, { begun, leftOut }), step.layers)
@@ -120,7 +122,7 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
       )
     const outcome = await running
     prefetcher.finished(task, outcome)
-    return concludeTask(run, batch, step, task, host, info, outcome)
+    return concludeTask(run, batch, step, task, host, info, outcome, before)
   }
 
   const limits = new Map<number, Limit>()
@@ -147,27 +149,30 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
       prefetcher.invalidate()
       return concludeMeta(run, batch, step, what, host)
     },
-    share(step, from, to, done) {
-      const { what } = step
+    share({ what, rescuable }, from, to, done) {
       if (what.kind === 'meta') return
-      const { register } = what.kind === 'include' ? what.task : what
-      const given = register ? from.variables.get(register) : undefined
-      if (register && given) for (const host of to) setVariable(host, register, given.value)
-      if (what.kind === 'include') return
-      for (const host of to) {
-        const named = what.action.module.name === 'set_fact' ? what.action.argumentNames : []
-        for (const name of new Set([...named, ...(done.factNames ?? [])])) {
-          const fact = from.variables.get(name)
-          if (fact) setVariable(host, name, fact.value)
-        }
-        if (what.action.module.name === 'include_vars') includeVariables(host, from.included)
-        if (from.facts && factModules.has(what.action.module.name)) {
-          updateHost(host, { facts: from.facts })
-          for (const group of from.factGroups) host.factGroups.add(group)
-        }
-        if ((done.result.failed || done.unreachable) && !step.rescuable) setState(host, 'failed')
-      }
+      const task = what.kind === 'include' ? what.task : what
+      // As in Ansible, hosts that are not at this step get its variables, too.
+      for (const host of isJinja(task.span.file) ? batch.hosts : to)
+        if (host !== from) copyResult(what, from, host, done)
+      if (what.kind === 'task' && (done.result.failed || done.unreachable) && !rescuable)
+        for (const host of to) setState(host, 'failed')
     },
+  }
+}
+
+/** Copies the registered result of a step, and the variables and facts that it set. */
+function copyResult(what: Task | Include, from: HostRun, to: HostRun, { before }: StepOutcome): void {
+  const { register } = what.kind === 'include' ? what.task : what
+  for (const [name, each] of from.variables)
+    if (name === register || (before && before.variables.get(name) !== each))
+      setVariable(to, name, each.value)
+  if (!before || what.kind === 'include') return
+  const included = [...from.included].filter(([name, each]) => before.included.get(name) !== each)
+  if (included.length > 0) includeVariables(to, included)
+  if (from.facts && factModules.has(what.action.module.name)) {
+    updateHost(to, { facts: from.facts })
+    for (const group of from.factGroups) to.factGroups.add(group)
   }
 }
 
@@ -179,6 +184,7 @@ function concludeTask(
   host: HostRun,
   info: TaskInfo,
   outcome: TaskOutcome,
+  before: StepOutcome['before'],
 ): StepOutcome {
   const { result, shown, effective } = notified(run, batch, step, task, host, outcome)
   countResult(host.stats, result, step.rescuable)
@@ -203,15 +209,17 @@ function concludeTask(
     host.returning = !locked && !host.returning && host.stats.ok > 0
     setState(host, 'unreachable')
   }
+  // In Ansible, a failure with `run_once` also stops the hosts that are not at this task.
+  const failsAll = failed && effective?.runOnce && !step.rescuable && isJinja(task.span.file)
   const isFatal =
     (failed || unreachable) && (effective?.anyErrorsFatal ?? fatalOf(run, batch, step, task, host))
   return {
     result: { failed },
     status: result.status,
-    factNames: outcome.factNames,
+    before: effective?.delegateFacts && effective.delegate !== undefined ? undefined : before,
     removed: unreachable,
     unreachable,
-    fatal: locked ? 'play' : isFatal ? endOf(step) : undefined,
+    fatal: locked || failsAll ? 'play' : isFatal ? endOf(step) : undefined,
   }
 }
 

@@ -36,7 +36,8 @@ function explainEnd({ emit }: Run, batch: Batch): void {
   const names = failed.length > 3 ? `${failed.length} hosts` : failed.map(({ name }) => name).join(', ')
   const areUnreachable = failed.every(({ state }) => state === 'unreachable')
   const why = areUnreachable ? `${failed.length === 1 ? 'is' : 'are'} unreachable` : 'failed'
-  const rule = tooManyFailed(batch) ? 'max_fail_percentage' : 'any_errors_fatal'
+  const fatal = isJinja(batch.play.span.file) ? 'any_errors_fatal or run_once' : 'any_errors_fatal'
+  const rule = tooManyFailed(batch) ? 'max_fail_percentage' : fatal
   emit({ type: 'message', level: 'error', text: `all hosts stop here, because ${names} ${why} (${rule})` })
 }
 
@@ -66,6 +67,7 @@ async function walkLinear(
     if (active.length === 0) break
     const path = active.map(({ step }) => step.path).reduce((a, b) => (comparePaths(a, b) <= 0 ? a : b))
     const group = active.filter(({ step }) => comparePaths(step.path, path) === 0)
+    const { what } = group[0]!.step
     const done = await performGroup(run, batch, stepper, group)
     const outcomes = [...done.values()]
     aborted ||= outcomes.some(({ fatal }) => fatal === 'play') || tooManyFailed(batch)
@@ -80,6 +82,11 @@ async function walkLinear(
       if (endsBlock && isGood && !cursor.step.always) return failWithOthers(cursor, failure)
       return outcome ? advance(cursor, outcome.removed, outcome.result) : isActive(cursor)
     })
+    if (!isJinja(batch.play.span.file)) continue
+    // Ansible skips pending `always` sections after `end_play` and `end_batch`, and when the last task of a host exceeds the limit.
+    if (what.kind === 'meta' && what.action !== 'end_host' && outcomes.some(({ removed }) => removed)) break
+    const isLast = (cursor: HostCursor) => done.get(cursor)?.result.failed && !active.includes(cursor)
+    if (aborted && tooManyFailed(batch) && group.some(isLast)) break
   }
   return { aborted }
 }
@@ -109,6 +116,7 @@ async function performGroup(
   const done = left.length === 0 ? recalled : await performNow(run, stepper, left, slot)
   run.inventory.finishTask()
   const all = recalled.size === 0 ? done : new Map([...recalled, ...done])
+  for (const { host } of all.keys()) host.steps++
   const { step } = group[0]!
   if (step.what.kind !== 'include' || !isJinja(step.what.task.span.file)) return all
   const ofHosts = group.map((cursor) => all.get(cursor)?.result.iterations ?? [])

@@ -1,3 +1,4 @@
+import { isJinja } from '../../expression/language.js'
 import {
   type Block,
   type Handler,
@@ -183,19 +184,38 @@ function stepOf(what: Task | Include | Meta, context: WalkContext, path = [what.
   return { what, path: place, layers, rescuable, always, forced, handler: false, failedBlock, remaining }
 }
 
-/** Skips a role that already finished on this host, unless all its tasks were skipped or it allows duplicates. */
+/**
+ * Skips a role that the host has completed, unless none of its tasks ran or it allows duplicates. As in Ansible, the roles that
+ * it imports in Jinja still run.
+ */
 function* walkRole(node: Block, ask: RoleAsk, context: WalkContext): Walk {
   const { begun, done } = context.host.roles
-  if (!ask.again && done.has(ask.key)) return false
-  const failed = yield* walkAll(node.block, context)
+  const isDone = !ask.again && done.has(ask.key)
+  const failed = yield* walkAll(isDone ? importedRoles(node.block) : node.block, context)
   if (!failed && begun.has(ask.key)) done.add(ask.key)
   return failed
 }
 
+/** The parts of a block that run the roles that it imports in Jinja. */
+function importedRoles(nodes: readonly PlanNode[]): PlanNode[] {
+  return nodes.flatMap((node) => {
+    if (node.kind !== 'block' || !isJinja(node.span.file)) return []
+    if (node.ask) return [node]
+    const { block, rescue, always } = node
+    return [
+      { ...node, block: importedRoles(block), rescue: importedRoles(rescue), always: importedRoles(always) },
+    ]
+  })
+}
+
 function* walkBlock(node: Block, context: WalkContext): Walk {
+  const { host } = context
+  const { steps } = host
   const hasRescue = node.rescue.length > 0
   let failed = yield* walkAll(node.block, { ...context, rescuable: context.rescuable || hasRescue })
-  const isRescued = hasRescue && (context.always || context.forced || !context.host.stopping)
+  // The play ended before the first task of the block. Ansible then skips its `always` section.
+  if (failed && host.stopping && host.steps === steps && isJinja(node.span.file)) return true
+  const isRescued = hasRescue && (context.always || context.forced || !host.stopping)
   const failedBlock = context.failedBlock ?? [...context.prefix, node.order]
   if (failed && isRescued) failed = yield* walkAll(node.rescue, { ...context, failedBlock })
   const ending = failed ? { ...context, failedBlock } : context

@@ -3,6 +3,7 @@ import type { Scope } from '../../expression/compiled.js'
 import { isJinja } from '../../expression/language.js'
 import { HostError, ModuleFailure } from '../../modules/kit/module.js'
 import type { Action } from '../../plan/plays.js'
+import { listHost } from '../variables/magic.js'
 import { includeVars } from './include-vars.js'
 import { conditionText, type Effective, firstFalse } from './keywords.js'
 import { validateFor } from './module.js'
@@ -18,7 +19,7 @@ export async function runControl(
   scope: Scope,
   effective: Effective,
 ): Promise<ItemOutcome> {
-  const { run, host } = context
+  const { run, batch, host } = context
   const result = await action.module.run(validateFor(action, values, isJinja(context.task.span.file)), {
     host: host.name,
     checkMode: effective.checkMode,
@@ -32,7 +33,8 @@ export async function runControl(
     includeVariables: (request) => includeVars(context, request, scope),
     addToInventory(name, groups, { parents = [], vars = new Map() }) {
       run.trial?.refuse()
-      run.inventory.add({ host: name, groups, parents, vars })
+      const added = run.inventory.add({ host: name, groups, parents, vars })
+      if (added && isJinja(batch.play.span.file)) listHost(batch, added)
     },
     addStats(data, { perHost, aggregate }) {
       run.trial?.refuse()

@@ -1,6 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { type Compiled, EvaluationError, type Scope } from '../../expression/compiled.js'
 import { ForbiddenEffects } from '../../expression/effects.js'
+import { isJinja } from '../../expression/language.js'
+import { beforeImpure } from '../../expression/purity.js'
 import type { Task } from '../../plan/plays.js'
 import type { HostScope } from '../../vars/scope.js'
 import { layerOf } from '../variables/layers.js'
@@ -64,7 +66,8 @@ export async function runLoop(
   const outcomes: ItemOutcome[] = []
   let current = scope
   for (let index = 0; index < items.length && !stop.aborted; index++) {
-    const item = prepare(context, current, items, index)
+    const previous = isJinja(task.span.file) && outcomes.at(-1)
+    const item = prepare(context, previous ? withResult(context, current, previous) : current, items, index)
     const outcome = withNotifications(context, item.scope, item.failure ?? (await runItem(index, item)))
     outcomes.push({
       ...outcome,
@@ -92,9 +95,11 @@ function prefetchItems(
   from: number,
   count: number,
 ): Promise<Attempt>[] {
+  const { register, span } = context.task
+  const early = register && isJinja(span.file) ? withPending(scope, register) : scope
   const attempts: Promise<Attempt>[] = []
   for (let index = from; index < Math.min(items.length, from + count); index++) {
-    const item = prepare(context, scope, items, index)
+    const item = prepare(context, early, items, index)
     if (item.failure || context.run.effects.count > 0) break
     const attempt = prefetchItem(context, item.scope, item.label)
     // Node.js would end the run at an unhandled rejection. The item's turn handles it.
@@ -102,6 +107,14 @@ function prefetchItems(
     attempts.push(attempt)
   }
   return attempts
+}
+
+/** In Jinja, an item sees the registered result of the previous item. If it reads that variable, it must wait for its turn. */
+function withPending(scope: HostScope, name: string): HostScope {
+  const value: Compiled = { names: new Set(), evaluate: (inner) => beforeImpure(inner, 'volatile') }
+  return scope.extend([
+    { name: 'set-fact', vars: new Map([[name, { value, origin: { layer: 'set-fact' } }]]) },
+  ])
 }
 
 /** Without its own host nothing more can be done; a delegate that is down leaves those of the other items. */

@@ -30,7 +30,7 @@ export async function performMeta(
   if (!affectsHostOnly.has(meta.action)) run.trial?.refuse()
   const isEnd = meta.action === 'end_batch' || meta.action === 'end_play'
   if (isEnd) for (const other of batch.hosts) if (other.state === 'active') setState(other, 'finished')
-  if (meta.action === 'end_host') setState(host, 'finished')
+  if (meta.action === 'end_host' && host.state === 'active') setState(host, 'finished')
   if (meta.action === 'end_play') batch.end.play = true
   if (meta.action === 'clear_facts') {
     const variables = new Map([...host.variables].filter(([name]) => !name.startsWith(moduleFactName(''))))

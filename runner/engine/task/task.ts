@@ -30,8 +30,6 @@ export interface TaskOutcome {
   readonly wrote?: readonly string[] | undefined
   /** The `notify` names that depend on the loop item, for all changed items. */
   readonly notifies: readonly Notification[]
-  /** The names of the variables that the task's items set. */
-  readonly factNames?: readonly string[]
 }
 
 /** Runs a task on one host, including all loop items, and registers the result. Rejects only on a bug. */
@@ -59,16 +57,7 @@ export async function runTask(context: TaskRun, includes: readonly Layer[]): Pro
   const written = outcomes.filter((outcome) => outcome.applied).map(({ wrote }) => wrote)
   const wrote = written.every((names) => names !== undefined) ? written.flat() : undefined
   const notifies = outcomes.flatMap((outcome) => outcome.notifies ?? [])
-  const factNames = outcomes.flatMap((outcome) => Object.keys(outcome.facts ?? {}))
-  return {
-    result,
-    shown: noLog ? censor(result) : result,
-    effective,
-    applied,
-    wrote,
-    notifies,
-    factNames,
-  }
+  return { result, shown: noLog ? censor(result) : result, effective, applied, wrote, notifies }
 }
 
 /** Evaluates `ignore_errors` for a task that failed in its `when` or `loop`, before its keywords were evaluated. */

@@ -185,6 +185,12 @@ function remainingHosts({ run, batch }: Place, variable: MagicName): RemainingHo
   return found
 }
 
+/** As in Ansible, an added host joins `ansible_play_hosts`, although it runs no task of the play. */
+export function listHost(batch: Batch, name: string): void {
+  if (!batch.allHosts.includes(name)) batch.allHosts = [...batch.allHosts, name]
+  remainingIn.delete(batch.hosts)
+}
+
 /** The role's folder, that of the file of tasks, the playbook's (Ansible's order). */
 function searchPath({ batch, parts: { role, file } }: Place): string[] {
   const folders = [role?.path, file && dirname(file), batch.play.playbookDir]

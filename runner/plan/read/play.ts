@@ -1,6 +1,6 @@
 import { didYouMean } from '../../errors.js'
 import type { Compiled } from '../../expression/compiled.js'
-import { mayBeAnsible } from '../../expression/language.js'
+import { isJinja, mayBeAnsible } from '../../expression/language.js'
 import type { MappingNode, Node } from '../../syntax/node.js'
 import { asBoolean, asMapping } from '../../syntax/read.js'
 import { parseYamlData } from '../../syntax/yaml.js'
@@ -81,7 +81,9 @@ export function readPlay(
   for (const [index, role] of roles.entries())
     if (role.isJinja) insertHandlers(parts, roleHandlers[index]!)
     else addRoleHandlers(role, mapping.span, parts, reader)
-  const handlers = readTasks(nodeOf(mapping, 'handlers'), extendContext(context, { handler: true }), reader)
+  // In Ansible, the conditions of `import_playbook` do not apply to the play's own handlers.
+  const keywords = isJinja(mapping.span.file) ? { ...context.keywords, when: [] } : context.keywords
+  const handlers = readTasks(nodeOf(mapping, 'handlers'), { ...context, keywords, handler: true }, reader)
   parts.handlers.push(...onlyHandlers(handlers, reader), ...imported.flatMap((each) => each.handlers))
   const publicRoles = roles.filter((role) => !role.isJinja || !defaults?.hasPrivateRoles)
   const value = (key: string): Compiled | undefined => {

@@ -50,26 +50,25 @@ export function selectTags(plan: Plan, choice: TagChoice, warn?: Warn): Plan {
   return { ...plan, plays: plan.plays.map((play) => selectPlay(play, choice)) }
 }
 
-/** Filters a play. Fact gathering and handler flushes are kept, unless the play itself has tags and is deselected. */
+/** Filters a play. Fact gathering is kept, unless the play itself has tags and is deselected. */
 function selectPlay(play: Play, choice: TagChoice): Play {
   const { tags } = play.keywords
   const isPlaySelected = isSelected(tags.length > 0 ? tags : ['always'], choice)
-  const isFlushed = tags.length === 0 || isSelected(tags, choice)
   return {
     ...play,
     gatherFacts: isPlaySelected ? play.gatherFacts : false,
-    nodes: selectNodes(play.nodes, choice, isFlushed),
+    nodes: selectNodes(play.nodes, choice),
   }
 }
 
 /** Filters nodes by their tags, and drops blocks that become empty. */
-function selectNodes(nodes: readonly PlanNode[], choice: TagChoice, isFlushed = true): PlanNode[] {
-  return nodes.flatMap((node) => selectNode(node, choice, isFlushed) ?? [])
+function selectNodes(nodes: readonly PlanNode[], choice: TagChoice): PlanNode[] {
+  return nodes.flatMap((node) => selectNode(node, choice) ?? [])
 }
 
-function selectNode(node: PlanNode, choice: TagChoice, isFlushed: boolean): PlanNode | undefined {
-  const inner = (children: readonly PlanNode[]) => selectNodes(children, choice, isFlushed)
-  if (node.kind === 'meta' && node.implicit) return isFlushed ? node : undefined
+function selectNode(node: PlanNode, choice: TagChoice): PlanNode | undefined {
+  const inner = (children: readonly PlanNode[]) => selectNodes(children, choice)
+  if (node.kind === 'meta' && node.implicit) return node
   if (node.kind === 'block') {
     const left = { ...node, block: inner(node.block), rescue: inner(node.rescue), always: inner(node.always) }
     return left.block.length + left.rescue.length + left.always.length > 0 ? left : undefined
