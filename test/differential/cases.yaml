@@ -238,3 +238,24 @@ end_batch skips the always section of a failed host:
         tasks:
           - block: [{ name: fail, fail: {}, when: inventory_hostname == 'c' }, { meta: end_batch }]
             always: [{ name: clean, debug: { msg: x } }]
+
+modules for files and settings:
+  files:
+    out/keys: "# note\nunknown-type AAAA\nssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyB b\n"
+    out/ini: "[s]\n#k = 0\nk = 1\n# tail\n"
+    sysctl.conf: "vm.swappiness = 1\n"
+    site.yml:
+      - hosts: a
+        gather_facts: false
+        vars: { out: "{{ playbook_dir }}/out", key: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyB b }
+        tasks:
+          - { name: link, shell: "cd {{ playbook_dir }} && ln -s site.yml one && ln -s one two" }
+          - { name: stat, stat: { path: "{{ playbook_dir }}/two" }, register: result }
+          - { name: source, debug: { msg: "{{ result.stat.lnk_source | basename }}" } }
+          - name: keys
+            ansible.posix.authorized_key:
+              { user: "{{ result.stat.pw_name }}", path: "{{ out }}/keys", manage_dir: false, key: "{{ key }}", exclusive: true }
+          - { name: ini, community.general.ini_file: { path: "{{ out }}/ini", section: s, option: "{{ item }}", value: "2" }, loop: [k, other] }
+          - name: sysctl
+            ansible.posix.sysctl: { name: vm.swappiness, value: "1", sysctl_file: "{{ playbook_dir }}/sysctl.conf", reload: false }
+            check_mode: true

@@ -5,7 +5,7 @@ import { bool, int, name, path, text, umask } from '../kit/schema.js'
 import { shellScript, yesNo } from '../kit/script.js'
 import { isCommand, joinWords, splitShellWords } from '../kit/shell-words.js'
 import { expandPath } from './lib/fragments.js'
-import { type GitChanges, type GitState, planGit, readGit } from './lib/git.js'
+import { type GitChanges, type GitState, planGit, readGit, remoteRefOf, targetOf } from './lib/git.js'
 
 /** A revision. Rejects options, ranges and characters that git forbids in branch and tag names. */
 const revision = name.refine(
@@ -30,7 +30,9 @@ const args = z
       .refine((v) => !v.startsWith('-'), 'is not a refspec')
       .optional()
       .describe('Additional refspec to fetch, for commits that are on no branch.'),
-    clone: bool.default(true).describe('Clone the repository if it does not exist.'),
+    clone: bool
+      .default(true)
+      .describe('Clone the repository if it does not exist. Otherwise `after` is its commit of `version`.'),
     update: bool.default(true).describe('Fetch new commits if the clone exists.'),
     force: bool.default(false).describe('Discard local changes. Otherwise the task fails if there are any.'),
     depth: int
@@ -79,7 +81,7 @@ export GIT_SSH_COMMAND
 const probeScript = shellScript(
   'probe-git',
   'probe',
-  ['ssh', 'repo', 'dest', 'version', 'remote', 'bare', 'recursive', 'asks', 'update', 'clone'],
+  ['ssh', 'repo', 'dest', 'version', 'ref', 'remote', 'bare', 'recursive', 'asks', 'update'],
   `${needGit}command -v git >/dev/null 2>&1 || { echo 'no git'; exit 0; }
 ask() { git --no-optional-locks -C "$dest" "$@"; }
 if [ "$bare" = yes ]; then config=$dest/config; else config=$dest/.git; fi
@@ -93,15 +95,11 @@ if [ -e "$config" ]; then
     ask status --porcelain --untracked-files=no | sed 's/^/changed /'
     if [ "$recursive" = yes ] && [ -e "$dest/.gitmodules" ]; then ask submodule status --recursive | sed -n 's/^[-+U]/submodule /p'; fi
   fi
-else
-  [ "$clone" = yes ] || asks=no
-  if [ -e "$dest" ] && [ -n "$(ls -A -- "$dest")" ]; then
-    echo taken
-    exit 0
-  fi
+elif [ -e "$dest" ] && [ -n "$(ls -A -- "$dest")" ]; then
+  echo taken
 fi
 [ "$asks" = yes ] || exit 0
-refs=$(git ls-remote -- "$repo" "$version" "$version^{}") || exit 1
+refs=$(git ls-remote -- "$repo" "$version" "$version^{}" "$ref" "$ref^{}") || exit 1
 printf '%s\\n' "$refs" | sed 's/^/ref /'`,
 )
 
@@ -232,18 +230,19 @@ export const git = defineModule({
       ? { ...args, version: args.version.slice(args.remote.length + 1) }
       : args,
   async probe(host, args: Args): Promise<GitState> {
-    const { dest, version, remote, update, clone, bare, recursive } = args
+    const { dest, version, remote, update, bare, recursive } = args
     const values = {
       ...{ repo: addressOf(args), dest, version, remote, ssh: sshOf(args) },
       ...{ bare: yesNo(bare), recursive: yesNo(recursive), asks: yesNo(!isCommit(version)) },
-      ...{ update: yesNo(update), clone: yesNo(clone) },
+      ...{ update: yesNo(update), ref: remoteRefOf(args) },
     }
     return readGit(outputText((await host.query(probeScript(values))).stdout))
   },
   diff: (args, state): Change<GitChanges> | undefined => planGit({ ...args, repo: addressOf(args) }, state),
   async apply(host, args, { data, requires }) {
     if (requires?.length) throw new ModuleFailure('git is not installed on this host')
-    const { dest, version, remote, refspec = '', umask = '' } = args
+    const { dest, remote, refspec = '', umask = '' } = args
+    const version = data.commit ?? args.version
     const repo = addressOf(args)
     const isNamed = data.kind === 'branch' || data.kind === 'tag'
     const depth = args.depth === undefined ? [] : ['--depth', `${args.depth}`]
@@ -264,5 +263,9 @@ export const git = defineModule({
     const { stdout } = await mustRun(host, script, `${data.step} ${repo}`)
     return { after: outputText(stdout) }
   },
-  result: (_args, { head }) => ({ before: head ?? null, after: head ?? null, remote_url_changed: false }),
+  result(args, state) {
+    // Without a clone, `clone: false` only asks for the commit of `version`.
+    const after = state.git && !state.exists && !args.clone ? targetOf(args, state).commit : state.head
+    return { before: state.head ?? null, after: after ?? null, remote_url_changed: false }
+  },
 })

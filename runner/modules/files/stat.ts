@@ -40,6 +40,8 @@ const mimeScript = shellScript(
 if command -v file >/dev/null 2>&1; then file -b --mime-type --mime-encoding -- "$fs_path"; fi`,
 )
 
+const realPathScript = shellScript('probe-real-path', 'probe', ['path'], 'readlink -f -- "$path" || :')
+
 async function mimeOf(host: ProbeHost, path: string): Promise<ResultFields> {
   const printed = outputText((await host.query(mimeScript({ path }))).stdout)
   const [, mimetype = 'unknown', charset = 'unknown'] = /^(\S+); charset=(\S+)$/.exec(printed) ?? []
@@ -81,17 +83,20 @@ export const stat = defineModule({
       get_checksum && !usual ? probeChecksum(host, { path, follow, ifReadable }, algorithm) : '',
       args.get_mime ? mimeOf(host, path) : {},
     ])
-    return { ...answer, mime, checksum: other || undefined, user: host.user }
+    const real =
+      answer.file.kind === 'link' && !follow && (await host.query(realPathScript({ path: answer.path })))
+    const link = real && real.stdout.length > 0 ? { lnk_source: outputText(real.stdout) } : {}
+    return { ...answer, more: { ...mime, ...link }, checksum: other || undefined, user: host.user }
   },
   neverChanges: true,
   diff: () => undefined,
   apply: async () => ({}),
   // With `follow`, a path that is still reported as a link is a dangling symlink.
-  result: ({ follow }, { path, file, checksum, user, mime }) => ({
+  result: ({ follow }, { path, file, checksum, user, more }) => ({
     stat:
       file.kind === 'absent' || (follow && file.kind === 'link')
         ? { exists: false }
-        : { ...fieldsOf(path, file, checksum, user), ...mime },
+        : { ...fieldsOf(path, file, checksum, user), ...more },
   }),
 })
 
@@ -118,7 +123,7 @@ function fieldsOf(path: string, file: FileState, other: string | undefined, user
     inode,
     dev: file.device,
     ...flagsOf(kind, bits),
-    executable: (bits & 0o111) !== 0,
+    executable: (bits & 0o111) !== 0 && may(1),
     readable: may(4),
     writeable: may(2),
     ...(checksum === undefined ? {} : { checksum }),

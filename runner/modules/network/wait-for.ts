@@ -35,7 +35,9 @@ const args = z
       .refine((list) => list.every(isHost), 'must be names or addresses')
       .default([])
       .describe('With `drained`: ignore connections from these hosts.'),
-    search_regex: text.optional().describe('Wait until a line of `path` matches this regular expression.'),
+    search_regex: text
+      .optional()
+      .describe('Wait until a line of `path`, or a line that `port` sends, matches this regular expression.'),
     timeout: seconds
       .default(300)
       .describe('Maximum time to wait, in seconds. Without `port` and `path`, the task waits for this time.'),
@@ -47,8 +49,8 @@ const args = z
   .superRefine((value, context) => {
     if (value.port !== undefined && value.path !== undefined)
       context.addIssue({ code: 'custom', message: 'port and path cannot be used together' })
-    if (value.search_regex !== undefined && value.path === undefined)
-      context.addIssue({ code: 'custom', message: 'needs path', path: ['search_regex'] })
+    if (value.search_regex !== undefined && (value.path ?? value.port) === undefined)
+      context.addIssue({ code: 'custom', message: 'needs path or port', path: ['search_regex'] })
     if (value.state === 'drained' && value.port === undefined)
       context.addIssue({ code: 'custom', message: 'is required with state: drained', path: ['port'] })
     if (value.state !== 'drained' && value.exclude_hosts.length > 0)
@@ -83,8 +85,14 @@ open() {
     exit 1
   fi
 }
+banner() {
+  command -v bash >/dev/null 2>&1 || { echo 'search_regex with port needs bash on the host' >&2; exit 1; }
+  # shellcheck disable=SC2016 # expanded by the inner bash
+  match=$(timeout "$connect" bash -c 'exec grep -aE -m 1 -- "$2" <"/dev/tcp/$0/$1"' "$host" "$port" "$pattern" 2>/dev/null)
+}
 met() {
   if [ -n "$states" ]; then drained
+  elif [ -n "$port" ] && [ -n "$pattern" ] && [ "$gone" = no ]; then banner
   elif [ -n "$port" ]; then open
   elif [ -n "$pattern" ]; then fs_find "$path" && match=$(grep -E -m 1 -- "$pattern" "$path")
   elif [ -n "$path" ]; then fs_find "$path"

@@ -28,7 +28,7 @@ const args = z
     key: text.describe('Public keys, one per line, or a URL from which the host fetches them.'),
     validate_certs: bool.default(true).describe('With a URL: verify the TLS certificate of the server.'),
     state: z.enum(['present', 'absent']).default('present'),
-    exclusive: bool.default(false).describe('Remove all other keys.'),
+    exclusive: bool.default(false).describe('Remove all other keys, and comments.'),
     key_options: name
       .optional()
       .describe('Options of the keys, such as `from="10.0.0.0/24"`. Default: existing options are kept.'),

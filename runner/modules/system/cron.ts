@@ -10,14 +10,17 @@ import { changedExit, mustRun, outputText } from '../kit/outcome.js'
 import { bool, name, owner, text } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { editsSharedFile } from '../kit/shared-file.js'
-import { editCrontab } from './lib/crontab.js'
+import { editCrontab, namesIn } from './lib/crontab.js'
 
 const field = text.refine((v) => /^[A-Za-z0-9*,/-]+$/.test(v), 'is not a time of cron').default('*')
 
 const args = z
   .strictObject({
     name: name.describe('Name that identifies the entry, kept in a comment above it.'),
-    job: name.optional().describe('Command to run or, with `env`, value of the variable.'),
+    job: z
+      .union([name, z.literal('')])
+      .optional()
+      .describe('Command to run or, with `env`, value of the variable.'),
     minute: field,
     hour: field,
     day: field,
@@ -48,7 +51,8 @@ const args = z
         issue('cannot be used together with special_time', key)
     if (value.state === 'present' && value.env && value.disabled)
       issue('cannot be used with env: use state: absent', 'disabled')
-    if (value.state === 'present' && value.job === undefined) issue('is required', 'job')
+    if (value.state === 'present' && (value.env ? value.job === undefined : !value.job))
+      issue('is required', 'job')
     if (value.env && !/^[A-Za-z_][A-Za-z0-9_]*$/.test(value.name))
       issue('is not the name of a variable', 'name')
   })
@@ -178,5 +182,9 @@ export const cron = editsSharedFile({
     const saved = outputText((await mustRun(host, applyScript(values), 'write the crontab')).stdout)
     return saved === '' ? {} : { backup_file: saved }
   },
-  result: (args) => ({ name: args.name, state: args.state }),
+  result(args, state) {
+    const lines =
+      state.kind === 'file' ? linesOfAnswer(state.answer).lines : 'lines' in state ? state.lines : []
+    return { name: args.name, state: args.state, ...namesIn(editCrontab({ ...args, runner: '' }, lines)) }
+  },
 })

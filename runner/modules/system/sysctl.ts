@@ -89,12 +89,14 @@ export const sysctl = editsSharedFile({
   name: 'sysctl',
   doc: {
     summary: 'Manage kernel settings (sysctl)',
-    description: 'Unlike in Ansible, the running kernel is changed as well, unless `sysctl_set: false`.',
+    description:
+      'The running kernel is changed as well, unless `sysctl_set: false`; in playbooks with Jinja, unless `reload: false`.',
     examples: [
       '- name: Enable IP forwarding\n  sysctl: { name: net.ipv4.ip_forward, value: 1, sysctl_file: /etc/sysctl.d/90-k3s.conf }',
     ],
   },
   args,
+  ansibleDefaults: { sysctl_set: false, reload: true },
   aliases: { key: 'name', val: 'value' },
   canPrefetch: true,
   async probe(host, args: Args) {

@@ -26,7 +26,7 @@
 - name: reports a symlink target that contains newlines
   setup: "ln -s 'one\n\ntwo' l"
   args: { path: $DIR/l }
-  expect: { change: none, result: { stat: { islnk: true, lnk_target: "one\n\ntwo" } } }
+  expect: { change: none, runs: [2, 2], result: { stat: { islnk: true, lnk_target: "one\n\ntwo" } } }
 - name: follows a symlink
   setup: printf ab > f; ln -s f l
   args: { path: $DIR/l, follow: true }
@@ -44,10 +44,10 @@
   setup: ln -s none l
   args: { path: $DIR/l, follow: true }
   expect: { change: none, result: { stat: { exists: false } } }
-- name: resolves the target of a relative symlink
-  setup: mkdir d; touch f; ln -s ../f d/l
+- name: resolves a chain of relative symlinks
+  setup: mkdir d; touch f; ln -s f g; ln -s ../g d/l
   args: { path: $DIR/d/l }
-  expect: { change: none, result: { stat: { islnk: true, lnk_target: ../f, lnk_source: $DIR/f } } }
+  expect: { change: none, runs: [2, 2], result: { stat: { islnk: true, lnk_target: ../g, lnk_source: $DIR/f } } }
 - name: reports an unknown MIME type if file is not installed
   shells: [busybox]
   setup: echo text > f

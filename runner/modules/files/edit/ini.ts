@@ -9,6 +9,7 @@ export interface IniSpec {
   readonly modify_inactive_option: boolean
   readonly no_extra_spaces: boolean
   readonly ignore_spaces: boolean
+  readonly allow_no_value?: boolean
 }
 
 const header = /^\s*\[([^\]]*)\]/
@@ -58,40 +59,28 @@ function without({ exclusive, values }: IniSpec, option: string, body: readonly 
   })
 }
 
-/** Keeps matching lines, reuses or removes the option's other lines, and appends the remaining values to the section. */
+/**
+ * Keeps the lines that have a wanted value. With `exclusive`, reuses the option's other lines and removes those that are left.
+ * Inserts the remaining values after the last setting of the section. A commented line counts with `modify_inactive_option`.
+ */
 function withOption(spec: IniSpec, option: string, body: readonly string[]): string[] {
-  const missing: (string | null)[] = spec.values.length > 0 ? [...spec.values] : [null]
-  const result: (string | undefined)[] = [...body]
-  const settle = (at: number, value: string | null) => {
-    missing.splice(missing.indexOf(value), 1)
-    if (!spec.ignore_spaces || commented(body[at]!)) result[at] = lineOf(spec, option, value)
-  }
-  const active = body.flatMap((line, at) => {
-    const value = commented(line) ? undefined : settingOf(line, option)
-    return value === undefined ? [] : [{ at, value }]
+  const hasValues = spec.values.length > 0
+  const missing = new Set<string | null>(hasValues ? spec.values : [null])
+  const valueIn = (line: string) => settingOf(spec.modify_inactive_option ? bare(line) : line, option)
+  const isKept = body.map((line) => {
+    const value = valueIn(line)
+    return value !== undefined && missing.delete(hasValues ? (value ?? '') : null)
   })
-  const wrong = active.filter(({ at, value }) => {
-    if (!missing.includes(value)) return true
-    settle(at, value)
-    return false
+  const unused = [...missing]
+  const lines = body.flatMap((line, at) => {
+    const value = valueIn(line)
+    if (isKept[at])
+      return spec.ignore_spaces && !commented(line) && hasValues
+        ? [line]
+        : [lineOf(spec, option, hasValues ? (value ?? '') : null)]
+    if (value === undefined || !spec.exclusive || spec.allow_no_value) return [line]
+    return unused.splice(0, 1).map((next) => lineOf(spec, option, next))
   })
-  const inactive = spec.modify_inactive_option
-    ? body.flatMap((line, at) => (commented(line) && settingOf(bare(line), option) !== undefined ? [at] : []))
-    : []
-  for (const at of inactive) {
-    const value = settingOf(bare(body[at]!), option)!
-    if (missing.includes(value)) settle(at, value)
-  }
-  if (spec.exclusive)
-    for (const { at } of wrong) {
-      const value = missing.shift()
-      result[at] = value === undefined ? undefined : lineOf(spec, option, value)
-    }
-  for (const at of inactive) {
-    const value = commented(result[at] ?? '') ? missing.shift() : undefined
-    if (value !== undefined) result[at] = lineOf(spec, option, value)
-  }
-  const kept = result.filter((line) => line !== undefined)
-  const end = kept.findLastIndex((line) => line.trim() !== '') + 1
-  return kept.toSpliced(end, 0, ...missing.map((value) => lineOf(spec, option, value)))
+  const end = lines.findLastIndex((line) => line.trim() !== '' && !commented(line)) + 1
+  return lines.toSpliced(end, 0, ...unused.map((value) => lineOf(spec, option, value)))
 }

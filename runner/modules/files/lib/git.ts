@@ -45,12 +45,16 @@ export function readGit(printed: string): GitState {
 export interface GitChanges {
   readonly step: 'clone' | 'fetch'
   readonly kind: 'head' | 'branch' | 'tag' | 'commit'
+  /** The commit to check out instead of `version`, if that is neither a branch nor a tag by its plain name. */
+  readonly commit?: string
 }
 
 interface GitArgs {
   readonly repo: string
   readonly dest: string
   readonly version: string
+  readonly remote: string
+  readonly refspec?: string | undefined
   readonly clone: boolean
   readonly update: boolean
   readonly force: boolean
@@ -64,16 +68,17 @@ export function planGit(args: GitArgs, state: GitState): Change<GitChanges> | un
     const data = { step: 'clone', kind: 'head' } as const
     return { summary: [`clone ${repo} to ${dest}`], requires: ['command:git'], provides: ['*'], data }
   }
-  if (state.taken) throw new ModuleFailure(`${dest} is not a clone, and not empty`)
+  if (state.taken && args.clone) throw new ModuleFailure(`${dest} is not a clone, and not empty`)
   if (state.exists ? !args.update : !args.clone) return undefined
-  const target = targetOf(version, state)
+  const target = targetOf(args, state)
+  const data = { kind: target.kind, ...(target.isRef && { commit: target.commit }) }
   const provides = [`file:${dest}`, '*']
   if (!state.exists)
     return {
       summary: [`clone ${repo} to ${dest}`],
       differences: [{ subject: dest, before: '', after: `${target.commit}\n` }],
       provides,
-      data: { step: 'clone', kind: target.kind },
+      data: { step: 'clone', ...data },
     }
   if (state.changed.length > 0 && !args.force)
     throw new ModuleFailure(
@@ -94,19 +99,39 @@ export function planGit(args: GitArgs, state: GitState): Change<GitChanges> | un
     summary,
     differences: isMoved ? [{ subject: dest, before: `${head ?? ''}\n`, after: `${target.commit}\n` }] : [],
     provides,
-    data: { step: 'fetch', kind: target.kind },
+    data: { step: 'fetch', ...data },
   }
 }
 
+interface Target extends Required<Pick<GitChanges, 'kind' | 'commit'>> {
+  readonly isRef?: true
+}
+
 /** Resolves `version` to a commit. A branch wins over a tag of the same name, and annotated tags are peeled. */
-function targetOf(version: string, { refs, named }: GitState): { kind: GitChanges['kind']; commit: string } {
-  const found = (ref: string) => refs?.get(ref)
+export function targetOf(args: GitArgs, { refs, named }: GitState): Target {
+  const { version } = args
+  const found = (ref: string) => refs?.get(`${ref}^{}`) ?? refs?.get(ref)
   const head = found('HEAD')
   if (version === 'HEAD' && head) return { kind: 'head', commit: head }
   const branch = found(`refs/heads/${version}`)
   if (branch) return { kind: 'branch', commit: branch }
-  const tag = found(`refs/tags/${version}^{}`) ?? found(`refs/tags/${version}`)
+  const tag = found(`refs/tags/${version}`)
   if (tag) return { kind: 'tag', commit: tag }
+  const ref = remoteRefOf(args)
+  const other = ['', 'refs/', 'refs/heads/', 'refs/tags/'].map((start) => found(start + ref)).find(Boolean)
+  if (other) return { kind: 'commit', commit: other, isRef: true }
   if (/^[0-9a-f]{7,40}$/.test(version)) return { kind: 'commit', commit: named ?? version }
   throw new ModuleFailure(`the repository has no ${version}`)
+}
+
+/** Returns the remote's name for `version`, which differs if `refspec` maps a remote ref to it. */
+export function remoteRefOf({ version, refspec, remote }: GitArgs): string {
+  const [source = version, target = ''] = refspec?.replace(/^\+/, '').split(':') ?? []
+  if (version === 'FETCH_HEAD') return source
+  const short = (ref: string) =>
+    ref.replace(/^(refs\/)?(heads\/|tags\/|remotes\/)?/, '').replace(`${remote}/`, '')
+  const [name, [start = '', end]] = [short(version), short(target).split('*')]
+  if (end === undefined) return name === start ? source : version
+  const isMapped = name.startsWith(start) && name.endsWith(end)
+  return isMapped ? source.replace('*', () => name.slice(start.length, name.length - end.length)) : version
 }

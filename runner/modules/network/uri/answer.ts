@@ -54,7 +54,7 @@ export function answerOf(args: Args, completed: Completed): Answer {
 
 /** Returns the same `msg` as Ansible. */
 function messageOf(status: number, headers: string, body: Buffer): string {
-  if (status < 400) return `OK (${/^content-length:/im.test(headers) ? body.length : 'unknown'} bytes)`
+  if (status < 300) return `OK (${/^content-length:/im.test(headers) ? body.length : 'unknown'} bytes)`
   const reason = /^HTTP\/\S+ \d+ ?(.*)$/m.exec(headers.trimEnd().split('\r\n\r\n').at(-1) ?? '')?.[1]
   return `HTTP Error ${status}: ${reason?.trim() ?? ''}`
 }

@@ -37,7 +37,7 @@ export const keyId = (line: string): string | undefined => readKey(line)?.id
 const lineOf = ({ options, id, comment }: KeyLine) =>
   [options, id, comment].filter((part) => part !== '').join(' ')
 
-/** Adds or removes the keys and returns the new lines. Comments and other lines without a key are preserved. */
+/** Adds or removes the keys and returns the new lines. Only `exclusive` removes comments and keys of unknown types. */
 export function mergeKeys(spec: KeySpec, lines: readonly string[]): string[] {
   const wanted = spec.key.split('\n').flatMap((line) => {
     const key = readKey(line)
@@ -50,9 +50,8 @@ export function mergeKeys(spec: KeySpec, lines: readonly string[]): string[] {
   const seen = new Set<string>()
   const kept = lines.flatMap((line) => {
     const now = readKey(line)
-    if (!now) return [line]
-    const want = wanted.find(({ id }) => id === now.id)
-    if (!want) return spec.exclusive ? [] : [line]
+    const want = wanted.find(({ id }) => id === now?.id)
+    if (!now || !want) return spec.exclusive ? [] : [line]
     if (seen.has(now.id)) return []
     seen.add(now.id)
     const options = spec.key_options ?? (want.options || now.options)

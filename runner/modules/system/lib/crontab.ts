@@ -45,8 +45,16 @@ function jobLine({
 }
 
 function editVariable({ name, job = '', state }: CronSpec, lines: readonly string[]): readonly string[] {
-  const at = lines.findIndex((line) => line.replace(/\s*=.*$/s, '').trim() === name && line.includes('='))
-  const line = state === 'absent' ? [] : [`${name}="${job}"`]
+  const isIt = (line: string) => line.replace(/\s*=.*$/s, '').trim() === name && line.includes('=')
+  const wanted = state === 'absent' ? [] : [`${name}="${job}"`]
+  const first = lines.find(isIt)
   // Add a new variable at the top, because it applies only to the jobs below it.
-  return at < 0 ? [...line, ...lines] : lines.toSpliced(at, 1, ...line)
+  if (first === undefined) return [...wanted, ...lines]
+  return first === wanted[0] ? lines : lines.flatMap((line) => (isIt(line) ? wanted : [line]))
 }
+
+/** Returns the names of the jobs and variables of a crontab, as Ansible's result has them. */
+export const namesIn = (lines: readonly string[]) => ({
+  jobs: lines.flatMap((line) => /^#Ansible: (.*)/.exec(line)?.[1] ?? []),
+  envs: lines.flatMap((line) => /^([^\s=]+)=/.exec(line)?.[1] ?? []),
+})

@@ -110,6 +110,12 @@ describe.each(shellNames)('under %s', (name) => {
     }
   })
 
+  test('returns the commit of a version without cloning', async () => {
+    const dest = folder()
+    const { change, fields } = await play({ dest, version: 'v1', clone: false, update: false })
+    expect([change, fields.after, existsSync(dest)]).toEqual([undefined, run('rev-parse', 'v1^{}'), false])
+  })
+
   test('clones and updates a bare repository', async () => {
     const dest = folder()
     await play({ dest, bare: true })
@@ -131,6 +137,24 @@ const playWith = (variables: object, args: object) =>
     { host: localHost(['sh'], { ...env, ...variables }), controller: {} as never },
     true,
   )
+
+test.each([
+  [{ version: 'tags/v1' }, 'v1^{}'],
+  [{ version: 'refs/tags/v1', depth: 1 }, 'v1^{}'],
+  [{ version: 'refs/heads/old' }, 'old'],
+  [{ version: 'pr', refspec: '+refs/pull/5/head:refs/heads/pr' }, 'refs/pull/5/head'],
+  [{ version: '5/head', refspec: '+refs/pull/*:refs/heads/*' }, 'refs/pull/5/head'],
+  [
+    { version: 'origin/pr/5', refspec: '+refs/pull/*/head:refs/remotes/origin/pr/*', depth: 1 },
+    'refs/pull/5/head',
+  ],
+  [{ version: 'FETCH_HEAD', refspec: 'pull/5/head' }, 'refs/pull/5/head'],
+])('checks out %j, and changes nothing in the second run', async (given, ref) => {
+  run('update-ref', 'refs/pull/5/head', run('commit-tree', '-m', 'proposed', '-p', 'v1^{}', 'v1^{tree}'))
+  const args = { ...given, dest: join(mkdtempSync(join(root, 'to-')), 'clone') }
+  expect((await playWith({}, args)).fields.after).toBe(run('rev-parse', ref))
+  expect((await playWith({}, args)).change).toBeUndefined()
+})
 
 test('uses GIT_SSH_COMMAND from the environment', async () => {
   writeFileSync(join(root, 'ssh'), '#!/bin/sh\necho custom ssh >&2; exit 1\n', { mode: 0o755 })

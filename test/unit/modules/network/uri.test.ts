@@ -97,7 +97,12 @@ test('fails if the connection is refused, and rejects malformed or non-HTTP URLs
 
 test('honours follow_redirects', async () => {
   const none = await ask({ url: `${base}/moved`, follow_redirects: 'none', status_code: [302] })
-  expect(none.fields).toMatchObject({ status: 302, redirected: false, location: `${base}/json` })
+  expect(none.fields).toMatchObject({
+    status: 302,
+    msg: 'HTTP Error 302: Found',
+    redirected: false,
+    location: `${base}/json`,
+  })
   const sent = { url: `${base}/moved`, method: 'POST', body: 'x', status_code: [200, 302] }
   expect((await ask(sent)).fields).toMatchObject({ status: 302 })
   seen.length = 0

@@ -25,6 +25,21 @@ test('cron inserts a new variable at the top, and updates an existing one in pla
   expect(job({ name: 'PATH', env: true, job: '/bin' }, ['x', 'PATH = y'])).toEqual(['x', 'PATH="/bin"'])
 })
 
+test('cron updates and removes all assignments of a variable, and accepts an empty value', () => {
+  const lines = ['MAILTO=a', 'x', 'MAILTO=b']
+  expect(job({ name: 'MAILTO', env: true, job: '' }, lines)).toEqual(['MAILTO=""', 'x', 'MAILTO=""'])
+  expect(job({ name: 'MAILTO', env: true, state: 'absent' }, lines)).toEqual(['x'])
+})
+
+test('cron returns the names of jobs and variables', () => {
+  const args = cron.args.parse({ name: 'PATH', env: true, job: '/bin' })
+  const lines = ['MAILTO=a', '#Ansible: b', '* * * * * X=1 run']
+  expect(cron.result!(args, { kind: 'table', lines })).toMatchObject({
+    jobs: ['b'],
+    envs: ['PATH', 'MAILTO'],
+  })
+})
+
 test.each([
   [cron, { name: 'a', job: 'x', minute: '* * * * root' }],
   [cron, { name: 'a\nb', job: 'x' }],

@@ -1,0 +1,17 @@
+import { once } from 'node:events'
+import { type AddressInfo, createServer } from 'node:net'
+import { expect, onTestFinished, test } from 'vitest'
+import { waitFor } from '../../../../runner/modules/network/wait-for.js'
+import { runModule } from '../../../support/cases.js'
+import { localHost } from '../../../support/local-host.js'
+
+test('search_regex matches a line that the port sends', async () => {
+  const server = createServer((socket) => socket.end('SSH-2.0-OpenSSH_9.2\r\n')).listen(0, '127.0.0.1')
+  onTestFinished(() => void server.close())
+  await once(server, 'listening')
+  const { port } = server.address() as AddressInfo
+  const on = { host: localHost(['sh'], process.env), controller: {} as never }
+  const wait = (search_regex: string) => runModule(waitFor, { port, search_regex, timeout: 0 }, on, true)
+  expect((await wait('OpenSSH_(\\d+)')).fields.match_groups).toEqual(['9'])
+  await expect(wait('dropbear')).rejects.toThrow('is not started after 0 s')
+})
