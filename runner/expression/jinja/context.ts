@@ -44,6 +44,7 @@ export function contextOf(scope: Scope, file: SourceFile, search?: Search): Cont
     variable: (name) => overDefault(scope, name) ?? variable(scope, name) ?? fromPython(scope, name),
     isOwn: (kind, name) => scope.functions?.plugins?.isOwn(kind, name) ?? false,
     beforeCall: (kind, name) => beforeCall(scope, kind, name),
+    beforeVolatile: () => beforeImpure(scope, 'volatile'),
     warn(text) {
       beforeImpure(scope, 'volatile')
       scope.effects?.warn?.(`${file.path}: ${text}`)

@@ -61,6 +61,8 @@ export class Given {
 export interface Definition {
   /** Whether the operand may be undefined, as for `default` and `is defined`. */
   readonly takesUndefined: boolean
+  /** Whether the result depends on files, the clock or random numbers. Otherwise it may be cached and computed early. */
+  readonly isVolatile?: true
   /** The parameter names. A unit test checks that the implementation reads each one. */
   readonly parameters: readonly string[]
   call(value: unknown, positional: readonly unknown[], named: Options, host: Host, name: string): unknown
@@ -77,7 +79,7 @@ function isEmpty(named: Options): boolean {
 export type Run = (value: unknown, given: Given) => unknown
 
 /**
- * Defines a filter or test.
+ * Defines a pure filter or test: its result depends only on its arguments and the environment variables.
  * @param parameters space-separated parameter names. As in Python, `*` accepts extra positional arguments, names after it
  * are keyword-only, and `**` accepts extra keyword arguments. `name=value` accepts only that value, for options whose
  * other values are not implemented. Any other argument is an error.
@@ -120,6 +122,12 @@ export function define(parameters: string, run: Run, { takesUndefined = false } 
     },
   }
 }
+
+/** Defines a filter or test that reads files, the clock or random numbers. */
+export const defineVolatile = (parameters: string, run: Run): Definition => ({
+  ...define(parameters, run),
+  isVolatile: true,
+})
 
 /** @throws ValueError naming the first unknown option */
 export function checkOptions(owner: string, options: Options, known: readonly string[]): void {

@@ -12,7 +12,7 @@ import {
   typeName,
   Undefined,
 } from '../values/values.js'
-import { type Definition, define, type Given, type Run } from './define.js'
+import { type Definition, define, defineVolatile, type Given, type Run } from './define.js'
 import { filters } from './filters.js'
 import { isVersion, versionOrders } from './versions.js'
 
@@ -72,16 +72,16 @@ const version = define('version operator strict version_type', (value, given) =>
   isVersion(value, given.get('version', ''), given.text('operator', 'eq') || 'eq', versionType(given)),
 )
 const isKind = (kind: string): Definition =>
-  define('', (value, { host }) => host.controller.kindOf(toText(value)) === kind)
+  defineVolatile('', (value, { host }) => host.controller.kindOf(toText(value)) === kind)
 const [directory, file] = [isKind('directory'), isKind('file')]
-const link = define('', (value, { host }) => host.controller.isLink(toText(value)))
-const sameFile = define('other', (value, given) => {
+const link = defineVolatile('', (value, { host }) => host.controller.isLink(toText(value)))
+const sameFile = defineVolatile('other', (value, given) => {
   const [one, other] = [toText(value), given.text('other')].map(
     (path) => given.host.controller.inodeOf(path) ?? fail(`same_file: there is no file ${path}`),
   )
   return one!.dev === other!.dev && one!.ino === other!.ino
 })
-const mount = define('', (value, { host: { controller } }) => {
+const mount = defineVolatile('', (value, { host: { controller } }) => {
   const [own, parent] = ['', '/..'].map((end) => controller.inodeOf(toText(value) + end))
   return (
     !!own &&
@@ -114,14 +114,14 @@ const table: Readonly<Record<string, Definition>> = {
   divisibleby: define('num', (value, given) => toNumber(value) % given.number('num', 1) === 0),
   escaped: define('', () => false),
   even: define('', (value) => toNumber(value) % 2 === 0),
-  exists: define('', (value, { host }) => host.controller.kindOf(toText(value)) !== null),
+  exists: defineVolatile('', (value, { host }) => host.controller.kindOf(toText(value)) !== null),
   false: define('', (value) => value === false),
   falsy: define('convert_bool', (value, given) => !isTruthy(value, given)),
   filter: define('', (value) => filters.has(toText(value))),
   finished: ofResult('finished', (result) => flag(result.finished ?? 1)),
   float: define('', (value) => typeName(value) === 'float'),
   in: define('other', (value, given) => contains(given.get('other'), value)),
-  link_exists: define(
+  link_exists: defineVolatile(
     '',
     (value, { host: { controller } }) =>
       controller.isLink(toText(value)) || controller.kindOf(toText(value)) !== null,

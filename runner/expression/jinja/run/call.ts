@@ -64,7 +64,7 @@ function call(
     if (kind === 'filter' && value instanceof Undefined && !(value instanceof Missing)) return value
     if (!(value instanceof Missing)) defined(value)
   }
-  frame.context.beforeCall?.(kind, short)
+  if (definition.isVolatile) frame.context.beforeVolatile?.()
   return definition.call(value, positional, named, new FrameHost(frame), name)
 }
 

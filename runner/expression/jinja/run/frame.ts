@@ -17,6 +17,8 @@ export interface Context {
   variable(name: string): { readonly value: unknown } | undefined
   /** @throws if the function must not run now */
   beforeCall?(kind: CallKind, name: string): void
+  /** @throws if files, the clock or random numbers must not be read now */
+  beforeVolatile?(): void
   /** Shows a warning. The text must not contain values, because the task may have `no_log`. */
   warn?(text: string): void
   lookup?(name: string): Lookup | undefined

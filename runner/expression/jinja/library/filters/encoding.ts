@@ -4,7 +4,7 @@ import { parseJson } from '../../../float.js'
 import { toText } from '../../values/text.js'
 import { defined, fail, toList, toNumber, truth } from '../../values/values.js'
 import { decode, encode } from '../charsets.js'
-import { type Definition, define, type Given } from '../define.js'
+import { type Definition, define, defineVolatile, type Given } from '../define.js'
 import { dumpJson } from '../json.js'
 import { passwordHash } from '../password-hash.js'
 import { dumpYaml } from '../yaml.js'
@@ -102,7 +102,7 @@ export const encodingFilters: Readonly<Record<string, Definition>> = {
   ),
   hash: define('hashtype', (value, given) => digest(value, given.text('hashtype', 'sha1'))),
   md5: define('', (value) => digest(value, 'md5')),
-  password_hash: define('hashtype salt salt_size rounds ident=None', (value, given) => {
+  password_hash: defineVolatile('hashtype salt salt_size rounds ident=None', (value, given) => {
     const [salt, size, rounds] = ['salt', 'salt_size', 'rounds'].map((name) => given.get(name, null))
     return passwordHash(toText(value), given.text('hashtype', 'sha512'), {
       salt: salt === null ? undefined : toText(salt),

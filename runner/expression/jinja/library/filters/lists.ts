@@ -14,7 +14,7 @@ import {
   Undefined,
 } from '../../values/values.js'
 import { attributeOf, attributeReader, memberOf } from '../attribute.js'
-import { checkOptions, type Definition, define, type Given, type Run } from '../define.js'
+import { checkOptions, type Definition, define, defineVolatile, type Given, type Run } from '../define.js'
 import { PythonRandom } from '../random.js'
 import { looseOrder } from '../versions.js'
 
@@ -202,7 +202,7 @@ export const listFilters: Readonly<Record<string, Definition>> = {
       [[]],
     )
   }),
-  random: define('start step seed', (value, given) => {
+  random: defineVolatile('start step seed', (value, given) => {
     const below = randomSource(given.get('seed', null))
     const end = numberOf(value)
     if (end === undefined) {
@@ -221,7 +221,7 @@ export const listFilters: Readonly<Record<string, Definition>> = {
   ),
   select: define('* **', selection(true)),
   selectattr: define('* **', attributeSelection(true)),
-  shuffle: define('seed', (value, given) => {
+  shuffle: defineVolatile('seed', (value, given) => {
     const items = [...toList(value)]
     const below = randomSource(given.get('seed', null))
     for (let index = items.length - 1; index > 0; index--) {

@@ -1,7 +1,7 @@
 import { posix } from 'node:path'
 import { toText } from '../../values/text.js'
 import { toList } from '../../values/values.js'
-import { type Definition, define } from '../define.js'
+import { type Definition, define, defineVolatile } from '../define.js'
 
 const { isAbsolute, normalize, relative } = posix
 
@@ -28,7 +28,7 @@ export const pathFilters: Readonly<Record<string, Definition>> = {
       (written, a?: string, b?: string) => host.controller.environment(a ?? b!) ?? written,
     ),
   ),
-  fileglob: define('', (value, { host }) =>
+  fileglob: defineVolatile('', (value, { host }) =>
     host.controller.glob(toText(value)).filter((path) => host.controller.kindOf(path) === 'file'),
   ),
   normpath: define('', (value) => normalize(toText(value)).replace(/(?<=.)\/$/, '')),
@@ -39,7 +39,7 @@ export const pathFilters: Readonly<Record<string, Definition>> = {
         isAbsolute(part) ? part : path === '' || path.endsWith('/') ? path + part : `${path}/${part}`,
       ),
   ),
-  realpath: define('', (value, { host }) => host.controller.realPath(toText(value))),
+  realpath: defineVolatile('', (value, { host }) => host.controller.realPath(toText(value))),
   relpath: define('start', (value, given) => relative(given.text('start', '.'), toText(value)) || '.'),
   splitext: define('', (value) => {
     const [, root, extension] = /^(.*?(?:^|\/)\.*[^/]*?)(\.[^./]*)?$/s.exec(toText(value))!

@@ -1,11 +1,11 @@
 import { toText } from '../../values/text.js'
 import { fail, toNumber } from '../../values/values.js'
 import { readTime } from '../datetime.js'
-import { type Definition, define } from '../define.js'
+import { type Definition, define, defineVolatile } from '../define.js'
 import { formatTime } from '../time.js'
 
 export const timeFilters: Readonly<Record<string, Definition>> = {
-  strftime: define('second utc', (value, given) => {
+  strftime: defineVolatile('second utc', (value, given) => {
     const second = given.get('second', null)
     const date =
       second === null
