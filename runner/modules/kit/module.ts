@@ -95,19 +95,8 @@ export interface ModuleDoc {
   readonly examples: readonly string[]
 }
 
-/**
- * A module brings one kind of host resource to a desired state in at most two round trips: `probe` reads the current state,
- * `diff` plans the change and `apply` makes it. The engine never calls `apply` in check mode.
- */
-export interface Module<A = unknown, S = unknown, C = unknown> {
-  readonly name: string
-  readonly doc: ModuleDoc
-  /** An object schema that rejects unknown arguments. */
-  readonly args: z.ZodType<A>
-  /** Maps Ansible's alternative argument names to the canonical ones. */
-  readonly aliases?: Readonly<Record<string, string>>
-  /** The argument that Ansible's free form `module: text` sets, as for `command`. */
-  readonly freeForm?: string
+/** How the engine may schedule a module's work. */
+export interface ModuleScheduling {
   /**
    * Whether the module supports `async`. This requires that `apply` runs a single script and derives its result from that
    * script's output and exit code.
@@ -124,6 +113,10 @@ export interface Module<A = unknown, S = unknown, C = unknown> {
   readonly ignoresLock?: true
   /** Whether the module waits for the host itself. A failed connection is then an error of the script, not of the task. */
   readonly awaitsHost?: true
+}
+
+/** When a module's probe may run before the task's turn, and how long its result is valid. */
+export interface ModulePrefetching<S, C> {
   /**
    * Whether the probe may be sent early, together with those of preceding tasks. Its result is used if none of those tasks
    * changes anything. The probe must be quick, never wait, and read only state that this host's tasks or manual edits change.
@@ -140,6 +133,14 @@ export interface Module<A = unknown, S = unknown, C = unknown> {
   filesRead?(state: S): readonly string[] | undefined
   /** Returns all files and directories that `apply` creates or replaces, if it changes nothing else on the host. */
   filesWritten?(change: Change<C>): readonly string[] | undefined
+}
+
+/** Ansible's forms of a module's arguments and results. */
+export interface AnsibleForms {
+  /** Maps Ansible's alternative argument names to the canonical ones. */
+  readonly aliases?: Readonly<Record<string, string>>
+  /** The argument that Ansible's free form `module: text` sets, as for `command`. */
+  readonly freeForm?: string
   /** Argument defaults for Ansible tasks, if they differ from the schema's. */
   readonly ansibleDefaults?: Readonly<Record<string, unknown>>
   /**
@@ -147,6 +148,24 @@ export interface Module<A = unknown, S = unknown, C = unknown> {
    * is not resolved against the working directory.
    */
   sourceOnHost?(given: Readonly<Record<string, unknown>>): 'path' | 'text' | undefined
+  /** Returns result fields that exist only for Ansible tasks, or that have a different meaning in them. */
+  ansibleFields?(fields: ResultFields, differences: readonly Difference[]): ResultFields
+  /** Returns the `diff` field that Ansible tasks register in diff mode, if it is not a list of before/after pairs. */
+  ansibleDiff?(differences: readonly Difference[], fields: ResultFields): unknown
+}
+
+/**
+ * A module brings one kind of host resource to a desired state in at most two round trips: `probe` reads the current state,
+ * `diff` plans the change and `apply` makes it. The engine never calls `apply` in check mode.
+ */
+export interface Module<A = unknown, S = unknown, C = unknown>
+  extends ModuleScheduling,
+    ModulePrefetching<S, C>,
+    AnsibleForms {
+  readonly name: string
+  readonly doc: ModuleDoc
+  /** An object schema that rejects unknown arguments. */
+  readonly args: z.ZodType<A>
   /** Reads or renders files on the controller, like an Ansible action plugin. Also runs in check mode. */
   prepare?(args: A, controller: Controller): Promise<A>
   /** Reads the host's current state, in one round trip. Must not change anything. */
@@ -169,10 +188,6 @@ export interface Module<A = unknown, S = unknown, C = unknown> {
   apply(host: ApplyHost, args: A, change: Change<C>): Promise<ResultFields>
   /** Returns the result fields that do not depend on `apply`. */
   result?(args: A, state: S): ResultFields
-  /** Returns result fields that exist only for Ansible tasks, or that have a different meaning in them. */
-  ansibleFields?(fields: ResultFields, differences: readonly Difference[]): ResultFields
-  /** Returns the `diff` field that Ansible tasks register in diff mode, if it is not a list of before/after pairs. */
-  ansibleDiff?(differences: readonly Difference[], fields: ResultFields): unknown
 }
 
 /** A module with its type parameters erased, as the registry and the engine store it. */
