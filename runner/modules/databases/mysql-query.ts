@@ -1,19 +1,9 @@
 import { randomBytes } from 'node:crypto'
 import { z } from 'zod'
-import { defineModule } from '../kit/module.js'
 import { bool, name, text, withoutNul } from '../kit/schema.js'
-import { hiding, isUnavailable, type Row } from './lib/define.js'
+import { isUnavailable, type Row } from './lib/define.js'
 import { askMysql, mysqlAliases, mysqlLogin, mysqlName, mysqlText, runMysql } from './lib/mysql.js'
-import {
-  fieldsOfQuery,
-  filled,
-  planQuery,
-  type QueryState,
-  queryArgs,
-  type Results,
-  readsOnly,
-  refuseBothKinds,
-} from './lib/queries.js'
+import { defineQueryModule, queryArgs, type Results, refuseBothKinds } from './lib/queries.js'
 import { maskSql } from './lib/sql-text.js'
 
 const args = z
@@ -89,9 +79,8 @@ function resultsOf(
 const newMark = () => `tsplay_${randomBytes(8).toString('hex')}`
 
 /** Runs user-supplied SQL in MySQL or MariaDB. */
-export const mysqlQuery = defineModule({
+export const mysqlQuery = defineQueryModule({
   name: 'mysql_query',
-  probeHasEffects: true,
   doc: {
     summary: 'Run SQL statements in MySQL and MariaDB',
     description:
@@ -103,19 +92,16 @@ export const mysqlQuery = defineModule({
   },
   args: args as z.ZodType<Args>,
   aliases: mysqlAliases,
-  async probe(host, values: Args): Promise<QueryState> {
-    const statements = filled(values, literal)
-    if (!statements.every((one) => readsOnly(one, 'mysql'))) return { read: undefined }
+  dialect: 'mysql',
+  literal,
+  async read(host, values, statements) {
     const mark = newMark()
-    const answer = await hiding(values, () => askMysql(host, values, session(values, statements, mark)))
-    return isUnavailable(answer) ? answer : { read: resultsOf(values, statements, answer, mark) }
+    const answer = await askMysql(host, values, session(values, statements, mark))
+    return isUnavailable(answer) ? answer : resultsOf(values, statements, answer, mark)
   },
-  diff: (args, state) => planQuery(args, state),
-  async apply(host, values) {
-    const statements = filled(values, literal)
+  async run(host, values, statements) {
     const mark = newMark()
-    const run = () => runMysql(host, values, session(values, statements, mark), 'run the query')
-    return resultsOf(values, statements, await hiding(values, run), mark)
+    const answer = await runMysql(host, values, session(values, statements, mark), 'run the query')
+    return resultsOf(values, statements, answer, mark)
   },
-  result: (_args, state) => fieldsOfQuery(state),
 })

@@ -1,19 +1,8 @@
 import { z } from 'zod'
-import { defineModule } from '../kit/module.js'
 import { bool, name, textList } from '../kit/schema.js'
-import { hiding } from './lib/define.js'
 import { askPsql, pgName, pgText, postgresqlAliases, postgresqlLogin, runPsql } from './lib/postgresql.js'
 import { outputFormat, readResult, readStatement } from './lib/postgresql-statement.js'
-import {
-  fieldsOfQuery,
-  filled,
-  planQuery,
-  type QueryState,
-  queryArgs,
-  type Results,
-  readsOnly,
-  refuseBothKinds,
-} from './lib/queries.js'
+import { defineQueryModule, queryArgs, type Results, refuseBothKinds } from './lib/queries.js'
 
 const args = z
   .strictObject({
@@ -85,9 +74,8 @@ function resultOf(statement: string, output: string) {
 }
 
 /** Runs user-supplied SQL in PostgreSQL. */
-export const postgresqlQuery = defineModule({
+export const postgresqlQuery = defineQueryModule({
   name: 'postgresql_query',
-  probeHasEffects: true,
   doc: {
     summary: 'Run SQL statements in PostgreSQL',
     description:
@@ -100,17 +88,12 @@ export const postgresqlQuery = defineModule({
   },
   args: args as z.ZodType<Args>,
   aliases: { ...postgresqlAliases, db: 'login_db' },
-  async probe(host, values: Args): Promise<QueryState> {
-    const statements = filled(values, literal)
-    if (!statements.every((one) => readsOnly(one, 'postgresql'))) return { read: undefined }
-    const answer = await hiding(values, () => askPsql(host, values, session(values, statements)))
-    return typeof answer === 'string' ? { read: resultsOf(values, statements, answer) } : answer
+  dialect: 'postgresql',
+  literal,
+  async read(host, values, statements) {
+    const answer = await askPsql(host, values, session(values, statements))
+    return typeof answer === 'string' ? resultsOf(values, statements, answer) : answer
   },
-  diff: (args, state) => planQuery(args, state),
-  async apply(host, values) {
-    const statements = filled(values, literal)
-    const run = () => runPsql(host, values, session(values, statements), 'run the query')
-    return resultsOf(values, statements, await hiding(values, run))
-  },
-  result: (_args, state) => fieldsOfQuery(state),
+  run: async (host, values, statements) =>
+    resultsOf(values, statements, await runPsql(host, values, session(values, statements), 'run the query')),
 })

@@ -1,7 +1,14 @@
 import { z } from 'zod'
-import { type Change, ModuleFailure, type ResultFields } from '../../kit/module.js'
+import {
+  type ApplyHost,
+  defineModule,
+  type Module,
+  ModuleFailure,
+  type ProbeHost,
+  type ResultFields,
+} from '../../kit/module.js'
 import { text, withoutNul } from '../../kit/schema.js'
-import { isUnavailable, type Unavailable, unavailable } from './define.js'
+import { hiding, isUnavailable, type Unavailable, unavailable } from './define.js'
 import { type Dialect, maskSql } from './sql-text.js'
 
 /** The arguments shared by modules that run user-supplied SQL. */
@@ -39,18 +46,47 @@ export interface Results extends ResultFields {
 }
 
 /** If all statements are read-only, the probe runs them and stores their results in `read`. */
-export type QueryState = Unavailable | { readonly read: Results | undefined }
+type QueryState = Unavailable | { readonly read: Results | undefined }
 
-export function planQuery({ query }: Given, state: QueryState): Change<undefined> | undefined {
-  const title = `run ${query.map(shown).join('; ')}`
-  if (isUnavailable(state)) return { ...unavailable(title, state), data: undefined }
-  return state.read ? undefined : { summary: [title], data: undefined }
+/** The parts of a query module that depend on the kind of database. */
+interface QueryModule<A> extends Pick<Module<A>, 'name' | 'doc' | 'args' | 'aliases'> {
+  readonly dialect: Dialect
+  /** Returns a value as SQL. */
+  literal(value: unknown): string
+  /** Runs read-only statements. */
+  read(host: ProbeHost, args: A, statements: readonly string[]): Promise<Results | Unavailable>
+  run(host: ApplyHost, args: A, statements: readonly string[]): Promise<Results>
 }
 
-export function fieldsOfQuery(state: QueryState): ResultFields {
-  if (isUnavailable(state) || !state.read) return {}
-  const { changed: _, ...fields } = state.read
-  return fields
+/** Defines a module that runs user-supplied SQL. */
+export function defineQueryModule<A extends Given & Parameters<typeof hiding>[0]>({
+  dialect,
+  literal,
+  read,
+  run,
+  ...module
+}: QueryModule<A>) {
+  return defineModule<A, QueryState, undefined>({
+    ...module,
+    probeHasEffects: true,
+    async probe(host, args) {
+      const statements = filled(args, literal)
+      if (!statements.every((one) => readsOnly(one, dialect))) return { read: undefined }
+      const answer = await hiding(args, () => read(host, args, statements))
+      return isUnavailable(answer) ? answer : { read: answer }
+    },
+    diff({ query }, state) {
+      const title = `run ${query.map(shown).join('; ')}`
+      if (isUnavailable(state)) return { ...unavailable(title, state), data: undefined }
+      return state.read ? undefined : { summary: [title], data: undefined }
+    },
+    apply: (host, args) => hiding(args, () => run(host, args, filled(args, literal))),
+    result(_args, state) {
+      if (isUnavailable(state) || !state.read) return {}
+      const { changed: _, ...fields } = state.read
+      return fields
+    },
+  })
 }
 
 /** Substitutes the arguments into the statements. @throws ModuleFailure if a value is missing */
