@@ -6,8 +6,8 @@ type Table = Readonly<Record<string, OptionRow>>
 
 /** Formats groups of options, with a title per group and a line per option. */
 export function optionLines(groups: Readonly<Record<string, Table>>): string {
-  const left = (name: string, { short, value }: OptionRow): string =>
-    `  ${short ? `-${short}, ` : '    '}--${name}${value ? ` ${value}` : ''}`
+  const left = (name: string, { short, value, bare }: OptionRow): string =>
+    `  ${short ? `-${short}, ` : '    '}--${name}${value ? ` ${bare ? `[${value}]` : value}` : ''}`
   const rows = Object.values(groups).flatMap((table) => Object.entries(table))
   const width = Math.max(...rows.map(([name, row]) => left(name, row).length))
   return Object.entries(groups)

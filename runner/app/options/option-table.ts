@@ -135,7 +135,7 @@ export const sharding = {
     read: oneOf('kubernetes'),
   },
   shards: { type: 'string', value: 'N', help: 'number of pods of that Job', read: positive },
-  image: { type: 'string', value: 'IMAGE', help: 'their image, with the same tsplay' },
+  image: { type: 'string', value: 'IMAGE', help: 'container image with this version of tsplay' },
   'kube-context': { type: 'string', value: 'NAME', help: 'context of kubectl (the current one)' },
   namespace: { type: 'string', value: 'NAME', help: 'namespace of the Job (that of the context)' },
   send: {

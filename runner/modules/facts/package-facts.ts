@@ -84,7 +84,7 @@ export const packageFacts = defineModule({
     }
     if (!packages)
       throw new ModuleFailure(
-        `no package manager was found: ${[...managers].join(', ')}`,
+        `no package manager found (tried ${[...managers].join(', ')})`,
         {},
         'manager may be apt, rpm, apk or pacman',
       )

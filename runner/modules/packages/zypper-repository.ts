@@ -100,7 +100,7 @@ export const zypperRepository = defineModule({
     const script = probeScript({ ...values, ...webOptions({ url, sha256: '', headers: {} }) })
     const [known = '', wanted = ''] = outputText((await host.query(script)).stdout).split(/^=== wanted$/m)
     const [told] = readRepos(wanted)
-    if (isFile && !told) throw new ModuleFailure(`${repo} has no repository`)
+    if (isFile && !told) throw new ModuleFailure(`the file ${repo} defines no repository`)
     return { known: readRepos(known), told }
   },
   diff(args, { known, told }): Change<string> | undefined {

@@ -203,7 +203,8 @@ function readAccount(lines: readonly string[]): Account | undefined {
   const [entry = '', group = '', all = ''] = lines
   if (entry === '') return undefined
   const [, , uid, gid, comment = '', home = '', shell = ''] = entry.split(':')
-  if (uid === undefined) throw new ModuleFailure(`getent printed ${JSON.stringify(entry)}`)
+  if (uid === undefined)
+    throw new ModuleFailure(`cannot parse the output of getent: ${JSON.stringify(entry)}`)
   const [names = [], gids = []] = all.split(':').map((list) => list.split(' '))
   return {
     uid: Number(uid),

@@ -5,4 +5,4 @@
 - name: fails for an unavailable package manager
   shells: [dash, bash]
   args: { manager: portage }
-  expect: { error: "no package manager was found: portage" }
+  expect: { error: "no package manager found (tried portage)" }

@@ -51,7 +51,7 @@ function request(path: string, message: Buffer, timeoutMs: number): Promise<Buff
       if (error) reject(error)
       else resolve(received.subarray(4, 4 + received.readUInt32BE(0)))
     }
-    socket.setTimeout(timeoutMs, () => finish(new Error('the agent does not answer')))
+    socket.setTimeout(timeoutMs, () => finish(new Error('ssh-agent does not answer')))
     socket.once('error', finish)
     socket.once('close', () => finish(new Error('the agent closed the connection')))
     socket.on('data', (chunk) => {
