@@ -111,7 +111,9 @@ describe.each(slowTestShells)('under %s', (shell) => {
       'delete ConfigMap default/lab-a',
       'delete ConfigMap kube-system/lab-b',
     ])
-    await expect(play('k8s_manifest', { definition, kubectl: '/bin/false' })).rejects.toThrow()
+    await expect(play('k8s_manifest', { definition, kubectl: '/bin/false' })).rejects.toThrow(
+      'failed: exit code 1',
+    )
   })
 
   test('reports the last observed state on timeout', async () => {
@@ -168,7 +170,9 @@ describe.each(slowTestShells)('under %s', (shell) => {
   })
 
   test('fails when kubectl fails instead of treating the node as absent', async () => {
-    await expect(play('k8s_node', { name: 'server-1', kubectl: '/bin/false' })).rejects.toThrow()
+    await expect(play('k8s_node', { name: 'server-1', kubectl: '/bin/false' })).rejects.toThrow(
+      'failed: exit code 1',
+    )
     await expect(play('k8s_wait', { api: true, kubectl: '/nonexistent', timeout: 0 })).rejects.toThrow(
       'not ready',
     )

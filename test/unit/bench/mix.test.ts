@@ -77,7 +77,7 @@ describe('recap parsing', () => {
     expect(() => checkRecap(text, 2, 70)).not.toThrow()
     expect(() => checkRecap(text, 3, 70)).toThrow('expected 3 hosts')
     expect(() => checkRecap(text, 2, 0)).toThrow('0 changes')
-    expect(() => checkRecap(text.replace('unreachable=0', 'unreachable=1'), 2, 'any')).toThrow()
+    expect(() => checkRecap(text.replace('unreachable=0', 'unreachable=1'), 2, 'any')).toThrow('"failed":1')
   })
 })
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { EvaluationError } from '../../../runner/expression/compiled.js'
 import { play } from '../../support/playbook.js'
 import { evaluate, print, render, scopeOf, tree } from './support.js'
 
@@ -52,8 +53,8 @@ describe('values that look like code', () => {
     (x) => {
       expect(evaluate('vars[x] ?? 1', { x })).toBe(1)
       for (const base of ['({})', '[]', "'a'", '1', '[].map']) {
-        expect(() => render(`a: "<%= ${base}[x] %>"\n`, { x })).toThrow()
-        expect(() => print(`<%= ${base}[x] %>`, { x })).toThrow()
+        expect(() => render(`a: "<%= ${base}[x] %>"\n`, { x })).toThrow(EvaluationError)
+        expect(() => print(`<%= ${base}[x] %>`, { x })).toThrow(EvaluationError)
       }
       for (const each of [Object, Array, String, Number, Function])
         expect(Object.isFrozen(each.prototype)).toBe(false)

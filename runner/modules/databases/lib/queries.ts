@@ -59,7 +59,7 @@ interface QueryModule<A> extends Pick<Module<A>, 'name' | 'doc' | 'args' | 'alia
 }
 
 /** Defines a module that runs user-supplied SQL. */
-export function defineQueryModule<A extends Given & Parameters<typeof hiding>[0]>({
+export function defineQueryModule<A extends Given>({
   dialect,
   literal,
   read,

@@ -8,9 +8,10 @@ import { Given } from '../../../../runner/expression/jinja/library/define.js'
 import { filters } from '../../../../runner/expression/jinja/library/filters.js'
 import { tests } from '../../../../runner/expression/jinja/library/tests.js'
 import { lookupOf } from '../../../../runner/expression/jinja/lookups.js'
+import { JinjaSyntaxError } from '../../../../runner/expression/jinja/parse/delimiters.js'
 import type { Context } from '../../../../runner/expression/jinja/run/frame.js'
 import { readCondition, readTemplate } from '../../../../runner/expression/jinja/run/template.js'
-import { truth } from '../../../../runner/expression/jinja/values/values.js'
+import { truth, UndefinedError, ValueError } from '../../../../runner/expression/jinja/values/values.js'
 import { omit } from '../../../../runner/expression/omit.js'
 import { Keyring } from '../../../../runner/secrets/vault/keyring.js'
 import { toPlain } from '../../../../runner/syntax/read.js'
@@ -77,11 +78,18 @@ const differences: Readonly<Record<string, unknown>> = {
   '{{ "yes" if no_ }}': '',
 }
 
+/** The template must fail with an error of Jinja, not with a crash such as a TypeError. */
+function expectRefusal(kind: Kind, text: string): void {
+  const isOfJinja = (error: unknown) =>
+    [ValueError, UndefinedError, JinjaSyntaxError].some((type) => error instanceof type)
+  expect(() => render[kind](text)).toThrow(expect.toSatisfy(isOfJinja))
+}
+
 describe.each(Object.keys(render) as Kind[])('%s match the recorded output of ansible-core', (kind) => {
   it.each(Object.entries(results[kind]))('%j', (text, { value, error }) => {
     if (text in differences) expect(render[kind](text)).toEqual(differences[text])
     else if (error === undefined) expect(render[kind](text)).toEqual(value)
-    else expect(() => render[kind](text)).toThrow()
+    else expectRefusal(kind, text)
   })
 })
 
@@ -103,7 +111,7 @@ it('every filter and test reads all the parameters that it declares', () => {
   }
   for (const kind of Object.keys(render) as Kind[])
     for (const [text, { error }] of Object.entries(results[kind]))
-      if (error && !(text in differences)) expect(() => render[kind](text)).toThrow()
+      if (error && !(text in differences)) expectRefusal(kind, text)
       else render[kind](text)
   for (const text of unrecorded) render.texts(`{{ ${text} }}`)
   expect([...unread]).toEqual([])

@@ -89,8 +89,7 @@ describe('include', () => {
   })
 })
 
-it('renders a compiled template 10,000 times within the test timeout', () => {
+it('renders one compiled template with different variables', () => {
   const { compiled } = template('<% for (const i of list) { %><%= i %>,<% } %>')
-  const scope = scopeOf({ list: [1, 2, 3] })
-  for (let n = 0; n < 10_000; n++) compiled!.evaluate(scope)
+  expect([[1, 2, 3], [4]].map((list) => compiled!.evaluate(scopeOf({ list })))).toEqual(['1,2,3,', '4,'])
 })

@@ -213,11 +213,13 @@ describe('without curl', () => {
       for (const host of hosts) await get({ url: elsewhere, force: true }, true, host)
       expect(seen).toEqual(hosts.map(() => `${elsewhere} - -`))
       for (const host of hosts)
-        await expect(get({ url: elsewhere, force: true, use_proxy: false }, true, host)).rejects.toThrow()
+        await expect(get({ url: elsewhere, force: true, use_proxy: false }, true, host)).rejects.toThrow(
+          /resolve|bad address/,
+        )
       const ask = (more: object) =>
         runModule(uri, { url: elsewhere, ...more }, { host: hosts[0] } as never, true)
       expect((await ask({})).fields.status).toBe(200)
-      await expect(ask({ use_proxy: false })).rejects.toThrow()
+      await expect(ask({ use_proxy: false })).rejects.toThrow(/resolve/)
       expect(seen).toHaveLength(hosts.length + 1)
     },
   )

@@ -6,7 +6,7 @@ import { findSum } from '../../../../runner/modules/files/get-url.js'
 import { modeAfter } from '../../../../runner/modules/files/lib/mode.js'
 import { problemsOf } from '../../../../runner/modules/kit/problems.js'
 import { bool, mode, path, seconds, text, textList } from '../../../../runner/modules/kit/schema.js'
-import { joinWords, splitShellWords } from '../../../../runner/modules/kit/shell-words.js'
+import { joinWords, splitShellWords, WordsError } from '../../../../runner/modules/kit/shell-words.js'
 import { moduleAliases } from '../../../../runner/modules/registry.js'
 import { anyText } from '../../../support/any-text.js'
 import { findModule, modules } from '../../../support/library.js'
@@ -78,7 +78,7 @@ test.each([
 ])('splits %j as shlex does', (line, words) => expect(splitShellWords(line)).toEqual(words))
 
 test.each(["'a", '"a', 'a\\'])('splitShellWords rejects %s', (line) =>
-  expect(() => splitShellWords(line)).toThrow(),
+  expect(() => splitShellWords(line)).toThrow(WordsError),
 )
 
 test.each([

@@ -222,7 +222,7 @@ describe.each(shells())('the apk database under $name', ({ argv, env, close }) =
   test('fails if the database is unreadable', async () => {
     await expect(
       probePackages(host, spec({ use: 'apk', names: ['curl'] }), join(folder, 'none')),
-    ).rejects.toThrow()
+    ).rejects.toThrow(join(folder, 'none'))
   })
 })
 

@@ -106,7 +106,7 @@ describe.skipIf(!hasFlock).each(shells.map((shell) => ({ name: shell.join(' '), 
       const folder = temporaryFolder()
       const reads = open(lock(folder, '1-a'))
       await reads.run({ body: 'true' })
-      expect(() => readFileSync(`${folder}/.tsplay.lock`)).toThrow()
+      expect(() => readFileSync(`${folder}/.tsplay.lock`)).toThrow('ENOENT')
       await eventually(() => reads.idle)
     })
   },
