@@ -35,10 +35,6 @@
     - include_role: { name: container_runtime }
       when: kubeadm_mode === 'cluster' && !kubeadm_state.adopted
 
-    # A running node switches its driver later, during the rollout. The runtime of an adopted node is not changed.
-    - include_role: { name: cgroup_driver }
-      when: "!kubeadm_state.adopted && (!kubeadm_state.joined || kubeadm_state.driver === kube_cgroup_driver)"
-
     - import_role: { name: firewall }
       when: kubeadm_mode === 'cluster'
 

@@ -24,6 +24,16 @@
       vars: { kubeadm_saved_in: /var/lib/tsplay-kubeadm/before-upgrade }
       when: kubeadm_plan.saves
 
+- name: Restart the container runtimes, servers one at a time
+  hosts: <%= kubeadm_runtime_turns.hosts %>
+  become: true
+  gather_facts: false
+  serial: <%= kubeadm_runtime_turns.batches %>
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_node, tasks_from: restart-runtime }
+
 - name: Change the control planes, one at a time
   hosts: <%= [...kubeadm_steps.upgrade ?? [], ...kubeadm_steps.configure ?? []] %>
   become: true

@@ -1,17 +1,23 @@
 import { pure } from 'tsplay'
 import type { TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
+const withoutTag = (image: string): string => image.replace(/:[^/]*$/, '')
+
 /** The sandbox image of containerd and CRI-O; empty: it is not changed. */
 export const kubePauseImage = pure(
   (input: {
     cgroup_containerd_file?: TaskResult
     cluster_pause_image?: Text
-    kube_runtime: { pause_image: string }
+    kube_runtime: { pause_image: string; pause_follows_release?: boolean }
   }): string => {
     const configured = /^\s*sandbox(?:_image)?\s*=\s*["']([^"']+)/m.exec(
       input.cgroup_containerd_file?.text ?? '',
     )?.[1]
-    const isDefault = configured === undefined || /^(registry\.k8s\.io|k8s\.gcr\.io)\//.test(configured)
-    return input.cluster_pause_image ?? (isDefault ? input.kube_runtime.pause_image : '')
+    const wanted = input.kube_runtime.pause_image
+    const isReplaced =
+      configured === undefined ||
+      /^(registry\.k8s\.io|k8s\.gcr\.io)\//.test(configured) ||
+      (input.kube_runtime.pause_follows_release === true && withoutTag(configured) === withoutTag(wanted))
+    return input.cluster_pause_image ?? (isReplaced ? wanted : '')
   },
 )

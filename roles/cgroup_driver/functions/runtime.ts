@@ -1,11 +1,12 @@
 import { pure } from 'tsplay'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { configureContainerd } from '../lib/containerd-config.js'
+import { configureContainerd, type Registries } from '../lib/containerd-config.js'
 
 /** The commands that print the cgroup driver of each runtime. */
 const queries: Readonly<Record<string, readonly string[]>> = {
   docker: ['docker', 'info', '-f', '{{.CgroupDriver}}'],
-  containerd: ['containerd', 'config', 'dump'],
+  // The other lines may hold passwords of registries.
+  containerd: ['sh', '-c', 'containerd config dump | grep -E "^ *(\\[|SystemdCgroup)"'],
   crio: ['crio', 'status', 'config'],
 }
 
@@ -71,11 +72,35 @@ export const kubeContainerdConfig = pure(
     containerd_cni_bin_dir: string
     containerd_cni_conf_dir: string
     cgroup_pause_image: string
+    cgroup_registries?: Registries
   }) =>
     configureContainerd(input.cgroup_containerd_now, {
       driver: input.kube_cgroup_driver,
       binDir: input.containerd_cni_bin_dir,
       confDir: input.containerd_cni_conf_dir,
       pauseImage: input.cgroup_pause_image,
+      registries: input.cgroup_registries,
     }),
+)
+
+/** The drop-in of CRI-O. Without a new pause image, it keeps the one that it has. */
+export const kubeCrioConfig = pure(
+  (input: {
+    cgroup_crio_now: string
+    kube_cgroup_driver: string
+    containerd_cni_bin_dir: string
+    containerd_cni_conf_dir: string
+    cgroup_pause_image: string
+  }) => {
+    const image = input.cgroup_pause_image || /^pause_image = "(.*)"$/m.exec(input.cgroup_crio_now)?.[1]
+    return `# Kept by tsplay from the inventory.
+[crio.runtime]
+cgroup_manager = "${input.kube_cgroup_driver}"
+conmon_cgroup = "${input.kube_cgroup_driver === 'systemd' ? 'system.slice' : 'pod'}"
+
+[crio.network]
+network_dir = "${input.containerd_cni_conf_dir}"
+plugin_dirs = ["${input.containerd_cni_bin_dir}"]
+${image ? `\n[crio.image]\npause_image = "${image}"\n` : ''}`
+  },
 )

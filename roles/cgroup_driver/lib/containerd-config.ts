@@ -5,6 +5,15 @@ export interface ContainerdSettings {
   readonly confDir: string
   /** Empty: that of containerd. */
   readonly pauseImage: string
+  /** Undefined: the settings of registries are not changed. */
+  readonly registries?: Registries | undefined
+}
+
+export interface Registries {
+  /** The directory with a hosts.toml for each registry; null if there is none. */
+  readonly dir: string | null
+  /** The fields of `auth`, by host. */
+  readonly logins: Readonly<Record<string, Readonly<Record<string, string>>>>
 }
 
 interface Setting {
@@ -28,14 +37,50 @@ const enableCri = (config: string): string =>
         .join(','),
   )
 
+/** A file without a version has version 1. That differs from 2 only in the names of plugins, so a file that names none is converted. */
+function withVersion(config: string): string {
+  if (/^[ \t]*version *= *[234]/m.test(config)) return config
+  const settings = config.replace(/^[ \t]*#.*$/gm, '')
+  if (/^[ \t]*(version *=|\[*plugins\b|\w+_plugins *= *\[\s*[^\s\]])/m.test(settings))
+    throw new Error(
+      '/etc/containerd/config.toml has the format of version 1: move the file away, or convert it with containerd config migrate',
+    )
+  return `version = 2\n${config.trim() === '' ? '' : config}`
+}
+
 /** The configuration of containerd for a node. It is changed line by line, so that everything else stays as its owner wrote it. */
 export function configureContainerd(present: string, wanted: ContainerdSettings): string {
-  const config = present.trim() === '' ? 'version = 2\n' : enableCri(present)
-  return settingsFor(config, wanted).reduce(setIn, config)
+  const base = withVersion(enableCri(present))
+  const { registries } = wanted
+  const config = settingsFor(base, wanted).reduce(setIn, registries ? base.replace(loginBlock, '') : base)
+  return registries ? withRegistries(config, registries) : config
+}
+
+const hasVersion3 = (config: string): boolean => /^[ \t]*version *= *[34]/m.test(config)
+
+const loginBlock = /\n# Logins of the inventory\n.*?# End of the logins\n/s
+
+function withRegistries(present: string, { dir, logins }: Registries): string {
+  const plugin = hasVersion3(present) ? "'io.containerd.cri.v1.images'" : '"io.containerd.grpc.v1.cri"'
+  const table = `plugins.${plugin}.registry`
+  const path = /^["']?([^"']*)/.exec(entryPattern(table, 'config_path').exec(present)?.[2] ?? '')![1]!
+  const hasTables = /^[ \t]*\[[^#\n]*\.registry\.(mirrors|configs)\.["'\w]/m.test(present)
+  if (dir !== null && (hasTables || ![dir, '', `${dir}:/etc/docker/certs.d`].includes(path)))
+    throw new Error(
+      '/etc/containerd/config.toml has its own settings of registries: move them to registries_config_yaml, or remove that variable',
+    )
+  const config = dir === null ? present : setIn(present, { table, key: 'config_path', value: `"${dir}"` })
+  const lines = Object.entries(logins).flatMap(([host, fields]) => [
+    `[${table}.configs.${JSON.stringify(host)}.auth]\n`,
+    ...Object.entries(fields).map(([name, value]) => `  ${name} = ${JSON.stringify(value)}\n`),
+  ])
+  return lines.length === 0
+    ? config
+    : `${config}\n# Logins of the inventory\n${lines.join('')}# End of the logins\n`
 }
 
 function settingsFor(config: string, { driver, binDir, confDir, pauseImage }: ContainerdSettings): Setting[] {
-  const isVersion3 = /^[ \t]*version *= *[34]/m.test(config)
+  const isVersion3 = hasVersion3(config)
   const cri = isVersion3 ? "plugins.'io.containerd.cri.v1.runtime'" : 'plugins."io.containerd.grpc.v1.cri"'
   const runc = `${cri}.containerd.runtimes.runc`
   const cni = `${cri}.cni`
@@ -54,15 +99,23 @@ function settingsFor(config: string, { driver, binDir, confDir, pauseImage }: Co
   ]
 }
 
+/** The heading of a table, in either kind of quotes. */
+const headingOf = (table: string): string =>
+  `^[ \\t]*[[]${table.replace(/\./g, '\\.').replace(/["']/g, '["\']')}\\][ \\t]*`
+
+/** Captures a table up to a key, and the value of that key. */
+const entryPattern = (table: string, key: string): RegExp =>
+  new RegExp(
+    `(${headingOf(table)}\\n(?:(?![ \\t]*\\[)[^\\n]*\\n)*?[ \\t]*)${key}[ \\t]*=[ \\t]*([^\\n]*)`,
+    'm',
+  )
+
 function setIn(config: string, { table, key, value }: Setting): string {
   const line = `${key} = ${value}`
-  // The head of a table in either kind of quotes.
-  const head = `^[ \\t]*[[]${table.replace(/\./g, '\\.').replace(/["']/g, '["\']')}\\][ \\t]*`
-  const rest = '(?:(?![ \\t]*\\[)[^\\n]*\\n)*?[ \\t]*'
-  const present = new RegExp(`(${head}\\n${rest})${key}[ \\t]*=[^\\n]*`, 'm')
+  const present = entryPattern(table, key)
   if (present.test(config))
     return key === 'runtime_type' ? config : config.replace(present, (_, before: string) => before + line)
-  const heading = new RegExp(`${head}$`, 'm')
+  const heading = new RegExp(`${headingOf(table)}$`, 'm')
   if (heading.test(config)) return config.replace(heading, (found) => `${found}\n  ${line}`)
   return `${config.trimEnd()}\n\n[${table}]\n  ${line}\n`
 }

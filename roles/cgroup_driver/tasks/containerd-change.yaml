@@ -6,4 +6,8 @@
   file: { path: /etc/containerd, state: directory }
 
 - name: Write the settings of containerd
-  copy: { content: <%= cgroup_containerd_wanted %>, dest: /etc/containerd/config.toml, mode: '0644' }
+  copy:
+    content: <%= cgroup_containerd_wanted %>
+    dest: /etc/containerd/config.toml
+    mode: "<%= /\\.auth\\]/.test(cgroup_containerd_wanted) ? '0600' : '0644' %>"
+    diff_mask: ['(?<=^[ \t]*(password|auth|identitytoken)[ \t]*=).*']

@@ -1,3 +1,5 @@
+- import_tasks: crio-read.yaml
+
 - import_tasks: ask.yaml
 
 - include_tasks: vacate.yaml
@@ -8,12 +10,14 @@
 
 # The last drop-in wins; all other settings stay.
 - name: Write the settings of CRI-O
-  template: { src: crio.conf.ejs, dest: '/etc/crio/crio.conf.d/99-tsplay-<%= kube_distribution %>.conf', mode: '0644' }
-  register: cgroup_crio_file
+  copy: { content: <%= cgroup_crio_wanted %>, dest: <%= cgroup_crio_path %>, mode: '0644' }
+  register: cgroup_crio_written
+
+- import_tasks: unread.yaml
 
 - name: Restart CRI-O
   service: { name: crio, state: restarted }
-  when: cgroup_crio_file.changed || (!ansible_check_mode && cgroup_driver_now !== kube_cgroup_driver)
+  when: cgroup_crio_written.changed || cgroup_unread.stdout !== '' || (!ansible_check_mode && cgroup_driver_now !== kube_cgroup_driver)
   register: cgroup_crio_restarted
 
 - include_tasks: verify.yaml

@@ -30,8 +30,14 @@ cgroup_docker_wanted: <%= kubeDockerConfig({ cgroup_docker_now, kube_cgroup_driv
 cgroup_docker_text: <%= toJson(cgroup_docker_wanted, 2) + '\n' %>
 
 # containerd's settings are changed line by line, so that everything else stays as its owner wrote it.
-cgroup_containerd_now: <%= vars.cgroup_containerd_file.text ?? '' %>
+cgroup_containerd_now: <%= vars.cgroup_containerd_file?.text ?? '' %>
 cgroup_containerd_wanted: >-
   <%= kubeContainerdConfig({
-    cgroup_containerd_now, kube_cgroup_driver, containerd_cni_bin_dir, containerd_cni_conf_dir, cgroup_pause_image
+    cgroup_containerd_now, kube_cgroup_driver, containerd_cni_bin_dir, containerd_cni_conf_dir, cgroup_pause_image,
+    cgroup_registries: vars.cgroup_registries
   }) %>
+
+cgroup_crio_path: /etc/crio/crio.conf.d/99-tsplay-<%= kube_distribution %>.conf
+cgroup_crio_now: <%= vars.cgroup_crio_file?.text ?? '' %>
+cgroup_crio_wanted: >-
+  <%= kubeCrioConfig({ cgroup_crio_now, kube_cgroup_driver, containerd_cni_bin_dir, containerd_cni_conf_dir, cgroup_pause_image }) %>

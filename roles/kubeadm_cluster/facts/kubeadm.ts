@@ -7,9 +7,10 @@ import type { KubeadmFacts } from '../lib/types.js'
 /** `facts.kubeadm`: what tsplay has recorded on the host, and what the host really has. Only root can read it. */
 export const kubeadm = defineFacts({
   script: `say kubeadm_missing
-for program in curl iptables; do has "$program" || echo "$program"; done
+for program in curl iptables crictl; do has "$program" || echo "$program"; done
 [ -x /opt/cni/bin/bridge ] || [ -x /usr/lib/cni/bridge ] || [ -x /usr/libexec/cni/bridge ] || echo cni
 [ -S /run/cri-dockerd.sock ] || echo cri-dockerd
+say kubeadm_containerd; ! has containerd || containerd --version
 if [ -e /etc/kubernetes/kubelet.conf ] && ! grep -qs '^role ' /etc/kubernetes/tsplay/state; then
   say kubeadm_files
   (${nodeFilesScript})
@@ -57,6 +58,7 @@ fi`,
       edited: all('kubeadm_edited'),
       staged: all('kubeadm_staged'),
       missing: all('kubeadm_missing'),
+      containerd: / v?(\d+\.\d+\.\d+)/.exec(first('kubeadm_containerd') ?? '')?.[1] ?? null,
     }
   },
 })

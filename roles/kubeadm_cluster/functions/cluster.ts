@@ -1,7 +1,6 @@
 import { pure } from 'tsplay'
 import { combine } from 'tsplay/kit'
 import type { Listener, NodePorts, Port } from 'tsplay/roles/kube_cluster/lib/ports.js'
-import { minorOf } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { apiVersion, argumentList } from '../lib/documents.js'
 import type { ClusterDocument, Component } from '../lib/types.js'
@@ -93,15 +92,4 @@ export const kubeadmPorts = pure(
       vpn_networks: [],
     }
   },
-)
-
-/** The sandbox image that kubeadm expects. */
-export const kubeadmPauseImage = pure(
-  ({
-    kubeadm_image_repository: repository,
-    kubeadm_release: release,
-  }: {
-    kubeadm_image_repository: string
-    kubeadm_release: Text
-  }) => `${repository}/pause:${release !== null && minorOf(release) < 34 ? '3.10' : '3.10.1'}`,
 )

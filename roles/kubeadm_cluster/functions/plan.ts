@@ -65,3 +65,9 @@ export const kubeadmPlannedHosts = pure(
 export const kubeadmParts = pure((state: NodeState, keys: string) =>
   Object.fromEntries(keys.split(' ').map((key) => [key, state[key as keyof NodeState]])),
 )
+
+/** The order in which runtimes restart: servers one at a time, then agents in batches. */
+export const kubeadmRuntimeTurns = pure((outdated: Hosts, servers: Hosts, atOnce: string | number) => {
+  const first = servers.filter((host) => outdated.includes(host))
+  return { hosts: [...new Set([...first, ...outdated])], batches: [...first.map(() => 1), atOnce] }
+})

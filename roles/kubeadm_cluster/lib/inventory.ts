@@ -1,5 +1,6 @@
 import { minorOf } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { type RegistrySettings, registryProblems } from './registries.js'
 import type { Patch } from './types.js'
 
 /** The variables of a host that can be checked before connecting. */
@@ -13,6 +14,7 @@ export interface HostVariables {
   readonly kubeadm_pod_network: string
   readonly kubeadm_pod_subnet: string
   readonly kubeadm_install: string
+  readonly kubeadm_registries: RegistrySettings
   readonly container_runtime: string
   readonly airgap_dir?: Text
   readonly nvidia_runtime?: boolean
@@ -72,6 +74,7 @@ export function inventoryProblems(host: HostVariables): string[] {
     ...Object.keys(host.kubeadm_files).map(
       (name) => !/^\w[\w.-]*$/.test(name) && `'${name}' in kubeadm_files is not a file name`,
     ),
+    ...registryProblems(host.kubeadm_registries),
     host.container_runtime === 'k3s' &&
       'container_runtime k3s is part of k3s: use containerd, crio or docker',
     host.nvidia_runtime === true &&
@@ -88,9 +91,9 @@ export function inventoryProblems(host: HostVariables): string[] {
 const ofK3s = new RegExp(
   `^(${[
     '(agent_)?token',
-    '(server|agent|registries)_config_yaml',
-    'extra_(server_args|agent_args|service_envs|install_envs|manifests)',
-    'use_external_database|user_kubectl|systemd_dir|registry_files|containerd_config_.*',
+    '(server|agent)_config_yaml',
+    'extra_(server_args|agent_args|manifests)',
+    'use_external_database|user_kubectl|systemd_dir|containerd_config_.*',
     'k3s_(version|channel.*|mirror|files|disable|bin_dir|server_(location|role)|agentless|datastore_endpoint|join_token_ttl)',
     'k3s_(servicelb.*|traefik_values|pod_security|network_policy.*|(cloud|helm)_controller|kube_proxy|snapshotter)',
     'k3s_(default_runtime|etcdctl_.*|upgrade_(rollback|snapshot|fetch))',

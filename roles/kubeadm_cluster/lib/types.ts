@@ -48,6 +48,8 @@ export interface KubeadmFacts extends Installed {
   /** The files in /opt/tsplay-kubeadm, as RELEASE/NAME. */
   readonly staged: readonly string[]
   readonly missing: readonly string[]
+  /** The release of the installed containerd. */
+  readonly containerd: Text
 }
 
 export interface HostFacts extends SystemFacts {

@@ -54,6 +54,9 @@ sed -nE 's/^[[:space:]]*\\[WARNING ([^]]*)\\]/\\1/p; s/^W[0-9]{4} [^]]*\\] //p' 
 exit "$code"`,
 )
 
+/** Warnings of every upgrade, and of every cluster whose API address has its own port. */
+const expected = /^Using temporary directory|port specified in controlPlaneEndpoint/
+
 const linesOf = (values: Args['after']): string =>
   Object.entries(values)
     .flatMap(([key, value]) => (value === null ? [] : `${key} ${value}`))
@@ -96,7 +99,8 @@ export const kubeadmStep = defineModule({
       script(values, { timeoutMs: installation.timeout * 10_000 }),
     )
     const [began, ...warnings] = outputLines(stdout)
-    if (code === 0) return { began: Number(began), warnings: [...new Set(warnings)] }
+    if (code === 0)
+      return { began: Number(began), warnings: [...new Set(warnings)].filter((each) => !expected.test(each)) }
     throw new ModuleFailure(
       `${src ?? 'the record'} failed:\n${outputText(stderr)}`,
       { rc: code },

@@ -1,6 +1,7 @@
 import { pure } from 'tsplay'
 import type { Hosts, Removal, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { HostFacts } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
+import { containerdProblem, containerdWarning } from '../lib/containerd.js'
 
 /** The result of the step `check`. */
 export const kubeadmHostCheck = pure(
@@ -8,6 +9,11 @@ export const kubeadmHostCheck = pure(
     facts: HostFacts
     kube_ports: { etcd: boolean }
     container_runtime: string
+    kubeadm_release: Text
+    kube_cgroup_driver: string
+    kubeadm_registries: Settings
+    kubeadm_download_environment: Settings
+    extra_service_envs?: readonly string[]
     kubeadm_install: string
     kubeadm_kubelet_config: Settings
     kubeadm_servers: Hosts
@@ -18,13 +24,21 @@ export const kubeadmHostCheck = pure(
     node_prep_swap_off?: boolean
   }) => {
     const { facts, kube_endpoint_server: endpoint } = input
+    const { container_runtime: runtime, kubeadm_release: release } = input
+    const containerd = runtime === 'containerd' && release !== null && facts.kubeadm.containerd
+    const tooOld = containerd ? containerdProblem(containerd, release) : false
     // It runs, and kubeadm_adopt compares its settings with the inventory.
-    if (facts.kubeadm.foreign) return { problems: [], warnings: [] }
+    if (facts.kubeadm.foreign) return { problems: tooOld ? [tooOld] : [], warnings: [] }
     const allowsSwap =
       facts.kubeadm.state.adopted !== undefined ||
       input.node_prep_swap_off === true ||
       input.kubeadm_kubelet_config.failSwapOn === false
     const problems = [
+      tooOld,
+      runtime === 'crio' &&
+        ![undefined, input.kube_cgroup_driver].includes(facts.kubeadm.state.driver) &&
+        facts.kubeadm.missing.includes('crictl') &&
+        'runtime: a change of the cgroup driver removes the pods of CRI-O with crictl: install cri-tools',
       input.kube_ports.etcd &&
         (input.kubeadm_etcd_data.stat?.exists ?? facts.kubeadm.has_data) &&
         facts.kubeadm.role === null &&
@@ -43,14 +57,27 @@ export const kubeadmHostCheck = pure(
     ]
     const isSinglePoint =
       endpoint === input.inventory_hostname && input.kubeadm_servers.length > 1 && !facts.kubeadm.holds_ports
-    return {
-      problems: problems.filter((problem) => problem !== false),
-      warnings: isSinglePoint
-        ? [
-            'all nodes reach the API through this server alone, and that cannot change later: set api_vip or api_endpoint',
-          ]
-        : [],
-    }
+    const variables = [
+      ...Object.keys(input.kubeadm_download_environment),
+      ...(input.extra_service_envs ?? []),
+    ]
+    const isUnmanaged = facts.kubeadm.state.adopted !== undefined
+    const warnings = [
+      isSinglePoint &&
+        'all nodes reach the API through this server alone, and that cannot change later: set api_vip or api_endpoint',
+      containerd && !tooOld && facts.kubeadm.installed !== release && containerdWarning(containerd, release),
+      facts.selinux === 'enforcing' &&
+        !facts.kubeadm.holds_ports &&
+        'SELinux is enforcing, but kubeadm has no policy, and its guide sets the mode permissive',
+      (isUnmanaged || runtime !== 'containerd') &&
+        Object.keys(input.kubeadm_registries).length > 0 &&
+        `registries_config_yaml has no effect on this host: configure ${runtime} yourself`,
+      (isUnmanaged || runtime === 'docker') &&
+        variables.some((name) => /^(containerd_)?https?_proxy/i.test(name)) &&
+        `the runtime of this host does not get the proxy: configure ${runtime} yourself`,
+    ]
+    const texts = (list: readonly unknown[]) => list.filter((each) => typeof each === 'string')
+    return { problems: texts(problems), warnings: texts(warnings) }
   },
 )
 

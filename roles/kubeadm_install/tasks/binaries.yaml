@@ -5,6 +5,7 @@
     dest: <%= kubeadm_release_dir %>/<%= item %>
     mode: '0755'
     timeout: 30
+  environment: <%= kubeadm_download_environment %>
   vars: { kubeadm_download: '<%= kubeadm_mirror %>/<%= kubeadm_release %>/bin/linux/<%= facts.arch %>/<%= item %>' }
   loop: <%= kubeadm_missing_programs %>
   when: kubeadm_airgap_dir === null

@@ -16,6 +16,7 @@
     uris: <%= kubeadm_repository %>/deb/
     suites: [/]
     signed_by: <%= kubeadm_repository %>/deb/Release.key
+  environment: <%= kubeadm_download_environment %>
   when: facts.package_manager === 'apt' && kubeadm_other_sources.stdout === '0'
 
 # Not after a change of the repository alone: a run may have ended between both tasks.

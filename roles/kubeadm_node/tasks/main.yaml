@@ -18,3 +18,7 @@
 
 - import_tasks: write.yaml
   vars: { kubeadm_written: <%= kubeadm_config_files %>, kubeadm_pruned: /etc/kubernetes/tsplay/patches }
+
+# The runtime of an adopted node is left alone.
+- include_tasks: runtime.yaml
+  when: "!kubeadm_state.adopted"

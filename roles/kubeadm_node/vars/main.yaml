@@ -13,3 +13,12 @@ kubeadm_joined_state: >-
 
 kubeadm_planned_settings: >-
   <%= facts.kubeadm.installed === kubeadm_release ? [] : [{ name: 'release', before: facts.kubeadm.installed, after: kubeadm_release }] %>
+
+kubeadm_runtime_environment: >-
+  <%= kubeadmRuntimeEnvironment({
+    kubeadm_download_environment, extra_service_envs: vars.extra_service_envs, api_endpoint, kubeadm_node_ip, kube_networks
+  }) %>
+kubeadm_registry_files: "<%= container_runtime === 'containerd' ? kubeadmRegistryFiles(kubeadm_registries, vars.registry_files ?? []) : [] %>"
+# For the role cgroup_driver.
+cgroup_registries: <%= kubeadmContainerdRegistries(kubeadm_registries) %>
+cgroup_runtime_files: [/etc/kubernetes/tsplay/runtime.env]

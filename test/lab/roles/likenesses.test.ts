@@ -6,7 +6,7 @@ import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { watchDisks } from './disks.js'
-import { failures, play, playWatched, readInventory, writeInventory } from './play.js'
+import { changedTasks, failures, play, playWatched, readInventory, writeInventory } from './play.js'
 
 // A likeness is a Debian host with the os-release and some traits of another system.
 const host = 'server-1'
@@ -73,4 +73,14 @@ mkdir /run/cloud-init && touch /run/cloud-init/status.json`)
   })
   expect([failures(played), await booted]).toEqual(['', ''])
   expect(await sh('containerd config dump')).toContain('SystemdCgroup = true')
+})
+
+it('the settings of containerd from Docker, which have no version, are converted', async () => {
+  await sh(`${install('containerd')}
+printf '#root = "/var/lib/containerd"\\ndisabled_plugins = ["cri"]\\n' >/etc/containerd/config.toml
+systemctl restart containerd`)
+  const playbook = playbookOf('container_runtime', 'cgroup_driver')
+  expect(failures(await play(inventory(), playbook))).toBe('')
+  expect(await sh('containerd config dump')).toMatch(/disabled_plugins = \[\]/)
+  expect(changedTasks(await play(inventory(), playbook))).toEqual([])
 })

@@ -53,6 +53,11 @@ export async function upgrade(cluster: Cluster): Promise<void> {
     ...(isOffline ? { airgap_dir: await kubeadmFolder(release, console.error) } : {}),
   })
   const [first] = cluster.servers as [string]
+  const [agent] = cluster.agents as [string]
+  await cluster.sh(
+    agent,
+    "systemd-run --collect --unit=steps sh -c 'tail -F /run/tsplay-kubeadm/log >/srv/steps'",
+  )
   const answers: string[] = []
   let isDone = false
   const asking = (async () => {
@@ -72,6 +77,10 @@ export async function upgrade(cluster: Cluster): Promise<void> {
   const kubelets = await cluster.kubectl("get nodes -o 'jsonpath={.items[*].status.nodeInfo.kubeletVersion}'")
   assert.deepEqual(new Set(kubelets.split(' ')), new Set([release]))
   assert.doesNotMatch(await cluster.kubectl("get pods -n kube-system -o 'jsonpath={..image}'"), /:v1\.33/)
+  for (const phase of ['preflight', 'control-plane', 'kubelet-config', 'addon'])
+    assert.ok(cluster.read(agent, '/srv/steps').includes(`[upgrade/${phase}]`), phase)
+  for (const host of cluster.hosts)
+    assert.match(cluster.read(host, '/etc/containerd/config.toml'), /pause:3\.10\.1"/)
   const saved = await cluster.sh(
     first,
     'cd /var/lib/tsplay-kubeadm/before-upgrade && sha256sum -c SHA256SUMS && cat manifest.json',

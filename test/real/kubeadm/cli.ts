@@ -9,11 +9,12 @@ import { Cluster } from './cluster.js'
 import { again, check, create, plan, reset, scale, verify } from './daily.js'
 import * as failures from './failures.js'
 import { plain } from './plain.js'
+import { registry } from './registry.js'
 import { abandoned, prepare, shards } from './shards.js'
 import * as sources from './sources.js'
 
 const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
-  ...{ check, create, again, plan, verify, scale, reset, prepare, shards, abandoned, plain },
+  ...{ check, create, again, plan, verify, scale, reset, prepare, shards, abandoned, plain, registry },
   ...adoption,
   ...changes,
   ...failures,
@@ -27,7 +28,10 @@ const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = 
     servers: 1,
     steps: 'check prepare create again plan verify person shards scale reset plain adopt grow',
   },
-  single: { servers: 1, steps: 'create abandoned addons certificates driver reboot backup restore move' },
+  single: {
+    servers: 1,
+    steps: 'create abandoned addons registry certificates driver reboot backup restore move',
+  },
   access: {
     servers: 1,
     steps: 'authorities create again chain person groups faults certificates backup move chain',

@@ -12,7 +12,11 @@ kubeadm_bin: "<%= kubeadm_install === 'packages' ? '/usr/bin' : kubeadm_bin_dir 
 kubeadm_port_in_use: <%= (kubeadm_found && (kubeadm_found.port ?? hostvars[kubeadm_servers[0]].kubeadm_found?.port)) ?? kubeadm_listen_port %>
 kubeadm_etcd_dir: <%= kube_own_facts?.kubeadm?.etcd_dir ?? kubeadmEtcdDir(kubeadm_cluster_config) %>
 
-kubeadm_pause_image: <%= kubeadmPauseImage({ kubeadm_image_repository, kubeadm_release }) %>
+# The answer of kubeadm on a host whose release changes; otherwise empty.
+kubeadm_pause_image: <%= vars.kubeadm_listed_images?.stdout_lines?.find(image => image.includes('/pause:')) ?? '' %>
+# The variables of k3s for a proxy and for registries.
+kubeadm_download_environment: <%= vars.extra_install_envs ?? vars.proxy_env ?? {} %>
+kubeadm_registries: "<%= (typeof vars.registries_config_yaml === 'string' ? fromYaml(vars.registries_config_yaml) : vars.registries_config_yaml) ?? {} %>"
 kubeadm_url: <%= kubeUrl({ api_endpoint, api_port }) %>
 # The addresses of this node, with a comma for dual stack.
 kubeadm_node_ip: <%= cluster_node_ip ?? kubeadmDefaultAddress({ facts, kube_addresses, inventory_hostname, api_vip }) %>
@@ -56,4 +60,5 @@ kubeadm_answers: >-
 kubeadm_answering: <%= kubeadm_answers.map(answer => answer.host) %>
 kubeadm_api_host: <%= vars.kubeadm_plan?.api_host ?? kubeadm_answering[0] ?? kubeadm_servers[0] %>
 kubeadm_steps: <%= hostvars[groups.kubeadm_planned?.[0] ?? '']?.kubeadm_plan ?? {} %>
+kubeadm_runtime_turns: <%= kubeadmRuntimeTurns(groups.kubeadm_outdated_runtimes ?? [], kubeadm_servers, cluster_agents_at_once) %>
 kubeadm_installation: { bin: <%= kubeadm_paths.bin %>, kubectl: <%= kubeadm_kubectl %>, etcd_dir: <%= kubeadm_etcd_dir %>, timeout: <%= kubeadm_timeout %> }

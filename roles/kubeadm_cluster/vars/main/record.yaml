@@ -51,7 +51,7 @@ kubeadm_kubelet:
   external_ip: null
 
 kubeadm_runtime_default: <%= kubeadmDefaultRuntime({ kube_own_facts }) %>
-kubeadm_runtime: { query: [], packages: [], pause_image: <%= kubeadm_pause_image %> }
+kubeadm_runtime: { query: [], packages: [], pause_image: <%= kubeadm_pause_image %>, pause_follows_release: true }
 kubeadm_runtime_wanted: <%= kubeadmSocket(container_runtime) %>
 
 kubeadm_requested_release: <%= kubeadm_release %>

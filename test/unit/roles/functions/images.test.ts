@@ -10,6 +10,11 @@ it.each([
   [{ kube_runtime }, '', 'docker.io/rancher/mirrored-pause:3.6'],
   [{ kube_runtime }, 'sandbox_image = "registry.k8s.io/pause:3.8"', 'docker.io/rancher/mirrored-pause:3.6'],
   [{ kube_runtime }, "  sandbox = 'example.com/pause:1'", ''],
+  [
+    { kube_runtime: { pause_image: 'lab:5/pause:2', pause_follows_release: true } },
+    'sandbox = "lab:5/pause:1"',
+    'lab:5/pause:2',
+  ],
   [{ kube_runtime, cluster_pause_image: 'own' }, '', 'own'],
 ])('chooses the pause image for %j and the configuration %j', (given, text, image) => {
   expect(kubePauseImage(vars({ ...given, cgroup_containerd_file: { text } }))).toBe(image)

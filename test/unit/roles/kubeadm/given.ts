@@ -57,6 +57,7 @@ export const fresh = (
       foreign: false,
       found: null,
       etcd_dir: null,
+      containerd: null,
     },
     ...{ has_data: false, busy: false, ca: null, kubelet_files: null, edited: [], staged: [], missing: [] },
     ...facts,

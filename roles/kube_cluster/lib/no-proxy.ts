@@ -1,7 +1,7 @@
 import { BlockList, isIP } from 'node:net'
 
 /** Parses a `NAME=value` line of an environment file. The value may be quoted. */
-const readLine = (line: string) => {
+export const readLine = (line: string) => {
   const [, name, , value] = /^([^=]*)=\s*(["']?)(.*)\2\s*$/.exec(line) ?? []
   return name === undefined || value === undefined ? [] : [[name, value] as const]
 }

@@ -1,0 +1,5 @@
+- name: Read the settings of containerd
+  slurp: { src: /etc/containerd/config.toml }
+  failed_when: false
+  no_log: <%= Object.keys(vars.cgroup_registries?.logins ?? {}).length > 0 %>
+  register: cgroup_containerd_file

@@ -1,0 +1,14 @@
+# Only reads. Sets cgroup_restart_due: whether the role would restart containerd or CRI-O.
+- include_tasks: containerd-read.yaml
+  when: container_runtime === 'containerd'
+
+- include_tasks: crio-read.yaml
+  when: container_runtime === 'crio'
+
+- import_tasks: unread.yaml
+
+- name: Decide whether the runtime must restart
+  set_fact:
+    cgroup_restart_due: >-
+      <%= cgroup_unread.stdout !== '' ||
+        (container_runtime === 'crio' ? cgroup_crio_wanted !== cgroup_crio_now : cgroup_containerd_wanted !== cgroup_containerd_now) %>

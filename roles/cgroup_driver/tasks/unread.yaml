@@ -1,0 +1,10 @@
+# The socket has the age of the process. A caller can name more files in cgroup_runtime_files.
+- name: Find settings that the runtime has not read
+  inspect:
+    script: 'socket=$1; shift; find "$@" -newer "$socket" 2>/dev/null; exit 0'
+    argv: <%= [...cgroup_socket_and_file[container_runtime], ...vars.cgroup_runtime_files ?? []] %>
+  register: cgroup_unread
+  vars:
+    cgroup_socket_and_file:
+      containerd: [/run/containerd/containerd.sock, /etc/containerd/config.toml]
+      crio: [/run/crio/crio.sock, <%= cgroup_crio_path %>]

@@ -1,0 +1,29 @@
+import { versionCompare } from 'tsplay/kit'
+import { minorOf } from 'tsplay/roles/kube_cluster/lib/releases.js'
+
+/** The first release of each line of containerd that supports a minor release of Kubernetes, from containerd's RELEASES.md. */
+const supported: Readonly<Record<number, readonly string[]>> = {
+  32: ['1.6.36', '1.7.24', '2.0.1'],
+  33: ['1.6.36', '1.7.24', '2.0.4'],
+  34: ['1.6.39', '1.7.28', '2.0.6', '2.1.3'],
+  35: ['1.7.28', '2.1.5'],
+  36: ['2.2.0'],
+}
+
+const lineOf = (version: string): string => version.replace(/\d+$/, '')
+
+/** The kubelet needs a call of the CRI that containerd 1 lacks, from v1.38 on. */
+export const containerdProblem = (version: string, release: string): string | false =>
+  minorOf(release) >= 38 &&
+  version.startsWith('1.') &&
+  `runtime: the kubelet ${release} does not start with containerd ${version}: install containerd 2, such as containerd.io of Docker's repository`
+
+export function containerdWarning(version: string, release: string): string | false {
+  const firsts = supported[Math.min(minorOf(release), 36)] ?? []
+  const wanted = firsts.find((first) => versionCompare(`${lineOf(version)}0`, first) <= 0)
+  return (
+    wanted !== undefined &&
+    versionCompare(version, wanted) < 0 &&
+    `containerd recommends ${wanted} or later for Kubernetes ${release}, but this host has ${version}`
+  )
+}

@@ -1,0 +1,47 @@
+import { basename } from 'node:path'
+import { pure } from 'tsplay'
+import { readLine, withNoProxy } from 'tsplay/roles/kube_cluster/lib/no-proxy.js'
+import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
+import {
+  containerdRegistries,
+  hostsFiles,
+  type RegistrySettings,
+} from 'tsplay/roles/kubeadm_cluster/lib/registries.js'
+
+/**
+ * The environment file of the runtime: the proxy variables, of which those with the prefix CONTAINERD_ take precedence.
+ * NO_PROXY has no other nodes: the runtime does not connect to them, and a new node would restart it everywhere.
+ */
+export const kubeadmRuntimeEnvironment = pure(
+  (input: {
+    kubeadm_download_environment: Settings
+    extra_service_envs?: readonly string[]
+    api_endpoint: string
+    kubeadm_node_ip: string
+    kube_networks: { pods: readonly string[]; services: readonly string[]; domain: string }
+  }): string => {
+    const { pods, services, domain } = input.kube_networks
+    const given = [
+      ...Object.entries(input.kubeadm_download_environment),
+      ...(input.extra_service_envs ?? []).flatMap(readLine),
+    ]
+    const linesOf = (prefix: string) =>
+      given
+        .filter(([name]) => new RegExp(`^${prefix}(https?|no)_proxy$`, 'i').test(name))
+        .map(([name, value]) => `${name.slice(prefix.length).toUpperCase()}=${value}`)
+    const own = ['localhost', '127.0.0.1', '::1', ...input.kubeadm_node_ip.split(','), input.api_endpoint]
+    const direct = [...new Set([...own, ...pods, ...services, '.svc', `.${domain}`])]
+    const values = new Map(withNoProxy([...linesOf(''), ...linesOf('CONTAINERD_')], direct).flatMap(readLine))
+    if (!values.get('HTTP_PROXY') && !values.get('HTTPS_PROXY')) return ''
+    return [...values].map(([name, value]) => `${name}=${JSON.stringify(value)}\n`).join('')
+  },
+)
+
+export const kubeadmRegistryFiles = pure((settings: RegistrySettings, copied: readonly string[]) =>
+  hostsFiles(
+    settings,
+    copied.map((path) => basename(path)),
+  ),
+)
+
+export const kubeadmContainerdRegistries = pure(containerdRegistries)

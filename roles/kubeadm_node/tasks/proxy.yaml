@@ -1,0 +1,18 @@
+# Only the runtime gets the proxy: kubeadm would copy it into the control plane. Without a proxy, the file stays, and is empty.
+- name: Create the directory of the runtime's drop-in
+  file: { path: '/etc/systemd/system/<%= container_runtime %>.service.d', state: directory, mode: '0755' }
+
+- name: Write the drop-in of the runtime
+  copy:
+    content: "[Service]\nEnvironmentFile=-/etc/kubernetes/tsplay/runtime.env\n"
+    dest: /etc/systemd/system/<%= container_runtime %>.service.d/tsplay-proxy.conf
+    mode: '0644'
+
+- name: Reload systemd
+  systemd: { daemon_reload: true }
+
+# A URL may hold a password.
+- name: Write the proxy of the runtime
+  copy: { content: <%= kubeadm_runtime_environment %>, dest: /etc/kubernetes/tsplay/runtime.env, mode: '0600' }
+  no_log: true
+  register: kubeadm_proxy_written

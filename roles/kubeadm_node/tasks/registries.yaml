@@ -1,0 +1,28 @@
+# containerd reads these files at each pull.
+- name: Check that no file of a registry is overwritten
+  assert:
+    that: kubeadm_foreign_files.length === 0
+    fail_msg: "tsplay has not written <%= kubeadm_foreign_files.join(', ') %>: move the settings to registries_config_yaml, and delete the file"
+    quiet: true
+  vars:
+    kubeadm_foreign_files: <%= kubeadm_registry_files.map(file => file.dest).filter(path => kubeadm_runtime_files.stdout_lines.includes(path + ' 0')) %>
+
+- name: Create the directories of the registries
+  file: { path: <%= item %>, state: directory, mode: '0755' }
+  loop: <%= ['/etc/kubernetes/tsplay/registries.d', ...kubeadm_registry_files.map(file => dirname(file.dest))] %>
+
+- name: Copy the certificates of registries
+  copy: { src: <%= item %>, dest: '/etc/kubernetes/tsplay/registries.d/<%= basename(item) %>', mode: '0600' }
+  loop: <%= vars.registry_files ?? [] %>
+  diff: false
+
+- name: Write the mirrors of registries
+  copy: { content: <%= item.content %>, dest: <%= item.dest %>, mode: '0644' }
+  loop: <%= kubeadm_registry_files %>
+  loop_control: { label: <%= item.dest %> }
+
+- name: Delete the files of other registries
+  file: { path: <%= item %>, state: absent }
+  loop: <%= kubeadm_written_files.filter(path => !kubeadm_registry_files.some(file => file.dest === path)) %>
+  vars:
+    kubeadm_written_files: <%= kubeadm_runtime_files.stdout_lines.filter(line => line.endsWith('/hosts.toml 1')).map(line => line.slice(0, -2)) %>

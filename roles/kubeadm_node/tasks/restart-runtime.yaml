@@ -1,0 +1,16 @@
+# Containers keep running, so the node is not drained.
+- name: Plan the restart
+  kube_plan_step: { action: restart, note: <%= container_runtime %> }
+  when: ansible_check_mode
+
+- include_role: { name: cgroup_driver }
+
+# containerd also runs if its CRI plugin refuses the settings.
+- name: Check that containerd serves the kubelet
+  inspect: { script: "ctr plugins list | grep -E '(\\.cri\\.| cri ).* error'; exit 0" }
+  when: container_runtime === 'containerd'
+  register: kubeadm_failed_plugins
+
+- name: Stop at a runtime that does not work
+  fail: { msg: 'the CRI plugin of containerd did not start: see journalctl -u containerd' }
+  when: (kubeadm_failed_plugins.stdout ?? '') !== ''

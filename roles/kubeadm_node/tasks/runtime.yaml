@@ -1,0 +1,33 @@
+# Configures the runtime of a new host. A node only joins the group kubeadm_outdated_runtimes: its runtime restarts in its turn.
+- name: Ask kubeadm for its pause image
+  command:
+    argv: ['<%= kubeadm_paths.bin %>/kubeadm', config, images, list, '--kubernetes-version=<%= kubeadm_release %>', '--image-repository=<%= kubeadm_image_repository %>']
+  changed_when: false
+  when: kubeadm_upgrades && !ansible_check_mode
+  register: kubeadm_listed_images
+
+- name: Find the files of the proxy and of registries
+  inspect:
+    script: ls /etc/kubernetes/tsplay/runtime.env /etc/containerd/certs.d/*/hosts.toml 2>/dev/null | while read -r file; do echo "$file $(grep -cx '# Written by tsplay.' "$file")"; done
+  register: kubeadm_runtime_files
+
+- include_tasks: proxy.yaml
+  when:
+    - container_runtime !== 'docker'
+    - kubeadm_runtime_environment !== '' || kubeadm_runtime_files.stdout.includes('/runtime.env ')
+
+- include_tasks: registries.yaml
+  when: kubeadm_registry_files.length > 0 || kubeadm_runtime_files.stdout_lines.some(line => line.endsWith('/hosts.toml 1'))
+
+- include_role: { name: cgroup_driver }
+  when: "!kubeadm_state.joined"
+
+# Another cgroup driver comes with the restart of the kubelet.
+- name: Plan the restart of the runtime
+  when: kubeadm_state.joined !== undefined && !kubeadm_changes_driver && container_runtime !== 'docker'
+  block:
+    - include_role: { name: cgroup_driver, tasks_from: due }
+
+    - name: Select the nodes whose runtime restarts
+      group_by: { key: kubeadm_outdated_runtimes }
+      when: cgroup_restart_due || (vars.kubeadm_proxy_written?.changed ?? false)
