@@ -18,3 +18,6 @@
     force: <%= toBool(vars.force ?? false) %>
   run_once: true
   register: kubeadm_plan
+
+- include_role: { name: kubeadm_addons, tasks_from: helm }
+  when: kubeadm_plan.init.includes(inventory_hostname) && (vars.cluster_charts ?? []).length > 0

@@ -1,6 +1,9 @@
 import { pure } from 'tsplay'
 import type { Hosts, HostVars, Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { type Read, refusals, translate } from '../lib/translate.js'
+import type { Read } from '../lib/read.js'
+import { differences, refusals } from '../lib/refusals.js'
+import { translate } from '../lib/translate.js'
+import { unusedVariables } from '../lib/unused.js'
 
 type Groups = Readonly<Record<string, Hosts>>
 
@@ -40,6 +43,7 @@ const others = new RegExp(
     '(ansible|inventory|playbook|role|tsplay|k3s|firewall|preflight|node_prep|container_runtime|cgroup_driver|api)(_.*)?',
     'kubeadm_(?!certificate_key|patches_dir|feature_gates|upload|join|init|upgrade).*',
     'groups?(_names)?|hostvars|vars|facts|omit|environment|play_hosts|distribution|airgap_dir|cluster_(?!name$).*|manage_firewall|kubeconfig',
+    'extra_(install|service)_envs|registries_config_yaml|registry_files',
   ].join('|')})$`,
 )
 
@@ -61,23 +65,33 @@ export const kubeadmFromKubespray = pure(
           key === 'distribution' ||
           [key, key.replace(/^cluster_/, 'k3s_')].every((each) => hostvars[name]![each] === undefined),
       )
-      return { name, ...Object.fromEntries(added) }
+      // Until v2.26, kubespray's sample has a mapping that turns patches off.
+      const hasList = Array.isArray(hostvars[name]!.kubeadm_patches ?? [])
+      return { name, ...Object.fromEntries(added), ...(hasList ? {} : { kubeadm_patches: [] }) }
     })
     const problems = [...new Set(nodes.flatMap((name) => refusals(reader(name))))]
     const servers = serversOf(groups)
     if ((groups.etcd ?? servers).toSorted().join() !== servers.toSorted().join())
-      problems.push('the group etcd differs from kube_control_plane: give both the same hosts')
-    const etcd = reader(servers[0]!)('etcd_deployment_type', 'host' as string)
-    const defined = new Set(nodes.flatMap((name) => Object.getOwnPropertyNames(hostvars[name])))
-    const unused = [...defined].filter((name) => !used.has(name) && !others.test(name)).sort()
+      problems.push(
+        `the group etcd differs from kube_control_plane, but etcd runs on the servers: give it the hosts ${servers.join(', ')}. ` +
+          'For an etcd that you run yourself, remove the group, and set etcd.external in kubeadm_cluster_config',
+      )
+    const different = differences(reader(servers[0]!))
+    const unused = nodes.map((host) => {
+      const names = Object.getOwnPropertyNames(hostvars[host]).filter(
+        (name) => !used.has(name) && !others.test(name),
+      )
+      return unusedVariables(names, hostvars[host]!)
+    })
+    const listed = (text: string, kind: 'features' | 'settings') => {
+      const names = [...new Set(unused.flatMap((each) => each[kind]))].sort()
+      return names.length === 0 ? [] : [`${text}: ${names.join(', ')}`]
+    }
     const warnings = [
-      ...(etcd === 'kubeadm'
-        ? []
-        : [`warning: etcd_deployment_type ${etcd} has no effect: etcd runs in static pods on the servers`]),
-      ...(unused.length === 0
-        ? []
-        : [`warning: these variables of the inventory do not configure the cluster: ${unused.join(', ')}`]),
-    ]
+      ...listed('these features are on, but tsplay does not install them', 'features'),
+      ...different,
+      ...listed('these variables of the inventory do not configure the cluster', 'settings'),
+    ].map((text) => `warning: ${text}`)
     return { hosts, problems, warnings }
   },
 )

@@ -1,32 +1,47 @@
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
+import {
+  audit,
+  ciliumChart,
+  ciliumReplacesProxy,
+  proxyEnvironment,
+  usesCilium,
+  virtualAddress,
+} from './features.js'
+import { isOn, present, type Read } from './read.js'
 
-/** Reads a variable of a host, and notes it as used. */
-export type Read = <Value>(name: string, fallback: Value) => Value
+export const networks: Settings = {
+  calico: 'calico',
+  flannel: 'flannel',
+  cilium: 'none',
+  cni: 'none',
+  none: 'none',
+}
 
-const isOn = (value: unknown): boolean => /^(true|yes|on|1)$/i.test(String(value))
-
-/** Without the entries that are not set. */
-const present = (settings: Settings): Settings =>
-  Object.fromEntries(
-    Object.entries(settings).filter(([, value]) => value !== undefined && value !== null && value !== ''),
-  )
-
-const networks: Settings = { calico: 'calico', flannel: 'flannel', cni: 'none', none: 'none' }
-
-function component(read: Read, name: string, own: Settings = {}): Settings {
+function component(
+  read: Read,
+  name: string,
+  own: Settings = {},
+  ownVolumes: readonly Settings[] = [],
+): Settings {
   const volumes = read<readonly Settings[]>(
     `${name.replace('controller', 'controller_manager')}_extra_volumes`,
     [],
   )
   return {
     extraArgs: { ...present(own), ...read(`kube_kubeadm_${name}_extra_args`, {}) },
-    extraVolumes: volumes.map((volume) => ({ readOnly: true, ...volume })),
+    extraVolumes: [...ownVolumes, ...volumes].map((volume) => ({ readOnly: true, ...volume })),
   }
 }
 
 /** The variables of tsplay for a host. The fallbacks are the defaults of kubespray. */
 export function translate(host: string, read: Read): Settings {
-  const balancer = read<{ address?: string; port?: number } | undefined>('loadbalancer_apiserver', undefined)
+  const given = read<{ address?: string; port?: number } | undefined>('loadbalancer_apiserver', undefined)
+  const address = virtualAddress(read)
+  // HAProxy needs another port than the API server.
+  const balancer: typeof given = address === undefined ? given : { address }
+  const audited = audit(read)
+  const etcdDir = read<string>('etcd_data_dir', '/var/lib/etcd')
+  const vxlanMode = read<string>('calico_vxlan_mode', 'Always')
   const balancerName = read('apiserver_loadbalancer_domain_name', balancer?.address)
   const release = read<unknown>('kube_version', undefined)
   return present({
@@ -41,11 +56,16 @@ export function translate(host: string, read: Read): Settings {
     container_runtime: read('container_manager', undefined),
     cgroup_driver: read('kubelet_cgroup_driver', undefined),
     node_prep_swap_off: isOn(read('kubelet_fail_swap_on', true)),
+    extra_install_envs: proxyEnvironment(read),
+    api_vip: address,
     api_endpoint: balancer && balancerName,
     api_port: balancer?.port,
     kubeadm_bin_dir: read('bin_dir', undefined),
     kubeadm_listen_port: read('kube_apiserver_port', undefined),
     kubeadm_pod_network: networks[read('kube_network_plugin', 'calico')],
+    kubeadm_calico_vxlan_mode: vxlanMode === 'CrossSubnet' ? vxlanMode : 'Always',
+    cluster_charts: usesCilium(read) ? [ciliumChart(read)] : undefined,
+    kubeadm_files: audited.files,
     kubeadm_pod_subnet: read('kube_pods_subnet', '10.233.64.0/18'),
     kubeadm_service_subnet: read('kube_service_addresses', '10.233.0.0/18'),
     kubeadm_dns_domain: read('dns_domain', read('cluster_name', undefined)),
@@ -53,10 +73,16 @@ export function translate(host: string, read: Read): Settings {
     kubeadm_encrypt_secrets: isOn(read('kube_encrypt_secret_data', false)),
     kubeadm_cluster_config: {
       apiServer: {
-        ...component(read, 'apiserver', {
-          'service-node-port-range': read('kube_apiserver_node_port_range', undefined),
-          'event-ttl': read('event_ttl_duration', undefined),
-        }),
+        ...component(
+          read,
+          'apiserver',
+          {
+            'service-node-port-range': read('kube_apiserver_node_port_range', undefined),
+            'event-ttl': read('event_ttl_duration', undefined),
+            ...audited.args,
+          },
+          audited.volumes,
+        ),
         certSANs: [
           ...read('supplementary_addresses_in_ssl_keys', []),
           ...(balancer?.address ? [balancer.address] : []),
@@ -66,7 +92,10 @@ export function translate(host: string, read: Read): Settings {
         'node-cidr-mask-size': read('kube_network_node_prefix', undefined),
       }),
       scheduler: component(read, 'scheduler'),
-      ...(isOn(read('kube_proxy_remove', false)) ? { proxy: { disabled: true } } : {}),
+      ...(etcdDir === '/var/lib/etcd' ? {} : { etcd: { local: { dataDir: etcdDir } } }),
+      ...(isOn(read('kube_proxy_remove', false)) || ciliumReplacesProxy(read)
+        ? { proxy: { disabled: true } }
+        : {}),
     },
     kubeadm_proxy_config: {
       mode: read('kube_proxy_mode', 'ipvs'),
@@ -78,38 +107,4 @@ export function translate(host: string, read: Read): Settings {
       ...read('kubelet_config_extra_args', {}),
     }),
   })
-}
-
-/** Settings whose other values would give a different cluster than the inventory describes: the supported value, and the remedy. */
-const restricted: Readonly<Record<string, readonly [string | boolean, string]>> = {
-  kube_vip_enabled: [false, 'set api_vip instead'],
-  ipv6_stack: [false, 'set kubeadm_pod_subnet and kubeadm_service_subnet instead'],
-  enable_dual_stack_networks: [false, 'set kubeadm_pod_subnet and kubeadm_service_subnet instead'],
-  kube_api_anonymous_auth: [true, 'the probes of the API server need it'],
-  kube_oidc_auth: [false, 'use kube_kubeadm_apiserver_extra_args'],
-  kubernetes_audit: [false, 'use kubeadm_files and kube_kubeadm_apiserver_extra_args'],
-  etcd_data_dir: ['/var/lib/etcd', 'mount a disk there'],
-  kube_config_dir: ['/etc/kubernetes', 'remove it'],
-  dns_mode: ['coredns', 'remove it'],
-}
-
-/** The settings of a host that tsplay cannot follow. */
-export function refusals(read: Read): string[] {
-  const plugin = read('kube_network_plugin', 'calico')
-  return [
-    ...((read('kube_version', undefined) ?? read('kubeadm_version', undefined))
-      ? []
-      : ['kube_version is not set: set it to a release such as 1.34.3']),
-    ...(plugin in networks
-      ? []
-      : [
-          `kube_network_plugin ${plugin} is not supported: set it to cni, and install ${plugin} with cluster_charts or cluster_manifests`,
-        ]),
-    ...Object.entries(restricted).flatMap(([name, [supported, remedy]]) => {
-      const value = read<unknown>(name, supported)
-      return (typeof supported === 'boolean' ? isOn(value) : value) === supported
-        ? []
-        : `${name} ${value} is not supported: ${remedy}`
-    }),
-  ]
 }

@@ -75,17 +75,44 @@ describe('an inventory of kubespray', () => {
     const ran = await run(
       show(values),
       inventory,
-      vars('cluster_name: shop.local\ndns_domain: "{{ cluster_name }}"\nenable_nodelocaldns: true'),
+      vars(
+        'cluster_name: shop.local\ndns_domain: "{{ cluster_name }}"\nenable_nodelocaldns: true\nndots: 2\nkube_log_level: 4\nmetallb_enabled: false',
+      ),
     )
     expect(ran.messages).toContain(
       'n1: ["kubeadm","v1.34.3",true,true,"10.0.0.1","10.233.64.0/18","shop.local"]',
     )
-    expect(ran.text).toMatch(/do not configure the cluster: enable_nodelocaldns(?![\w,])/)
+    expect(ran.text).toMatch(/does not install them: enable_nodelocaldns(?![\w,])/)
+    expect(ran.text).toMatch(/do not configure the cluster: kube_log_level(?![\w,])/)
+  })
+
+  it('gets auditing, Cilium, the address of kube-vip, a proxy and the directory of etcd', async () => {
+    const values = `[kubeadm_url, api_vip, kubeadm_patches, kubeadm_files['audit.yaml'].rules, kubeadm_cluster_config.apiServer.extraVolumes[0].mountPath,
+      vars.cluster_charts[0].version, kubeadm_cluster_config.proxy, kubeadm_etcd_dir, kubeadm_download_environment]`
+    const text = `kubernetes_audit: true
+audit_policy_custom_rules: "- level: Request"
+kube_network_plugin: cilium
+cilium_version: v1.18.2
+cilium_kube_proxy_replacement: true
+kube_vip_enabled: true
+kube_vip_controlplane_enabled: true
+kube_vip_address: 10.0.0.9
+loadbalancer_apiserver: { address: "{{ kube_vip_address }}", port: 6443 }
+https_proxy: http://proxy:3128
+etcd_data_dir: /srv/etcd
+kubeadm_patches: { enabled: false, source_dir: patches }`
+    const ran = await run(show(values.replace(/\s+/g, ' ')), inventory, vars(text))
+    expect(ran.exitCode, ran.text).toBe(0)
+    expect(JSON.parse(ran.messages.findLast((line) => line.startsWith('n1: '))!.slice(4))).toEqual([
+      ...['https://10.0.0.9:8443', '10.0.0.9', [], [{ level: 'Request' }], '/var/log/audit'],
+      ...['1.18.2', { disabled: true }, '/srv/etcd', { https_proxy: 'http://proxy:3128' }],
+    ])
   })
 
   it.each([
-    [inventory, 'kube_network_plugin: cilium', 'kube_network_plugin cilium is not supported'],
-    [inventory, 'kube_vip_enabled: true', 'set api_vip instead'],
+    [inventory, 'kube_network_plugin: kube-ovn', 'kube_network_plugin kube-ovn is not supported'],
+    [inventory, 'kubeadm_patches: { enabled: true }', 'make it a list of the patches'],
+    [inventory, 'kubernetes_audit: true\nkubeadm_files: {}', 'kubernetes_audit cannot be combined'],
     [{ ...inventory, etcd: { hosts: { n2: null } } }, '', 'the group etcd differs'],
   ])('is refused rather than changed: %#', async (hosts, text, message) => {
     const ran = await run(shipped('cluster.yaml'), hosts, vars(text))

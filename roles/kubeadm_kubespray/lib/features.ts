@@ -1,0 +1,78 @@
+import { dirname } from 'node:path'
+import { fromYaml } from 'tsplay/kit'
+import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { isOn, present, type Read } from './read.js'
+
+/** Without bodies, the log can hold no secret. */
+const defaultRules = [
+  { level: 'None', nonResourceURLs: ['/healthz*', '/livez*', '/readyz*', '/version'] },
+  { level: 'Metadata', omitStages: ['RequestReceived'] },
+]
+
+/** The flags, volumes and files of the API server for `kubernetes_audit`. */
+export function audit(read: Read): { args: Settings; volumes: Settings[]; files?: Settings } {
+  if (!isOn(read('kubernetes_audit', false))) return { args: {}, volumes: [] }
+  const path = read('audit_log_path', '/var/log/audit/kube-apiserver-audit.log')
+  const hostPath = read('audit_log_hostpath', '/var/log/kubernetes/audit')
+  const rules = read<unknown>('audit_policy_custom_rules', '') || defaultRules
+  return {
+    args: {
+      'audit-policy-file': '/etc/kubernetes/pki/tsplay/audit.yaml',
+      'audit-log-path': path,
+      'audit-log-maxage': read('audit_log_maxage', 30),
+      'audit-log-maxbackup': read('audit_log_maxbackups', 10),
+      'audit-log-maxsize': read('audit_log_maxsize', 100),
+    },
+    volumes:
+      path === '-'
+        ? []
+        : [
+            {
+              name: 'audit-logs',
+              hostPath,
+              mountPath: dirname(path),
+              readOnly: false,
+              pathType: 'DirectoryOrCreate',
+            },
+          ],
+    files: {
+      'audit.yaml': {
+        apiVersion: 'audit.k8s.io/v1',
+        kind: 'Policy',
+        rules: typeof rules === 'string' ? fromYaml(rules) : rules,
+      },
+    },
+  }
+}
+
+export const usesCilium = (read: Read): boolean => read<string>('kube_network_plugin', 'calico') === 'cilium'
+
+/** Older releases of kubespray call it `strict`. */
+export const ciliumReplacesProxy = (read: Read): boolean =>
+  usesCilium(read) && /^(true|strict)$/i.test(String(read('cilium_kube_proxy_replacement', false)))
+
+/** Cilium takes the network of each node from Kubernetes. Without kube-proxy, its chart looks up the address of the API. */
+export const ciliumChart = (read: Read): Settings => ({
+  name: 'cilium',
+  repo: 'https://helm.cilium.io',
+  namespace: 'kube-system',
+  version: String(read('cilium_version', '1.20.1')).replace(/^v/, ''),
+  values: {
+    ipam: { mode: 'kubernetes' },
+    ...(ciliumReplacesProxy(read) ? { kubeProxyReplacement: true, k8sServiceHost: 'auto' } : {}),
+    ...read('cilium_extra_values', {}),
+  },
+})
+
+/** The address that kube-vip would give the API. */
+export const virtualAddress = (read: Read): string | undefined =>
+  isOn(read('kube_vip_enabled', false)) && isOn(read('kube_vip_controlplane_enabled', false))
+    ? read('kube_vip_address', undefined)
+    : undefined
+
+export function proxyEnvironment(read: Read): Settings | undefined {
+  const proxies = present({ http_proxy: read('http_proxy', ''), https_proxy: read('https_proxy', '') })
+  if (Object.keys(proxies).length === 0) return undefined
+  const direct = [read('no_proxy', ''), read('additional_no_proxy', '')].filter(Boolean)
+  return present({ ...proxies, no_proxy: direct.join(',') })
+}

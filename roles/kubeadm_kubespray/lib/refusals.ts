@@ -1,0 +1,70 @@
+import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { usesCilium, virtualAddress } from './features.js'
+import { isOn, type Read } from './read.js'
+import { networks } from './translate.js'
+
+/** Settings whose other values would give a different cluster than the inventory describes: the supported value, and the remedy. */
+const restricted: Readonly<Record<string, readonly [string | boolean, string]>> = {
+  ipv6_stack: [false, 'set kubeadm_pod_subnet and kubeadm_service_subnet instead'],
+  enable_dual_stack_networks: [false, 'set kubeadm_pod_subnet and kubeadm_service_subnet instead'],
+  kube_api_anonymous_auth: [true, 'the probes of the API server need it'],
+  kube_oidc_auth: [false, 'use kube_kubeadm_apiserver_extra_args'],
+  kube_config_dir: ['/etc/kubernetes', 'remove it'],
+  dns_mode: ['coredns', 'remove it'],
+}
+
+/** A variable of tsplay replaces the translated one, and with it these features. */
+function conflicts(read: Read): (string | false)[] {
+  const has = (name: string) => read<unknown>(name, undefined) !== undefined
+  const charts = read<readonly Settings[] | undefined>('cluster_charts', read('k3s_charts', undefined))
+  return [
+    isOn(read('kubernetes_audit', false)) &&
+      (has('kubeadm_files') || has('kubeadm_cluster_config')) &&
+      'kubernetes_audit cannot be combined with kubeadm_files or kubeadm_cluster_config: turn it off, and set the policy and the flags there',
+    read('etcd_data_dir', '/var/lib/etcd') !== '/var/lib/etcd' &&
+      has('kubeadm_cluster_config') &&
+      'etcd_data_dir cannot be combined with kubeadm_cluster_config: remove it, and set etcd.local.dataDir there',
+    usesCilium(read) &&
+      charts?.every(({ name }) => name !== 'cilium') === true &&
+      'cluster_charts replaces the chart of Cilium: add a chart with the name cilium to it',
+  ]
+}
+
+/** The settings of a host that tsplay cannot follow. */
+export function refusals(read: Read): string[] {
+  const plugin = read('kube_network_plugin', 'calico')
+  return [
+    !(read('kube_version', undefined) ?? read('kubeadm_version', undefined)) &&
+      'kube_version is not set: set it to a release such as 1.34.3',
+    !(plugin in networks) &&
+      `kube_network_plugin ${plugin} is not supported: set it to cni, and install ${plugin} with cluster_charts or cluster_manifests`,
+    isOn(read<Settings>('kubeadm_patches', {}).enabled) &&
+      'kubeadm_patches with source_dir is not supported: make it a list of the patches, each with target, type and patch',
+    virtualAddress(read) !== undefined &&
+      isOn(read('kube_vip_bgp_enabled', false)) &&
+      'kube_vip_bgp_enabled is not supported: turn it off if the address is in the subnet of the servers, or use a load balancer',
+    ...conflicts(read),
+    ...Object.entries(restricted).map(([name, [supported, remedy]]) => {
+      const value = read<unknown>(name, supported)
+      const isSupported = (typeof supported === 'boolean' ? isOn(value) : value) === supported
+      return !isSupported && `${name} ${value} is not supported: ${remedy}`
+    }),
+  ].filter((problem) => problem !== false)
+}
+
+/** Settings that are followed in another way than kubespray does. */
+export function differences(read: Read): string[] {
+  const etcd = read<string>('etcd_deployment_type', 'host')
+  const address = virtualAddress(read)
+  return [
+    etcd !== 'kubeadm' &&
+      `etcd_deployment_type ${etcd} has no effect: etcd runs in static pods on the servers`,
+    address !== undefined &&
+      `keepalived holds ${address} instead of kube-vip, and the API has the port 8443 there`,
+    isOn(read('kubernetes_audit', false)) &&
+      !read('audit_policy_custom_rules', '') &&
+      'the audit log has no bodies of requests: set audit_policy_custom_rules to log them',
+    read<string>('calico_vxlan_mode', '') === 'Never' &&
+      'calico_vxlan_mode Never has no effect: Calico uses VXLAN',
+  ].filter((difference) => difference !== false)
+}

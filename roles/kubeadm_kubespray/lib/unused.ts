@@ -1,0 +1,77 @@
+import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { isOn } from './read.js'
+
+/** The switches that kubespray's sample inventories of v2.23 to v2.31 turn off, besides those that `isSwitch` knows. */
+const turnedOff =
+  `no_proxy_exclude_workers kube_webhook_token_auth kube_webhook_token_auth_url_skip_tls_verify ntp_manage_config
+  unsafe_show_logs allow_unsupported_distribution_setup docker_container_storage_setup docker_dns_servers_strict docker_iptables_enabled
+  kube_network_plugin_multus nodelocaldns_bind_metrics_host_ip volume_cross_zone_attachment auto_renew_certificates
+  remove_anonymous_access cilium_l2announcements`.split(/\s+/)
+
+/** Their other values, as text. */
+const defaults: Settings = {
+  ...Object.fromEntries(turnedOff.map((name) => [name, false])),
+  loadbalancer_apiserver_port: 6443,
+  loadbalancer_apiserver_healthcheck_port: 8081,
+  ntp_servers: [0, 1, 2, 3].map((number) => `${number}.pool.ntp.org iburst`),
+  docker_daemon_graph: '/var/lib/docker',
+  docker_log_opts: '--log-opt max-size=50m --log-opt max-file=5',
+  docker_bin_dir: '/usr/bin',
+  docker_rpm_keepcache: 1,
+  metallb_namespace: 'metallb-system',
+  kube_script_dir: '/usr/local/bin/kubernetes-scripts',
+  kube_manifest_dir: '/etc/kubernetes/manifests',
+  kube_cert_dir: '/etc/kubernetes/ssl',
+  kube_token_dir: '/etc/kubernetes/tokens',
+  default_kubelet_config_dir: '/etc/kubernetes/dynamic_kubelet_dir',
+  kubeadm_patches_dir: '/etc/kubernetes/patches',
+  local_release_dir: '/tmp/releases',
+  retry_stagger: 5,
+  kube_owner: 'kube',
+  kube_cert_group: 'kube-cert',
+  kube_log_level: 2,
+  kube_service_addresses_ipv6: 'fd85:ee78:d8a6:8607::1000/116',
+  kube_pods_subnet_ipv6: 'fd85:ee78:d8a6:8607::1:0000/112',
+  kube_network_node_prefix_ipv6: 120,
+  kube_proxy_nodeport_addresses: '',
+  ndots: 2,
+  nodelocaldns_ip: '169.254.25.10',
+  nodelocaldns_health_port: 9254,
+  nodelocaldns_second_health_port: 9256,
+  nodelocaldns_secondary_skew_seconds: 5,
+  coredns_k8s_external_zone: 'k8s_external.local',
+  resolvconf_mode: 'host_resolvconf',
+  k8s_image_pull_policy: 'IfNotPresent',
+  calico_cni_name: 'k8s-pod-network',
+  calico_pool_blocksize: 26,
+  ingress_publish_status_address: '',
+  krew_root_dir: '/usr/local/krew',
+}
+
+/**
+ * Never read: the sample computes these from others, and one of them writes a file. The rest belongs to network plugins that are
+ * refused.
+ */
+const skipped =
+  /^(kubeadm_certificate_key|credentials_dir|kube_apiserver_ip|metallb_speaker_enabled|skydns_server.*|(kube_ovn|macvlan)_.*|enable_nat_default_gateway)$/
+
+const isSwitch = (name: string): boolean => /^(enable|deploy)_|_enabled$/.test(name)
+
+/** Splits the variables that have no effect into features that are on and changed settings. Only switches and known names are evaluated. */
+export function unusedVariables(names: readonly string[], variables: Settings) {
+  const textOf = (name: string) => {
+    try {
+      return String(variables[name])
+        .trim()
+        .replace(/^\[\]$/, '')
+    } catch {
+      // It needs a default of kubespray's roles, so the inventory has set it.
+      return undefined
+    }
+  }
+  const listed = names.filter((name) => !skipped.test(name))
+  const features = listed.filter((name) => isSwitch(name) && isOn(textOf(name)))
+  const isDefault = (name: string) =>
+    name in defaults ? textOf(name) === String(defaults[name]) : isSwitch(name) && textOf(name) === 'false'
+  return { features, settings: listed.filter((name) => !features.includes(name) && !isDefault(name)) }
+}
