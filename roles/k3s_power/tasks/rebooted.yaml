@@ -21,10 +21,10 @@
 
 - include_role: { name: kube_node, tasks_from: before }
   vars: { cluster_node_action: reboot }
-  when: cluster_before_node !== null && k3s_reboots
+  when: cluster_before_node !== null && k3s_has_turn
 
 - import_tasks: spare.yaml
-  when: k3s_reboots
+  when: k3s_has_turn
 
 - name: Reboot the host, and uncordon its node whatever happens
   block:
@@ -35,7 +35,7 @@
         schedulable: false
         kubectl: <%= k3s_kubectl %>
       delegate_to: <%= k3s_api_host %>
-      when: k3s_is_node && k3s_reboots && !k3s_cordoned_by_others
+      when: k3s_is_node && k3s_has_turn && !k3s_cordoned_by_others
 
     - name: Drain the node
       k8s_node:
@@ -44,7 +44,10 @@
           <%= kubeDrainOptions({ k3s_drain: cluster_drain, k3s_drain_timeout: cluster_drain_timeout }) %>
         kubectl: <%= k3s_kubectl %>
       delegate_to: <%= k3s_api_host %>
-      when: k3s_is_node && k3s_reboots && drain
+      when: k3s_is_node && k3s_has_turn && drain
+
+    - include_role: { name: kube_patch, tasks_from: install }
+      when: vars.kube_patch?.due === true
 
     - name: Reboot the host
       reboot:
@@ -82,4 +85,7 @@
 
 - include_role: { name: kube_node, tasks_from: after }
   vars: { cluster_node_action: reboot }
-  when: cluster_after_node !== null && (k3s_reboots || k3s_rebooted_before.stdout !== '')
+  when: cluster_after_node !== null && (k3s_has_turn || k3s_rebooted_before.stdout !== '')
+
+- include_role: { name: kube_patch, tasks_from: finish }
+  when: vars.kube_patch?.due === true

@@ -6,8 +6,11 @@
   register: kubeadm_rebooted
 
 - name: Reboot the node
-  when: kubeadm_rebooted.stdout === '' && facts.uptime_s >= Number(vars.min_uptime ?? 0)
-  vars: { cluster_node_action: reboot }
+  when: vars.kube_patch?.due ?? (kubeadm_rebooted.stdout === '' && facts.uptime_s >= Number(vars.min_uptime ?? 0))
+  vars:
+    cluster_node_action: reboot
+    # In patch.yaml, only if the updates need it.
+    kubeadm_reboots: <%= vars.kube_patch_reboot?.stdout !== '' %>
   block:
     - include_role: { name: kube_node, tasks_from: before }
       when: cluster_before_node !== null
@@ -17,8 +20,12 @@
     - include_tasks: drain.yaml
       when: toBool(vars.drain ?? false)
 
+    - include_role: { name: kube_patch, tasks_from: install }
+      when: vars.kube_patch !== undefined
+
     - name: Reboot the host
       reboot: { reboot_timeout: <%= vars.cluster_reboot_timeout ?? 600 %>, test_command: systemctl is-active --quiet kubelet }
+      when: kubeadm_reboots
 
     - name: Wait for the control plane of the host
       kubeadm_step: { src: rebooted.sh, installation: <%= kubeadm_installation %> }
@@ -39,6 +46,10 @@
     - name: Record that the host was rebooted
       shell: mkdir -p /etc/kubernetes/tsplay && cat /proc/sys/kernel/random/boot_id >/etc/kubernetes/tsplay/rebooted
       changed_when: false
+      when: kubeadm_reboots
 
     - include_role: { name: kube_node, tasks_from: after }
       when: cluster_after_node !== null
+
+- include_role: { name: kube_patch, tasks_from: finish }
+  when: vars.kube_patch?.due === true

@@ -8,13 +8,14 @@ import * as changes from './changes.js'
 import { Cluster } from './cluster.js'
 import { again, check, create, plan, reset, scale, verify } from './daily.js'
 import * as failures from './failures.js'
+import { patch } from './patch.js'
 import { plain } from './plain.js'
 import { registry } from './registry.js'
 import { abandoned, prepare, shards } from './shards.js'
 import * as sources from './sources.js'
 
 const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
-  ...{ check, create, again, plan, verify, scale, reset, prepare, shards, abandoned, plain, registry },
+  ...{ check, create, again, plan, verify, scale, reset, prepare, shards, abandoned, plain, registry, patch },
   ...adoption,
   ...changes,
   ...failures,
@@ -30,7 +31,7 @@ const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = 
   },
   single: {
     servers: 1,
-    steps: 'create abandoned addons registry certificates driver reboot backup restore move',
+    steps: 'create abandoned addons registry certificates driver reboot patch backup restore move',
   },
   access: {
     servers: 1,

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { isNightly } from '../../../nightly.js'
+import { offerNoUpdates, offerUpdates, updatedVersions } from '../../updates.js'
 import { changes, failures, playWatched } from '../play.js'
 import { batches, hosts, none, type OperatedCluster, podsLeft, servers, startPods } from './cluster.js'
 
@@ -41,5 +43,25 @@ export const describePower = (cluster: OperatedCluster): void => {
       expect(await cluster.ready()).toEqual([...hosts].sort())
       expect(await cluster.everywhere('ls -A /etc/rancher/k3s | grep rebooted')).toEqual(all(''))
     })
+
+    if (isNightly)
+      it('is patched where there are updates, and rebooted where they need it', async () => {
+        const patched = ['server-2', 'agent-1']
+        for (const name of hosts) {
+          const script = patched.includes(name) ? offerUpdates(name === 'agent-1') : offerNoUpdates
+          expect(await cluster.k3s.sh(name, script)).toMatchObject({ code: 0 })
+        }
+        const boots = () => cluster.everywhere('cat /proc/sys/kernel/random/boot_id')
+        const before = await boots()
+        expect(failures(await cluster.run('patch'))).toBe('')
+        const after = await boots()
+        expect(hosts.filter((name) => after[name] !== before[name])).toEqual(['agent-1'])
+        for (const name of patched)
+          expect((await cluster.k3s.sh(name, updatedVersions)).text.trim()).toBe(
+            'containerd-lab 1,lab-tool 2,',
+          )
+        expect(await cluster.kubectl('get nodes')).not.toContain('SchedulingDisabled')
+        await cluster.everywhere('rm /etc/apt/apt.conf.d/99-updates')
+      })
   })
 }

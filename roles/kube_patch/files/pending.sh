@@ -1,0 +1,44 @@
+#!/bin/sh
+# Prints "update NAME VERSION" for each update, and "any NAME" also for those that are held back.
+# pending.sh apt|dnf|yum keep|discard PATTERN...   With discard, apt's lists are refreshed in a temporary directory.
+export LC_ALL=C
+manager=$1 lists=$2
+shift 2
+dir=$(mktemp -d) || exit 1
+trap 'rm -rf -- "$dir"' EXIT
+
+with_apt() {
+  for pattern; do printf 'Package: %s\nPin: version *\nPin-Priority: -1\n\n' "$pattern"; done >"$dir/pins"
+  [ ! -f /etc/apt/preferences ] || cat /etc/apt/preferences >>"$dir/pins"
+  set -- -qq -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache=
+  if [ "$lists" = discard ]; then
+    # Without the host's hooks, which would write files.
+    printf '#clear APT::Update::%s;\n' Pre-Invoke Post-Invoke Post-Invoke-Success >"$dir/conf"
+    chmod 755 "$dir" && mkdir -p "$dir/lists/partial" || return 1
+    set -- "$@" -c "$dir/conf" -o "Dir::State::Lists=$dir/lists"
+    apt-get "$@" -o APT::Update::Error-Mode=any update >&2 || return 1
+  fi
+  apt-get "$@" --simulate --with-new-pkgs upgrade >"$dir/any" &&
+    apt-get "$@" -o "Dir::Etc::preferences=$dir/pins" --simulate --with-new-pkgs upgrade >"$dir/update" || return 1
+  # A package without a present version is a new dependency.
+  for kind in any update; do sed -n "s/^Inst \([^ ]*\) \[[^]]*\] (\([^ ]*\).*/$kind \1 \2/p" "$dir/$kind"; done
+}
+
+# check_rpm KIND OPTION...: the exit code is 100 if there are updates. A long name has the rest of its row on the next line.
+check_rpm() {
+  kind=$1
+  shift
+  "$manager" -q "$@" check-update >"$dir/$kind" || [ $? = 100 ] || return 1
+  awk -v kind="$kind" '/^Obsoleting/ { exit } NF == 1 && getline rest { $0 = $0 rest }
+    NF == 3 && sub(/\.[a-z0-9_]+$/, "", $1) { print kind, $1, $2 }' "$dir/$kind"
+}
+
+with_rpm() {
+  for pattern; do
+    shift
+    set -- "$@" "--exclude=$pattern"
+  done
+  check_rpm any --setopt='*.metadata_expire=0' && check_rpm update "$@"
+}
+
+if [ "$manager" = apt ]; then with_apt "$@"; else with_rpm "$@"; fi </dev/null

@@ -1,0 +1,3 @@
+- name: Record that the turn has ended
+  file: { path: /var/lib/tsplay-patching, state: absent }
+  changed_when: false

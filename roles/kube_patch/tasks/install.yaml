@@ -1,0 +1,20 @@
+# The node is drained. Afterwards, kube_patch_reboot.stdout is empty unless the host must reboot.
+- name: Record that the turn has begun
+  copy: { content: '', dest: /var/lib/tsplay-patching, mode: '0644' }
+  changed_when: false
+
+- name: Install the updates with apt
+  apt: { name: <%= kube_patch_names %>, state: latest, only_upgrade: true, fail_on_autoremove: true, lock_timeout: 600 }
+  when: facts.package_manager === 'apt' && kube_patch_names.length > 0 && !ansible_check_mode
+
+- name: Install the updates with dnf
+  dnf: { name: '*', state: latest, exclude: <%= kube_patch_held %>, lock_timeout: 600 }
+  when: facts.package_manager !== 'apt' && kube_patch_names.length > 0 && !ansible_check_mode
+
+# Check mode has not refreshed the lists that the modules read.
+- name: Predict the updates
+  debug: { msg: "update <%= kube_patch_names.join(', ') %>" }
+  changed_when: true
+  when: kube_patch_names.length > 0 && ansible_check_mode
+
+- import_tasks: reboot-reason.yaml

@@ -1,0 +1,30 @@
+# Sets kube_patch, which lets the turns of reboot.yaml install the updates.
+- name: Check the package manager
+  assert:
+    that: "['apt', 'dnf', 'yum'].includes(facts.package_manager)"
+    fail_msg: patch.yaml needs apt, dnf or yum. Update this host in the tasks of cluster_before_node, and run reboot.yaml
+    quiet: true
+
+- name: Update the package index
+  apt: { update_cache: true, cache_valid_time: 0, lock_timeout: 600 }
+  changed_when: false
+  when: facts.package_manager === 'apt' && !ansible_check_mode
+
+- name: List the pending updates
+  script: "pending.sh <%= [facts.package_manager, ansible_check_mode ? 'discard' : 'keep', ...kube_patch_held].map(quote).join(' ') %>"
+  check_mode: false
+  changed_when: false
+  register: kube_patch_pending
+
+- import_tasks: reboot-reason.yaml
+
+- name: Look for an unfinished turn
+  stat: { path: /var/lib/tsplay-patching }
+  register: kube_patch_mark
+
+- name: Keep the updates for the turn of the node
+  set_fact:
+    kube_patch: <%= kubePendingUpdates(kube_patch_pending.stdout_lines, kube_patch_reboot.stdout, kube_patch_mark.stat.exists) %>
+
+- name: Show the updates
+  debug: { msg: <%= kube_patch.report %> }

@@ -1,0 +1,4 @@
+# Kubernetes and the runtimes, whose releases must fit each other.
+kube_patch_held: >-
+  <%= ['kubeadm', 'kubelet', 'kubectl', 'kubernetes-cni', 'containernetworking-plugins', 'cri-*', 'containerd*', 'docker*', 'moby-*', 'runc', ...cluster_patch_hold] %>
+kube_patch_names: <%= vars.kube_patch?.names ?? [] %>

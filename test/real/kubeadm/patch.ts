@@ -1,0 +1,42 @@
+import assert from 'node:assert/strict'
+import { sleep } from '../../lab/run.js'
+import { offerUpdates, updatedVersions } from '../../lab/updates.js'
+import { askCanary, secret } from './canaries.js'
+import type { Cluster } from './cluster.js'
+import { listing } from './daily.js'
+
+/** Both nodes are drained and updated, only the agent reboots, and the Deployment answers every request. */
+export async function patch(cluster: Cluster): Promise<void> {
+  const [server, agent] = cluster.hosts as [string, string]
+  // The budget needs a second node for the pods.
+  cluster.set({ kubeadm_schedulable: true })
+  await cluster.play('cluster')
+  await Promise.all(cluster.hosts.map((host) => cluster.sh(host, offerUpdates(host === agent))))
+  const files = await cluster.onAll(listing)
+  assert.match(await cluster.play('patch', '--check'), /updates: lab-tool 2\s+held back: containerd-lab 2/)
+  assert.deepEqual(await cluster.onAll(listing), files)
+
+  const starts = () => cluster.onAll('cut -d " " -f 22 /proc/1/stat')
+  const before = await starts()
+  const answers: string[] = []
+  let isDone = false
+  const asking = (async () => {
+    for (; !isDone; await sleep(500)) answers.push(await askCanary(cluster, server))
+  })()
+  const output = await cluster.play('patch').finally(() => {
+    isDone = true
+    return asking
+  })
+  console.log(
+    `the Deployment answered ${answers.filter((each) => each === secret).length} of ${answers.length} requests`,
+  )
+  assert.deepEqual(new Set(answers), new Set([secret]))
+  assert.equal(output.match(/drain node/g)?.length, 2)
+  assert.deepEqual(
+    (await starts()).map((start, at) => start !== before[at]),
+    [false, true],
+  )
+  assert.deepEqual(new Set(await cluster.onAll(updatedVersions)), new Set(['containerd-lab 1,lab-tool 2,']))
+  assert.match(await cluster.play('patch'), /no changes on/)
+  await cluster.onAll('rm /etc/apt/apt.conf.d/99-updates')
+}

@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest'
+import { kubePendingUpdates } from '../../../../roles/kube_patch/functions/updates.js'
+
+it('names the updates, and those that are held back', () => {
+  expect(kubePendingUpdates(['any curl 8.1', 'any runc 1.3', 'update curl 8.1'], '', false)).toEqual({
+    names: ['curl'],
+    report: ['updates: curl 8.1', 'held back: runc 1.3'],
+    due: true,
+  })
+})
+
+it.each([
+  ['', false, false],
+  ['a kernel was installed after the boot', false, true],
+  ['', true, true],
+])('without updates, the reason %j and an unfinished turn (%s) decide', (reason, isUnfinished, due) => {
+  expect(kubePendingUpdates(['any runc 1.3'], reason, isUnfinished).due).toBe(due)
+})
