@@ -33,7 +33,7 @@ const entriesOf = (text: string): string[] =>
     .filter((entry) => entry !== '')
 
 /**
- * Returns the k3s environment with the cluster's internal addresses added to NO_PROXY if a proxy is set, and to
+ * Returns an environment with the cluster's internal addresses added to NO_PROXY if a proxy is set, and to
  * CONTAINERD_NO_PROXY if containerd has its own proxy. An existing variable keeps its spelling. Addresses that an entry already
  * covers are skipped, so if the user lists the node network, adding a node does not change the other nodes.
  * @param lines the user's variables; the last line for a name wins
