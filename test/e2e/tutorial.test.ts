@@ -1,11 +1,12 @@
-import { spawnSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import {
   copyFileSync,
+  cpSync,
+  lstatSync,
   mkdirSync,
   mkdtempSync,
   readFileSync,
   rmSync,
-  symlinkSync,
   writeFileSync,
 } from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
@@ -16,24 +17,34 @@ import { ourLabDir } from '../lab/ours.js'
 
 const root = resolve(import.meta.dirname, '../..')
 const lab = openLab(ourLabDir())
-/** The hosts of the page. */
+/** The hosts of the pages. */
 const hosts = { '10.0.0.11': 'server-1', '10.0.0.21': 'agent-1', '10.0.0.22': 'agent-2' }
 const home = mkdtempSync(join(tmpdir(), 'tsplay-tutorial-'))
+const checkout = join(home, 'tsplay')
+/** The target of `npm install -g`. */
+const prefix = join(home, 'global')
+const setPath = 'export PATH="$HOME/.local/bin:$PATH"'
 const fresh = () => Promise.all(Object.values(hosts).map((name) => lab.fresh(name)))
 const addressOf = (name: string): string => lab.hosts.find((host) => host.name === name)!.address
 
-/** The commands of each `sh` block, with the lab's addresses in the place of those of the page. */
-const [first = [], second = []] = readFileSync(join(root, 'docs/tutorial.md'), 'utf8')
-  .split(/^# /m)
-  .slice(1)
-  .map((page) =>
-    [...page.matchAll(/^```sh\n([\s\S]*?)^```$/gm)].map(([, text = '']) =>
-      Object.entries(hosts).reduce((all, [address, name]) => all.replaceAll(address, addressOf(name)), text),
-    ),
-  )
+/** The `sh` blocks of each top-level section of a page, with the addresses of the lab's hosts. */
+const blocksOf = (page: string): string[][] =>
+  readFileSync(join(root, page), 'utf8')
+    .split(/^# /m)
+    .slice(1)
+    .map((section) =>
+      [...section.matchAll(/^```sh\n([\s\S]*?)^```$/gm)].map(([, text = '']) =>
+        Object.entries(hosts).reduce(
+          (all, [address, name]) => all.replaceAll(address, addressOf(name)),
+          text,
+        ),
+      ),
+    )
+const [[install = '', ...quickStart] = []] = blocksOf('README.md')
+const [first = [], second = []] = blocksOf('docs/tutorial.md')
 
-/** As a person types them: one shell for the page, which stops at the first command that fails. */
-function type(folder: string, blocks: readonly string[]) {
+/** Runs the blocks in one shell, which must not meet a failing command. Returns its stdout. */
+function type(folder: string, blocks: readonly string[]): string {
   mkdirSync(join(folder, 'group_vars'), { recursive: true })
   // Hosts of the lab have no internet: the releases are on this machine. With cgroup v1, a kubelet of v1.35 must be told to start.
   const kubelet = "'kubelet-arg: [fail-cgroupv1=false]'"
@@ -44,39 +55,69 @@ function type(folder: string, blocks: readonly string[]) {
   const env = {
     ...process.env,
     HOME: home,
+    KUBECONFIG: undefined,
+    PATH: `${prefix}/bin:${process.env.PATH}`,
+    npm_config_prefix: prefix,
     npm_config_userconfig: join(homedir(), '.npmrc'),
     npm_config_cache: join(homedir(), '.npm'),
     TSPLAY_JOURNAL: 'none',
   }
-  const script = `set -ex\n${blocks.join('\n')}`
+  // `set -e` ignores a failure inside `A && B`.
+  const script = `set -ex\n${blocks.join('\n').replaceAll(' && ', '\n')}`
   const ran = spawnSync('bash', ['-c', script], { cwd: folder, env, encoding: 'utf8', timeout: 800_000 })
-  return { code: ran.status, text: `${ran.stdout}\n${ran.stderr}` }
+  expect(ran.status, `${ran.stdout.slice(-6000)}\n${ran.stderr.slice(-4000)}`).toBe(0)
+  return ran.stdout
 }
+
+/** The lines of `kubectl get nodes` for Ready nodes. */
+const readyNodes = (output: string) => output.match(/^(server|agent)-\d +Ready +\S+ +\S+ +v1\.34\.2\+k3s1$/gm)
 
 beforeAll(async () => {
   await fresh()
   mkdirSync(join(home, '.ssh'), { mode: 0o700 })
   copyFileSync(join(lab.dir, 'id_ed25519'), join(home, '.ssh/id_ed25519'))
-  symlinkSync(root, join(home, 'tsplay'))
+  // A copy, because the commands replace node_modules/ and dist/, which other tests are using.
+  const files = execFileSync('git', ['ls-files', '-z', '-co', '--exclude-standard'], {
+    cwd: root,
+    encoding: 'utf8',
+  })
+  for (const file of files.split('\0'))
+    if (lstatSync(join(root, file), { throwIfNoEntry: false })?.isFile())
+      cpSync(join(root, file), join(checkout, file))
+  // Only the stand-in's own kubectl can talk to the stand-in.
+  copyFileSync(join(lab.dir, 'k3s', lab.releases[0]!, 'k3s'), join(home, 'k3s'))
+  mkdirSync(join(prefix, 'bin'), { recursive: true })
+  writeFileSync(
+    join(prefix, 'bin/kubectl'),
+    '#!/bin/sh\nKUBECONFIG=~/.kube/config exec node ~/k3s kubectl "$@"\n',
+    { mode: 0o755 },
+  )
 })
 afterAll(async () => {
   rmSync(home, { recursive: true, force: true })
   await fresh()
 })
 
-it('leads from an empty directory to a cluster, an upgrade and a reset', async () => {
+it('the README leads from a checkout to kubectl get nodes', () => {
+  // The README expects that ssh already works.
+  copyFileSync(join(lab.dir, 'known_hosts'), join(home, '.ssh/known_hosts'))
+  type(checkout, [install])
+  expect(readyNodes(type(join(home, 'readme'), quickStart))).toHaveLength(3)
+}, 900_000)
+
+it('the tutorial leads from an empty directory to a cluster, an upgrade and a reset', async () => {
+  await fresh()
+  for (const path of [join(prefix, 'bin/tsplay'), join(home, '.kube'), join(home, '.ssh/known_hosts')])
+    rmSync(path, { recursive: true })
   const folder = join(home, 'first')
-  const reset = first.at(-1)!
-  const made = type(folder, first.slice(0, -1))
-  expect(made.code, made.text.slice(-10_000)).toBe(0)
+  expect(readyNodes(type(folder, first.slice(0, -1)))).toHaveLength(3)
   const nodes = (await lab.exec('server-1', 'sudo k3s kubectl get nodes --no-headers')).stdout
   expect(nodes.match(/ Ready .*v1\.35\.0\+k3s1/g), nodes).toHaveLength(3)
-  const removed = type(folder, [first[0]!.split('\n').find((line) => line.startsWith('export'))!, reset])
-  expect(removed.code, removed.text.slice(-10_000)).toBe(0)
+  type(folder, [setPath, first.at(-1)!])
   expect((await lab.exec('server-1', 'command -v k3s')).stdout).toBe('')
 }, 900_000)
 
-it('leads on from the inventory of a k3s-ansible repository', async () => {
+it('the tutorial leads on from the inventory of a k3s-ansible repository', async () => {
   const folder = join(home, 'second')
   mkdirSync(folder)
   const group = (name: string, ...members: string[]): string =>
@@ -92,8 +133,7 @@ it('leads on from the inventory of a k3s-ansible repository', async () => {
     api_endpoint: "{{ hostvars[groups['server'][0]]['ansible_host'] | default(groups['server'][0]) }}"
 `,
   )
-  const made = type(folder, ['export PATH="$HOME/.local/bin:$PATH"', ...second])
-  expect(made.code, made.text.slice(-10_000)).toBe(0)
+  type(folder, [setPath, ...second])
   const nodes = (await lab.exec('server-1', 'sudo k3s kubectl get nodes --no-headers')).stdout
   expect(nodes.match(/ Ready /g), nodes).toHaveLength(2)
 }, 900_000)
