@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { Settings, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** An image that needs no download: that of local-path-provisioner's helper, or the busybox of k3s that a node has. */
+/** Returns an image that needs no download: the helper image of local-path-provisioner, or the k3s busybox on a node. */
 export const k3sVerifyImage = pure(
   (input: {
     k3s_server_settings: Settings

@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { HostVars, Removal } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** The arguments of remove.sh after the binary and the timeout: a node each, with its member of etcd. */
+/** Returns the arguments of remove.sh that follow the binary and the timeout: one per node, including its etcd member. */
 export const k3sRemoveArguments = pure(
   (input: { kube_removal: Removal; kube_not_drained: readonly string[] }) =>
     input.kube_removal.leave
@@ -10,8 +10,8 @@ export const k3sRemoveArguments = pure(
 )
 
 /**
- * The server that this one joins through from now on. By itself it would not find the others, had it lost its data; the last one
- * names itself.
+ * Returns the server that this host joins through after the removal. A server must point to another one, or it could not find
+ * the cluster after losing its data. The last remaining server points to itself.
  */
 export const k3sNewServer = pure((input: { kube_removal: Removal; inventory_hostname: string }) => {
   const { api_host: api, answering, leave } = input.kube_removal
@@ -20,7 +20,7 @@ export const k3sNewServer = pure((input: { kube_removal: Removal; inventory_host
   return [api, ...answering].find(stays) ?? api
 })
 
-/** Every name and address of the servers that leave. */
+/** Returns all names and addresses of the servers being removed. */
 export const k3sLeavingAddresses = pure(
   (input: {
     kube_removal: Removal

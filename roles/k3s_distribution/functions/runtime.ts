@@ -6,14 +6,14 @@ import type { Hosts, HostVars, Settings, TaskResult, Text } from 'tsplay/roles/k
 const partsOf = (release: string): readonly number[] =>
   (/^v1\.(\d+)\.(\d+)/.exec(release) ?? [0, 99, 0]).slice(1).map(Number)
 
-/** Whether a k3s has containerd 2, which reads another template. */
+/** Whether a k3s release bundles containerd 2, which reads a different template file. */
 export const k3sHasContainerd2 = pure(({ k3s_release: release }: { k3s_release: Text }) => {
   if (release === null) return true
   const [minor = 0, patch = 0] = partsOf(release)
   return minor > 32 || (minor === 32 && patch >= 2) || (minor === 31 && patch >= 6)
 })
 
-/** The template of the configuration of containerd; `null`: that of k3s. */
+/** Returns the containerd config template, or null to use the k3s default. */
 export const k3sContainerdTemplate = pure(
   ({
     containerd_config_template: template,
@@ -24,7 +24,7 @@ export const k3sContainerdTemplate = pure(
   }) => template ?? (extra === null ? null : `{{ template "base" . }}\n\n${extra.trimEnd()}\n`),
 )
 
-/** Settings of k3s about its runtime, in a file of their own. Those that the user gives elsewhere are left out. */
+/** Returns the runtime settings for a k3s drop-in file, omitting settings that the user has configured elsewhere. */
 export const k3sRuntimeSettings = pure(
   (input: {
     container_runtime: string
@@ -46,7 +46,7 @@ export const k3sRuntimeSettings = pure(
   },
 )
 
-/** Files of earlier runs that are no longer wanted. */
+/** Returns the files that earlier runs wrote and that are no longer needed. */
 export const k3sRuntimeUnwanted = pure(
   (input: {
     container_runtime_places: readonly string[]
@@ -72,7 +72,7 @@ export const k3sRuntimeFolders = pure(
   },
 )
 
-/** The RuntimeClass of NVIDIA, which k3s brings from v1.29 on: https://github.com/k3s-io/k3s/issues/8700 */
+/** Returns the NVIDIA RuntimeClass manifest if needed. k3s includes it since v1.29: https://github.com/k3s-io/k3s/issues/8700 */
 export const k3sNvidiaClass = pure(
   (input: {
     k3s_is_first_server: boolean

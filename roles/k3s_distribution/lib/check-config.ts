@@ -1,6 +1,6 @@
 /**
- * The failures of `k3s check-config`. Its firewall check is ignored: it sees only ports that are open to all sources, and
- * role `firewall` opens them to the nodes.
+ * Parses the failures from the output of `k3s check-config`. Ignores the firewall check, which detects only ports that are open
+ * to all sources, whereas the `firewall` role opens them only to the nodes.
  */
 export function checkConfigFindings(output: string): readonly string[] {
   return output

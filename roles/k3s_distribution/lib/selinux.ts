@@ -1,18 +1,18 @@
-/** A distribution, by os-release. */
+/** A Linux distribution, as identified by os-release. */
 export interface Distribution {
   readonly family: string
   readonly id: string
   readonly major: string
-  /** `VARIANT_ID` */
+  /** The `VARIANT_ID` field. */
   readonly variant: string
 }
 
-/** The folder of k3s-selinux for a distribution below https://rpm.rancher.io/k3s/stable/common/, as k3s's installer chooses it. */
+/** Returns the k3s-selinux directory under https://rpm.rancher.io/k3s/stable/common/, using the logic of the k3s installer. */
 export function selinuxFolder({ family, id, major, variant }: Distribution): string {
   if (family === 'suse') return [id, variant].includes('sle-micro') ? 'slemicro' : 'microos'
   if (['coreos', 'iot'].includes(variant)) return 'coreos'
   const version = Number(major || 7)
   if (version === 7 || (id === 'amzn' && version === 2)) return 'centos/7'
-  // Fedora and Amazon Linux 2023 have numbers above those of Enterprise Linux.
+  // Fedora and Amazon Linux 2023 have higher version numbers than Enterprise Linux.
   return version === 8 || version > 36 ? 'centos/8' : 'centos/9'
 }

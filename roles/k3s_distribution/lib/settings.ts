@@ -1,8 +1,8 @@
 export interface Given {
   readonly release: string | null
-  /** The URL at which the controller did not find the release. */
+  /** The release URL, if the controller got a 404 for it. */
   readonly missing_at: string | null
-  /** The names in `k3s_files`. */
+  /** The file names in `k3s_files`. */
   readonly files: readonly string[]
 }
 
@@ -31,7 +31,7 @@ const installerVariables: Readonly<Record<string, string>> = {
   GITHUB_URL: 'k3s_mirror',
 }
 
-/** Variables of k3s's installer, which tsplay does not run. */
+/** Returns a warning for each k3s installer variable, because tsplay does not run the installer. */
 export function installerWarnings(names: readonly string[]): readonly string[] {
   return names
     .filter(

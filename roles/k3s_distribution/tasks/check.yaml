@@ -5,7 +5,7 @@
 
 - include_role: { name: k3s_cluster, tasks_from: check-runtime }
 
-# By the controller, once. If it cannot reach the server, the hosts find out when they download.
+# Runs once, on the controller. If the download server is unreachable from there, a missing release fails later, at download.
 - name: Check that the release exists
   uri:
     url: <%= k3s_release_sums %>
@@ -25,7 +25,7 @@
     - preflight_hosts.some(host => hostvars[host].facts.k3s.installed !== hostvars[host].k3s_release)
   register: k3s_release_found
 
-# k3s unpacks its programs when it is first used: on a host where it has not, nothing is written for this.
+# k3s unpacks its bundled programs on first use. Skip hosts where it has not done so, so that this check writes nothing.
 - name: Run k3s check-config
   shell: |
     [ -e <%= quote(k3s_data_dir) %>/data/current ] || exit 0

@@ -1,4 +1,4 @@
-# A runtime that was installed later needs a restart of k3s; one in another directory would not be found then either.
+# k3s detects a newly installed runtime only after a restart, and only in the directories listed below.
 - name: Check whether the running k3s has found it
   shell: |
     config=<%= quote(k3s_data_dir) %>/agent/etc/containerd/config.toml

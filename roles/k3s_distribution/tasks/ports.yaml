@@ -1,4 +1,4 @@
-# A file of the host that flannel-conf names may choose another backend and other ports.
+# flannel-conf may point to a file on the host that selects a different backend and different ports.
 - name: Read flannel-conf
   slurp: { src: <%= k3s_flannel_file %> }
   failed_when: false

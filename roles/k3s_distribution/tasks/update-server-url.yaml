@@ -1,5 +1,5 @@
-# On a node that stays: if it joined through a server that leaves, its configuration gets another one. A running k3s knows all
-# servers and needs no restart for that: the changed file counts as loaded.
+# Runs on each remaining node. If the node joined through a server that is being removed, points its config to another server.
+# A running k3s already has the addresses of all servers, so the changed file is recorded as loaded, without a restart.
 - name: Gather the facts of k3s
   setup: {}
 

@@ -1,4 +1,4 @@
-# k3s lists the snapshots in S3 only while a server runs.
+# k3s can list the snapshots in S3 only while a server is running, so query the bucket directly.
 - name: Sign a request for the list of snapshots in S3
   k3s_s3_request: { settings: <%= k3s_s3_settings %> }
   no_log: true

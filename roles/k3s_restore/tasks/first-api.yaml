@@ -1,5 +1,5 @@
-# A machine that was installed again has another node password than the restored data, so this start ends only once that
-# password is deleted.
+# A reinstalled machine's node password differs from the one in the restored data, so this start cannot complete until the
+# stored password is deleted.
 - name: Begin to start k3s
   command: { argv: [systemctl, start, --no-block, k3s] }
   when: facts.init === 'systemd'

@@ -1,4 +1,4 @@
-# A machine that was installed again has another node password than the restored data, and would be refused.
+# A reinstalled machine's node password differs from the one in the restored data, so the cluster would reject the node.
 - name: Delete the node password that the data has of this host
   command:
     argv: [<%= k3s_binary_path %>, kubectl, -n, kube-system, delete, secret, <%= k3s_node_name %>.node-password.k3s, --ignore-not-found]
@@ -11,7 +11,7 @@
   changed_when: k3s_password_secret.stdout !== ''
   when: k3s_is_node
 
-# Its certificate is valid for that node alone: without the node, k3s refuses it, where it would accept the token.
+# k3s rejects a kubelet certificate whose node does not exist. Without the certificate, the host can join with the token.
 - name: Check whether the restored data has the node
   command:
     argv: [<%= k3s_binary_path %>, kubectl, get, node, <%= k3s_node_name %>, --ignore-not-found, -o, name]

@@ -2,7 +2,7 @@ import { pure } from 'tsplay'
 import type { HostFacts } from 'tsplay/roles/k3s_cluster/lib/types.js'
 import type { Hosts, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** Why k3s cannot run without root on a host. */
+/** Returns the reasons why k3s cannot run rootless on a host. */
 export const k3sRootlessProblems = pure(
   (input: {
     k3s_rootless_uid: Text
@@ -54,13 +54,13 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   debian: ['uidmap', 'libpam-systemd', 'dbus-user-session'],
 }
 
-/** The packages for newuidmap, the systemd user instance, its bus and the snapshotter. */
+/** Returns the packages that provide newuidmap, the systemd user instance, the user's D-Bus and the snapshotter. */
 export const k3sRootlessPackages = pure(({ facts }: { facts: HostFacts }) => [
   ...(facts.os.family === 'redhat' ? ['shadow-utils'] : (packages[facts.os.family] ?? ['shadow'])),
   'fuse3',
 ])
 
-/** The ranges of user and group IDs that the user lacks, after all ranges of others. */
+/** Returns the subordinate UID and GID ranges to add for the user. They start after all existing ranges. */
 export const k3sRootlessRanges = pure(
   ({ k3s_rootless_seen: seen }: { k3s_rootless_seen: readonly (readonly string[])[] }) =>
     ['subuid', 'subgid']
@@ -73,7 +73,7 @@ export const k3sRootlessRanges = pure(
       }),
 )
 
-/** Settings of the kernel. Only Debian's has one for user namespaces. */
+/** Returns the sysctls to set. Only Debian kernels have a sysctl for unprivileged user namespaces. */
 export const k3sRootlessSysctls = pure(
   ({ k3s_rootless_seen: seen }: { k3s_rootless_seen: readonly (readonly string[])[] }) => [
     { name: 'net.ipv4.ip_forward', value: '1' },

@@ -20,7 +20,7 @@
 
 - import_tasks: user.yaml
 
-# Images of a release belong to the user's data, which k3s makes itself.
+# Skip the release images: they belong in the user's data directory, which k3s creates itself.
 - include_role: { name: k3s_binary }
   vars: { k3s_images: [] }
   when: vars.k3s_at_hand === undefined

@@ -13,7 +13,7 @@
     - name: Write the unit
       template: { src: k3s-rootless.service.ejs, dest: ~/.config/systemd/user/k3s-rootless.service, mode: '0644' }
 
-    # Also where a run was cut between writing and restarting. To the microsecond: all may have happened within one second.
+    # Also detects a run that was interrupted before the restart. Uses microseconds, because both events may fall in one second.
     - name: Find files that the running k3s has not read
       shell: |
         export XDG_RUNTIME_DIR="/run/user/$(id -u)" LC_ALL=C

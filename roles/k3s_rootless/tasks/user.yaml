@@ -1,4 +1,4 @@
-# As root: what a user cannot give itself.
+# The setup steps that require root.
 - name: Install newuidmap, FUSE and a systemd for users
   package: { name: <%= k3s_rootless_packages %>, state: present }
 

@@ -1,10 +1,10 @@
-# With secrets-encryption in its configuration, a server loads what the first one has prepared, instead of making a key.
+# With secrets-encryption set, a server loads the config that the first server prepared instead of generating its own key.
 - name: Configure and restart the server
   include_role: { name: k3s_server }
   vars: { k3s_version: <%= facts.k3s.installed %> }
   when: k3s_encryption_step.configure
 
-# A server that has loaded the keys of the cluster needs no restart. The first one is asked: any other may be down.
+# A server that has already loaded the cluster's keys needs no restart. Query the first server, because the others may be down.
 - name: Read which keys each server has loaded
   command:
     argv: [<%= k3s_binary_path %>, kubectl, get, nodes, -l, node-role.kubernetes.io/control-plane=true, -o, json]

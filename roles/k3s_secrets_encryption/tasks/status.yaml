@@ -1,5 +1,5 @@
-# After `enable` in a cluster that was made without encryption, its configuration has no key. Until the server has restarted with
-# secrets-encryption, k3s cannot report a status: that is no failure.
+# After `enable` on a cluster created without encryption, the encryption config has no key. k3s cannot report a status until the
+# server restarts with secrets-encryption, so that error is expected.
 - name: Check whether encryption is prepared
   shell: |
     grep -qs '"providers":\[{"identity":{}}\]' <%= quote(k3s_server_data_dir) %>/server/cred/encryption-config.json &&
@@ -10,7 +10,7 @@
   when: inventory_hostname === k3s_encryption_first
   register: k3s_encryption_config
 
-# k3s reports it only some seconds after its start.
+# Retry, because the status is unavailable for a few seconds after k3s starts.
 - name: Read the status of the encryption
   k3s_command: { argv: [secrets-encrypt, status], installation: <%= k3s_installation %> }
   timeout: 30

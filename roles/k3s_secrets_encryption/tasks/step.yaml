@@ -1,11 +1,11 @@
-# On one server. A step is finished when all servers have loaded its result.
+# Runs on a single server. A step is complete once all servers have loaded its result.
 - name: Record that encryption is being turned on
   copy: { content: '', dest: <%= k3s_encryption_file %>, mode: '0600' }
   when: enable
 
 - import_tasks: status.yaml
 
-# k3s goes on by itself where the command has stopped waiting for it.
+# A client timeout is not a failure, because k3s continues the operation in the background.
 - name: Run the command of this step
   k3s_command: { argv: "<%= ['secrets-encrypt', ...k3s_encryption_step.command] %>", installation: <%= k3s_installation %> }
   timeout: 120

@@ -1,15 +1,15 @@
-# Starts a node of a new cluster. The next use of this role waits until it is Ready, and reports a failure.
+# Starts a node of a new cluster. The next invocation of this role waits until the node is Ready and reports any failure.
 - name: Start the first server
   when: k3s_is_first_server
   block:
     - import_tasks: start.yaml
 
-    # k3s reports its start before the kubelet reads its arguments. Servers that join with a wrong one take the majority from etcd.
+    # k3s reports startup before the kubelet parses its arguments. Servers that join with an invalid one would break etcd quorum.
     - import_tasks: ready.yaml
   rescue:
     - import_tasks: failed.yaml
 
-# A virtual address may need a Ready server. The node then starts in its turn.
+# A virtual address may not work until a server is Ready. In that case, the node is started later, in the normal order.
 - name: Check whether the cluster answers already
   wait_for: { host: "<%= k3s_joined_at[0] %>", port: "<%= k3s_joined_at[1] %>", timeout: 2, msg: no answer }
   failed_when: false
