@@ -38,7 +38,7 @@ import { readPasswords } from './passwords.js'
 import type { ProcessContext } from './process-context.js'
 import { askTerminal, askWithin } from './prompt.js'
 import { pythonNotice } from './python-notice.js'
-import { whatResumes } from './resume/find.js'
+import { resumeMessage } from './resume/find.js'
 import { prepareResume } from './resume/record.js'
 import { type WatchedFiles, watchFiles } from './resume/watch-files.js'
 
@@ -52,13 +52,13 @@ export async function runApp(options: AppOptions, context: ProcessContext): Prom
   try {
     return await loadAndRun(options, context)
   } catch (error) {
-    if (error instanceof InputError) tellPrograms(error.diagnostics, options, context)
+    if (error instanceof InputError) emitDiagnostics(error.diagnostics, options, context)
     throw error
   }
 }
 
 /** Emits diagnostics as events for `--output jsonl`. Their human-readable form goes to stderr separately. */
-function tellPrograms(
+function emitDiagnostics(
   found: readonly Diagnostic[],
   { output }: AppOptions,
   { stdout }: ProcessContext,
@@ -77,7 +77,7 @@ async function loadAndRun(given: AppOptions, context: ProcessContext): Promise<E
   )
   const read = new Map<string, string>()
   const disk = context.files ?? diskFiles()
-  const { files, watch } = watchFiles(vaultedFiles(given.on ? noting(disk, read) : disk, keyring))
+  const { files, watch } = watchFiles(vaultedFiles(given.on ? recordingFiles(disk, read) : disk, keyring))
   const python = createPython({ ...given.ansible, cwd: context.cwd, files })
   try {
     return await planAndRun(
@@ -91,7 +91,7 @@ async function loadAndRun(given: AppOptions, context: ProcessContext): Promise<E
 }
 
 /** Wraps `files` to record the raw content of each file that is read, and the output of dynamic inventories. */
-function noting(files: Files, texts: Map<string, string>): Files {
+function recordingFiles(files: Files, texts: Map<string, string>): Files {
   const read: Files['read'] = (path) => {
     const file = files.read(path)
     if (file) texts.set(path, file.text)
@@ -113,7 +113,7 @@ async function planAndRun(options: AppOptions, sources: Sources, context: Proces
   const { files, python } = sources
   const { plan: whole, warnings } = loadPlan({
     ...planOptionsOf(options, files, context.cwd),
-    defers: !looksAtAll(options),
+    defers: !needsWholePlan(options),
     python,
   })
   if (options.inventories.length === 0 && !options.syntaxCheck && !needsNoInventory(whole))
@@ -121,7 +121,7 @@ async function planAndRun(options: AppOptions, sources: Sources, context: Proces
   const warn = context.warn ?? ((warning) => context.stderr.write(`${formatDiagnostic(warning)}\n`))
   const tell = (found: readonly Diagnostic[]): void => {
     for (const warning of found) warn(warning)
-    tellPrograms(found, options, context)
+    emitDiagnostics(found, options, context)
   }
   tell([...options.warnings, ...warnings])
   const plan = select(whole, options, tell)
@@ -163,7 +163,7 @@ export const planOptionsOf = (options: AppOptions, files: Files, cwd: string): P
 })
 
 /** Whether the options need the whole plan, as listing, checking, selecting tasks and sharding do. */
-function looksAtAll(options: AppOptions): boolean {
+function needsWholePlan(options: AppOptions): boolean {
   const { syntaxCheck, listHosts, listTasks, listTags, tags, skipTags, startAtTask } = options
   const isChoice = tags.length > 0 || skipTags.length > 0 || startAtTask !== undefined
   return syntaxCheck || listHosts || listTasks || listTags || isChoice || Boolean(options.shard ?? options.on)
@@ -227,7 +227,7 @@ async function execute(
   })
   if (!options.on)
     for (const text of pythonNotice(plan, python)) emit({ type: 'message', level: 'info', text })
-  if (past) emit({ type: 'message', ...whatResumes(past) })
+  if (past) emit({ type: 'message', ...resumeMessage(past) })
   const saveFacts = await cachedFacts(run, options, context)
   try {
     if (options.on) {

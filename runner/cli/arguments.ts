@@ -72,10 +72,10 @@ function longNames(argv: readonly string[], options: OptionConfigs): string[] {
 }
 
 /** Resolves an option name, an alias or a unique prefix to the full name. */
-function fullName(said: string, options: OptionConfigs): string {
+function fullName(typedName: string, options: OptionConfigs): string {
   const matching = (matches: (name: string) => boolean): string[] =>
     Object.keys(options).filter((name) => matches(name) || matches(options[name]!.alias ?? ''))
-  const exact = matching((name) => name === said)
-  const [only, other] = exact.length > 0 ? exact : matching((name) => name.startsWith(said))
-  return only !== undefined && other === undefined ? only : said
+  const exact = matching((name) => name === typedName)
+  const [only, other] = exact.length > 0 ? exact : matching((name) => name.startsWith(typedName))
+  return only !== undefined && other === undefined ? only : typedName
 }

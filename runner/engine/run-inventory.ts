@@ -23,7 +23,7 @@ export function createLiveInventory(loaded: LoadedInventory, hosts: Map<string, 
   let current = loaded
   let hasChanged = false
   const take = (change: (report: (diagnostic: Diagnostic) => void) => LoadedInventory): void => {
-    current = withoutMistakes(change)
+    current = throwOnErrors(change)
     hasChanged = true
     for (const name of current.hosts.keys()) if (!hosts.has(name)) hosts.set(name, createHostRun(name))
   }
@@ -76,7 +76,7 @@ function named(addition: Addition): Addition {
   }
 }
 
-function withoutMistakes<T>(work: (report: (diagnostic: Diagnostic) => void) => T): T {
+function throwOnErrors<T>(work: (report: (diagnostic: Diagnostic) => void) => T): T {
   const found: Diagnostic[] = []
   try {
     const result = work((diagnostic) => found.push(diagnostic))

@@ -118,7 +118,7 @@ async function runPlays(
       reportSkipped(run, index - 1)
       return { played, isComplete: false }
     }
-    const names = hostsByNow(run, play, hosts[index])
+    const names = currentHosts(run, play, hosts[index])
     for (const name of names) played.add(name)
     const active = activeHosts(run, names)
     if (run.stop.aborted) return { played, isComplete: false }
@@ -182,7 +182,7 @@ function reportSkipped({ plan, emit }: Run, failed: number): void {
 }
 
 /** Returns a play's hosts, resolving them again if the inventory has changed. An unknown name then matches no host. */
-function hostsByNow(run: Run, play: Play, known: readonly string[] | undefined): readonly string[] {
+function currentHosts(run: Run, play: Play, known: readonly string[] | undefined): readonly string[] {
   if (known && !run.inventory.hasChanged) return known
   try {
     return playHosts(run, play)

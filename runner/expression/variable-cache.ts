@@ -30,13 +30,13 @@ interface Watch {
   isWhole: boolean
 }
 
-interface Remembered {
+interface CacheEntry {
   readonly known: Known
   readonly dependencies: readonly Dependency[]
 }
 
 /** Cached values, keyed by their source, such as a variable definition. */
-export type Memory = WeakMap<object, Remembered>
+export type Memory = WeakMap<object, CacheEntry>
 
 /** One host's view of the cache. */
 export interface Cache {
@@ -74,7 +74,7 @@ export function remembered(cache: Cache, key: object, scope: Scope, compute: () 
   }
 }
 
-function validEntry(cache: Cache, key: object, scope: Scope): Remembered | undefined {
+function validEntry(cache: Cache, key: object, scope: Scope): CacheEntry | undefined {
   const own = cache.own.get(key)
   if (own && isValid(own, scope, cache)) return own
   const latest = cache.latest?.get(key)
@@ -84,7 +84,7 @@ function validEntry(cache: Cache, key: object, scope: Scope): Remembered | undef
 function newEntry(
   scope: Scope,
   compute: () => unknown,
-): Remembered | { readonly known: Known; dependencies?: never } {
+): CacheEntry | { readonly known: Known; dependencies?: never } {
   const own: Watch = { scope, dependencies: [], isWhole: true }
   watch = own
   const value = compute()
@@ -94,7 +94,7 @@ function newEntry(
 }
 
 /** Caches a template or condition that uses `hostvars`, as it may read every host. Not cached inside a cached computation. */
-export function cachedIfOfHosts<C extends Compiled | undefined>(compiled: C, text: string): C {
+export function cacheIfReadsHostvars<C extends Compiled | undefined>(compiled: C, text: string): C {
   if (!compiled || compiled.constant || !text.includes(hostVarsName)) return compiled
   const { evaluate } = compiled
   const cached: Compiled['evaluate'] = (scope) => {
@@ -105,7 +105,7 @@ export function cachedIfOfHosts<C extends Compiled | undefined>(compiled: C, tex
 }
 
 /** Records a variable lookup as a dependency of the current computation. */
-export function looked(scope: Scope, name: string, known: Known | undefined): void {
+export function trackRead(scope: Scope, name: string, known: Known | undefined): void {
   if (watch?.scope !== scope) return
   const { dependencies } = watch
   if (!dependencies.some((each) => !Array.isArray(each) && each.name === name))
@@ -113,7 +113,7 @@ export function looked(scope: Scope, name: string, known: Known | undefined): vo
 }
 
 /** Records a `hostvars` read as a dependency of the current computation. */
-export function lookedElsewhere(read: HostRead): void {
+export function trackHostRead(read: HostRead): void {
   const last = watch?.dependencies.at(-1)
   if (Array.isArray(last)) last.push(read)
   else watch?.dependencies.push([read])
@@ -133,7 +133,7 @@ export function isVolatile(work: () => void): boolean {
 }
 
 /** Checks the dependencies in their original order, so that it reads nothing that the computation would not read. */
-function isValid({ dependencies }: Remembered, scope: Scope, cache: Cache): boolean {
+function isValid({ dependencies }: CacheEntry, scope: Scope, cache: Cache): boolean {
   try {
     return dependencies.every((each) =>
       Array.isArray(each)

@@ -1,6 +1,6 @@
 import { EvaluationError } from '../expression/index.js'
 import { splitShellWords, WordsError } from '../transport/shell-words.js'
-import { standing, valueProblem } from '../transport/ssh/config/keywords.js'
+import { classifyKeyword, valueProblem } from '../transport/ssh/config/keywords.js'
 import { configLine } from '../transport/ssh/config/lines.js'
 import { type ConfigLine, ConnectError } from '../transport/transport.js'
 
@@ -66,7 +66,7 @@ export function parseSshArgs(text: string): SshArgs {
 function option(text: string): ConfigLine[] {
   const line = readLine(text)
   if (!line) throw refused(`-o ${text}`)
-  const kind = standing(line.keyword)
+  const kind = classifyKeyword(line.keyword)
   if (kind === 'ignorable') return []
   if (kind !== 'honoured') throw refused(`-o ${/^\s*\w*/.exec(text)![0].trim()}`)
   return [complain(line, /^\s*\w*/.exec(text)![0].trim())]

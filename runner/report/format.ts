@@ -75,7 +75,7 @@ export function itemLines(item: ItemResult): string[] {
   // In a loop over files, omit the label if the summary already names the file.
   const labelled = (text: string): string =>
     item.label?.startsWith('/') && text.includes(item.label) ? oneLine(text) : `${label}${oneLine(text)}`
-  const lines = [...said(item), ...item.summary.map(labelled)]
+  const lines = [...debugLines(item), ...item.summary.map(labelled)]
   if (item.message && item.status !== 'skipped') lines.push(`${label}${sanitize(item.message)}`)
   if (item.status === 'failed') lines.push(...outputLines(item.result))
   if (item.hint) lines.push(`hint: ${oneLine(item.hint)}`)
@@ -86,7 +86,7 @@ const longestLabel = 100
 const shortened = (text: string): string =>
   text.length <= longestLabel ? text : `${text.slice(0, longestLabel - 1)}…`
 
-function said({ says }: ItemResult): string[] {
+function debugLines({ says }: ItemResult): string[] {
   if (says === undefined) return []
   if (Array.isArray(says) && says.every((line) => typeof line === 'string'))
     return ['', ...says.map(sanitize)]

@@ -27,7 +27,7 @@ export function openJournal(folder: string, fail: (why: string) => void): Journa
     for (const path of [pathOf(folder, run), progressPath(folder, run)]) rmSync(path, { force: true })
   const run = `${new Date().toISOString().replaceAll(/[:.]/g, '-')}-${process.pid}`
   // No journal event is urgent, so events from many hosts can be batched into one write.
-  return gathering(openFile(pathOf(folder, run), run, fail), () => true)
+  return batchWrites(openFile(pathOf(folder, run), run, fail), () => true)
 }
 
 function openFile(path: string, run: string, fail: (why: string) => void): JournalFile {
@@ -56,11 +56,11 @@ const harmless = /^\{"type":"done","host":"[^"]*","step":\{"task":"\w*","status"
 
 /** Opens the `--resume` record, which is stored next to the journal. Writes in the same tick are batched. */
 export function openProgress(folder: string, run: string, fail: (why: string) => void): JournalFile {
-  return gathering(openFile(progressPath(folder, run), run, fail), (text) => harmless.test(text))
+  return batchWrites(openFile(progressPath(folder, run), run, fail), (text) => harmless.test(text))
 }
 
 /** Batches writes. @param mayWait whether a text may be lost if the process is killed, and so can wait for the next tick */
-function gathering(file: JournalFile, mayWait: (text: string) => boolean): JournalFile {
+function batchWrites(file: JournalFile, mayWait: (text: string) => boolean): JournalFile {
   let waiting = ''
   let isUrgent = false
   const flush = (): void => {

@@ -35,7 +35,7 @@ export function createPlainReporter(options: PlainOptions): Reporter {
   }
 
   /** Prints the number of unchanged tasks instead of listing them, since most tasks of a repeated run change nothing. */
-  const sayQuiet = (): void => {
+  const printUnchangedCount = (): void => {
     if (quiet > 0) say(paint('gray', `  ${quiet} ${quiet === 1 ? 'task' : 'tasks'} without changes`))
     quiet = 0
   }
@@ -47,7 +47,7 @@ export function createPlainReporter(options: PlainOptions): Reporter {
     batch_started: (event) => say(`  batch ${event.index} of ${event.of}: ${hostList(event.hosts)}`),
     host_finished: ({ task, result }) => addTo(results, task.id, result),
     task_finished: ({ task }) => finish(task),
-    play_finished: sayQuiet,
+    play_finished: printUnchangedCount,
     retrying: ({ host, left, message }) =>
       say(`    ${host}  retrying, ${left} left${message ? `: ${sanitize(message)}` : ''}`),
     host_output: (event) => {
@@ -57,7 +57,7 @@ export function createPlainReporter(options: PlainOptions): Reporter {
     message: (event) =>
       say(paint(event.level === 'error' ? 'red' : 'yellow', `${event.level}: ${sanitize(event.text)}`)),
     run_finished: (event) => {
-      sayQuiet()
+      printUnchangedCount()
       say(`\n${paint('bold', 'RECAP')}`)
       for (const line of [...recapLines(event.stats, paint), ...customLines(event.custom)]) say(line)
       say(closingLine(event))

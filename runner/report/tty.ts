@@ -110,7 +110,7 @@ export function createTtyReporter(options: TtyOptions): Reporter {
   }
 
   /** Shows the failures collected so far. They are batched briefly, because hosts often fail together with the same error. */
-  const tellFailures = (view: TaskView): void => {
+  const showFailures = (view: TaskView): void => {
     view.soon = undefined
     const results = view.results.splice(0)
     view.results.push(...results.filter((each) => !isBad(each)))
@@ -126,7 +126,7 @@ export function createTtyReporter(options: TtyOptions): Reporter {
     play.redraw()
     if (!isBad(result)) return
     play.failed ||= !result.ignored
-    view.soon ??= setTimeout(() => tellFailures(view), 1000)
+    view.soon ??= setTimeout(() => showFailures(view), 1000)
   }
 
   const settled = (task: TaskInfo): void => {

@@ -1,5 +1,5 @@
 import type { ScalarNode } from './node.js'
-import { type Cursor, surrender } from './plain-scalars.js'
+import { type Cursor, fallBack } from './plain-scalars.js'
 
 const header = /([|>])(-?)\n/y
 
@@ -8,7 +8,7 @@ export function readBlockScalar(cursor: Cursor, parent: number): ScalarNode {
   const { file, text, at: start } = cursor
   header.lastIndex = start
   const found = header.exec(text)
-  if (!found) throw surrender
+  if (!found) throw fallBack
   const { lines, end } = linesBelow(text, header.lastIndex, parent)
   const body = found[1] === '|' ? lines.join('\n') : folded(lines)
   const value = found[2] === '-' ? body : `${body}\n`
@@ -26,11 +26,11 @@ function linesBelow(text: string, from: number, parent: number): { lines: string
     while (text.charCodeAt(first) === 32) first++
     const width = first - at
     if (first === newline) {
-      if (indent < 0 || width > indent) throw surrender
+      if (indent < 0 || width > indent) throw fallBack
       lines.push('')
     } else {
       if (indent < 0) {
-        if (width <= parent) throw surrender
+        if (width <= parent) throw fallBack
         indent = width
       }
       if (width < indent) break
@@ -40,7 +40,7 @@ function linesBelow(text: string, from: number, parent: number): { lines: string
     }
     at = newline + 1
   }
-  if (kept === 0) throw surrender
+  if (kept === 0) throw fallBack
   return { lines: lines.slice(0, kept), end }
 }
 

@@ -20,10 +20,10 @@ export interface Cursor {
 }
 
 /** Thrown on the first construct that the fast parser does not support, to fall back to the full parser. */
-export const surrender = new Error('not the plain part of YAML')
+export const fallBack = new Error('not the plain part of YAML')
 
 export function expect(cursor: Cursor, letter: string): void {
-  if (cursor.text[cursor.at] !== letter) throw surrender
+  if (cursor.text[cursor.at] !== letter) throw fallBack
   cursor.at++
 }
 
@@ -42,7 +42,7 @@ export function skipLines(cursor: Cursor): void {
     cursor.text[cursor.at - 1] === '\n' &&
     /^(?:---|\.\.\.)$/.test(cursor.text.slice(cursor.at, cursor.at + 3))
   )
-    throw surrender
+    throw fallBack
 }
 
 /** Matches the YAML indicators that cannot start a plain scalar. */
@@ -54,19 +54,19 @@ const flowText = /[^\n,[\]{}]*/y
 export function plainNode(cursor: Cursor, isFlow: boolean): ScalarNode {
   const { file, text, at: start } = cursor
   indicators.lastIndex = start
-  if (indicators.test(text)) throw surrender
+  if (indicators.test(text)) throw fallBack
   const rule = isFlow ? flowText : blockText
   rule.lastIndex = start
   const line = rule.exec(text)![0]
   const comment = line.indexOf(' #')
-  if (comment >= 0 && isFlow) throw surrender
+  if (comment >= 0 && isFlow) throw fallBack
   const raw = (comment < 0 ? line : line.slice(0, comment)).trimEnd()
-  if (raw === '' || /:(?:\s|$)/.test(raw) || isTorn(raw)) throw surrender
+  if (raw === '' || /:(?:\s|$)/.test(raw) || hasUnclosedTag(raw)) throw fallBack
   const end = start + raw.length
   cursor.at = end
   const span = { file, start, end }
   const { value, trap, problem } = resolvePlain(raw)
-  if (problem) throw surrender
+  if (problem) throw fallBack
   if (trap)
     cursor.traps.push({
       code: 'yaml-trap',
@@ -79,7 +79,7 @@ export function plainNode(cursor: Cursor, isFlow: boolean): ScalarNode {
 }
 
 /** Whether the text has an unclosed template tag, which means that YAML syntax split it. */
-function isTorn(text: string): boolean {
+function hasUnclosedTag(text: string): boolean {
   return text.includes('<%') && text.split('<%').length > text.split('%>').length
 }
 
@@ -94,7 +94,7 @@ export function quotedNode(cursor: Cursor): ScalarNode {
   const rule = isDouble ? double : single
   rule.lastIndex = start
   const raw = rule.exec(text)?.[0]
-  if (raw === undefined) throw surrender
+  if (raw === undefined) throw fallBack
   const inner = raw.slice(1, -1)
   const value = isDouble
     ? inner.replace(/\\(?:u(.{4})|(.))/g, (_, code: string | undefined, letter: string) =>

@@ -8,11 +8,11 @@ import {
   type Cursor,
   emptyNode,
   expect,
+  fallBack,
   plainNode,
   quotedNode,
   skipLines,
   skipSpaces,
-  surrender,
 } from './plain-scalars.js'
 
 /*
@@ -39,7 +39,7 @@ export function readPlainYaml(file: SourceFile, report: Report): Node | undefine
     for (const trap of cursor.traps) report(trap)
     return node
   } catch (error) {
-    if (error === surrender) return undefined
+    if (error === fallBack) return undefined
     throw error
   }
 }
@@ -69,7 +69,7 @@ function isDash({ text, at }: Cursor): boolean {
 
 /** Parses the block sequence or mapping at the cursor. All its entries must start in the same column. */
 function blockNode(cursor: Cursor): Node {
-  if (++cursor.depth > maxDepth) throw surrender
+  if (++cursor.depth > maxDepth) throw fallBack
   const node = isDash(cursor) ? sequence(cursor, cursor.indent) : mapping(cursor, cursor.at - cursor.line)
   cursor.depth--
   return node
@@ -81,10 +81,10 @@ function sequence(cursor: Cursor, indent: number): SequenceNode {
   while (cursor.indent === indent && isDash(cursor)) {
     cursor.at++
     skipSpaces(cursor)
-    if (cursor.text[cursor.at] === '\n') throw surrender
+    if (cursor.text[cursor.at] === '\n') throw fallBack
     const isMapping = keyAt(cursor) !== undefined
     items.push(isMapping ? blockNode(cursor) : inline(cursor, indent))
-    if (cursor.indent > indent) throw surrender
+    if (cursor.indent > indent) throw fallBack
   }
   return { kind: 'sequence', items, span: { file: cursor.file, start, end: cursor.end } }
 }
@@ -94,14 +94,14 @@ function mapping(cursor: Cursor, indent: number): MappingNode {
   const entries: MappingEntry[] = []
   do {
     const key = keyAt(cursor)
-    if (!key) throw surrender
+    if (!key) throw fallBack
     cursor.at = key.end
     entries.push({ key: key.text, keySpan: key.span, value: valueAfter(cursor, indent) })
-    if (cursor.indent > indent) throw surrender
+    if (cursor.indent > indent) throw fallBack
   } while (cursor.indent === indent && !isDash(cursor))
-  if (cursor.indent === indent) throw surrender
+  if (cursor.indent === indent) throw fallBack
   const once = onceEach(entries, () => {
-    throw surrender
+    throw fallBack
   })
   return { kind: 'mapping', entries: once, span: { file: cursor.file, start, end: cursor.end } }
 }
@@ -119,7 +119,7 @@ function valueAfter(cursor: Cursor, indent: number): Node {
   endLine(cursor, restOfLine.lastIndex)
   if (cursor.indent > indent || (cursor.indent === indent && isDash(cursor))) return blockNode(cursor)
   // The position of an empty value depends on trailing spaces and comments, so leave those cases to the full parser.
-  if (cursor.text[colon] !== '\n') throw surrender
+  if (cursor.text[colon] !== '\n') throw fallBack
   return emptyNode(cursor, colon)
 }
 
@@ -134,9 +134,9 @@ function inline(cursor: Cursor, indent: number): Node {
   const node =
     first === '[' || first === '{' || first === '"' || first === "'" ? flow(cursor) : plainNode(cursor, false)
   restOfLine.lastIndex = cursor.at
-  if (!restOfLine.test(cursor.text)) throw surrender
+  if (!restOfLine.test(cursor.text)) throw fallBack
   endLine(cursor, restOfLine.lastIndex)
-  if (cursor.indent > indent) throw surrender
+  if (cursor.indent > indent) throw fallBack
   return node
 }
 
@@ -168,7 +168,7 @@ function flow(cursor: Cursor): Node {
   const first = text[at]
   if (first === '"' || first === "'") return quotedNode(cursor)
   if (first !== '[' && first !== '{') return plainNode(cursor, true)
-  if (++cursor.depth > maxDepth) throw surrender
+  if (++cursor.depth > maxDepth) throw fallBack
   const node = first === '[' ? flowSequence(cursor) : flowMapping(cursor)
   cursor.depth--
   return node
@@ -186,13 +186,13 @@ function flowMapping(cursor: Cursor): Node {
   const entries: MappingEntry[] = []
   members(cursor, '}', () => {
     const key = keyAt(cursor, flowKey)
-    if (!key) throw surrender
+    if (!key) throw fallBack
     cursor.at = key.end
     skipLines(cursor)
     entries.push({ key: key.text, keySpan: key.span, value: flow(cursor) })
   })
   const once = onceEach(entries, () => {
-    throw surrender
+    throw fallBack
   })
   return { kind: 'mapping', entries: once, span: { file: cursor.file, start, end: cursor.at } }
 }

@@ -9,7 +9,7 @@ import {
 import type { RoleFunctions } from '../expression/functions.js'
 import { hostVarsName, ownFactsName } from '../expression/javascript/names.js'
 import { isMapping } from '../expression/jinja/values/values.js'
-import { type Cache, looked, markVolatile, remembered } from '../expression/variable-cache.js'
+import { type Cache, markVolatile, remembered, trackRead } from '../expression/variable-cache.js'
 import { type Layer, type Names, rankOf, type Variable } from './layers.js'
 import { factsName } from './magic.js'
 import { type Definition, newStack, type Stack, stackOf } from './stack.js'
@@ -113,7 +113,7 @@ class VariableScope implements HostScope {
     try {
       if (onVariable) for (const each of this.namesOf(name) ?? [name]) onVariable(each)
       const known = this.find(name)
-      if (name !== hostVarsName) looked(this, name, known)
+      if (name !== hostVarsName) trackRead(this, name, known)
       return known
     } catch (error) {
       // The expression may catch the error, so its result must not be cached.

@@ -10,9 +10,9 @@ import { runTsplay } from './process.js'
 const agents = 20
 const newcomer = `agent-${agents + 1}`
 /** The hosts with a firewall. Only a few have one: ufw needs about fifty calls per host, and all hosts share one machine. */
-const fenced = ['server-1', 'agent-1', 'agent-2', newcomer]
+const firewallHosts = ['server-1', 'agent-1', 'agent-2', newcomer]
 /** Roles that must run only on the new agent. An existing agent may change nothing but its firewall. */
-const ofNewcomer =
+const newAgentRoles =
   'node_prep container_runtime cgroup_driver k3s_binary k3s_service k3s_agent k3s_server'.split(' ')
 
 /** Adds one agent to a cluster of three servers and twenty agents. Measures the time, and which hosts run tasks. */
@@ -27,7 +27,7 @@ export const addAgent: Bench = {
       await Promise.all(
         hosts.map(async ({ name }) => {
           await bed.fresh(name)
-          if (fenced.includes(name)) await bed.onHost(name, 'ufw allow 22/tcp && ufw --force enable')
+          if (firewallHosts.includes(name)) await bed.onHost(name, 'ufw allow 22/tcp && ufw --force enable')
         }),
       )
       const inventory = (some: typeof hosts) =>
@@ -53,10 +53,11 @@ function describe(made: number, again: number, added: number, ran: readonly Ran[
         .map(({ host, status }) => ({ host, status, what: task.role ?? task.name })),
     )
   const peers = on((host) => host.startsWith('agent-') && host !== newcomer)
-  const strange = peers.filter(
-    ({ what, status }) => ofNewcomer.includes(what) || (status === 'changed' && what !== 'firewall'),
+  const unexpected = peers.filter(
+    ({ what, status }) => newAgentRoles.includes(what) || (status === 'changed' && what !== 'firewall'),
   )
-  if (strange.length > 0) throw new Error(`agents had to do more: ${JSON.stringify(strange.slice(0, 5))}`)
+  if (unexpected.length > 0)
+    throw new Error(`agents had to do more: ${JSON.stringify(unexpected.slice(0, 5))}`)
   const who = (name: string, tasks: typeof peers) => {
     const hosts = new Set(tasks.map(({ host }) => host)).size
     const changed = tasks.filter(({ status }) => status === 'changed')

@@ -53,15 +53,15 @@ function openShell(host: BenchHost, { user, key, knownHosts }: Access): Promise<
 function keptShell(client: ssh2.Client, channel: ssh2.ClientChannel): Shell {
   const mark = randomBytes(16).toString('hex')
   const end = new RegExp(`${mark} (\\d+)\n$`)
-  let said = ''
+  let output = ''
   let settle: ((text: string, code: number) => void) | undefined
   channel.stderr.resume()
   channel.on('data', (chunk: Buffer) => {
-    said += chunk.toString('utf8')
-    const match = end.exec(said)
+    output += chunk.toString('utf8')
+    const match = end.exec(output)
     if (!match) return
-    const text = said.slice(0, match.index)
-    said = ''
+    const text = output.slice(0, match.index)
+    output = ''
     settle?.(text, Number(match[1]))
   })
   return {

@@ -33,7 +33,7 @@ export const upload: Bench = {
       for (let round = 0; round < rounds; round++)
         for (const [name, run] of contenders) {
           await onAll(bed, `rm -f ${path}; sync`)
-          await forget(file)
+          await evictFromPageCache(file)
           sent.get(name)!.push(await run())
           await onAll(bed, `[ "$(wc -c <${path})" -eq ${mebibytes * 2 ** 20} ]`)
           console.log(`${name}: ${sent.get(name)!.at(-1)!.seconds.toFixed(2)} s`)
@@ -48,7 +48,7 @@ const onAll = (bed: TestBed, command: string): Promise<unknown> =>
   Promise.all(bed.hosts.map(({ name }) => bed.onHost(name, command)))
 
 /** Evicts a file from the page cache, so that the next read comes from disk. */
-const forget = (file: string): Promise<unknown> =>
+const evictFromPageCache = (file: string): Promise<unknown> =>
   runProcess(['dd', `of=${file}`, 'oflag=nocache', 'conv=notrunc,fdatasync', 'count=0', 'status=none'])
 
 function contendersOn({ hosts, access, write }: TestBed, file: string): Map<string, () => Promise<Sent>> {

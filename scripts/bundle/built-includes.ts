@@ -38,7 +38,7 @@ export function summarizeIncludes(root: string): Summaries {
       const nodes = [...play.nodes, ...play.handlers]
       for (const layer of nodes.flatMap(tasksOf).flatMap((task) => task.layers)) layers.add(layer)
       for (const include of nodes.flatMap(includesOf)) {
-        if (include.load || brings(include) || changesInventory(include)) continue
+        if (include.load || exposesVariables(include) || changesInventory(include)) continue
         const { file, start } = include.task.span
         const key = `${relative(root, file.path)}:${start}`
         includes.set(key, joined(summarize(include, play, root), includes.get(key)))
@@ -58,17 +58,19 @@ function includesOf(node: PlanNode): Include[] {
 }
 
 /** Whether the include exposes role variables to the rest of the play, as `import_role` does. */
-function brings({ task, children, exposes }: Include): boolean {
+function exposesVariables({ task, children, exposes }: Include): boolean {
   const isRole = task.action.module.name === 'include_role'
-  return exposes.length > 0 || children.some((node) => bringsAt(node, isRole))
+  return exposes.length > 0 || children.some((node) => nodeExposesVariables(node, isRole))
 }
 
 /** Like `brings`, for any node. Every role is wrapped in a block; `isIncluded` marks the block directly below an include. */
-function bringsAt(node: PlanNode, isIncluded = false): boolean {
-  if (node.kind === 'include') return brings(node)
+function nodeExposesVariables(node: PlanNode, isIncluded = false): boolean {
+  if (node.kind === 'include') return exposesVariables(node)
   if (node.kind !== 'block') return false
   const isImported = node.ask !== undefined && !isIncluded
-  return isImported || [...node.block, ...node.rescue, ...node.always].some((inner) => bringsAt(inner))
+  return (
+    isImported || [...node.block, ...node.rescue, ...node.always].some((inner) => nodeExposesVariables(inner))
+  )
 }
 
 function summarize(include: Include, play: Play, root: string): ShippedInclude {

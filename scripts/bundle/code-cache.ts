@@ -9,7 +9,7 @@ import { isOwnFolder } from '../../runner/transport/ssh/keeper/folder.js'
 export const codeName = `${process.versions.v8}.code`
 
 /** The number of cache files to keep, for users who switch between versions of tsplay or Node.js. */
-const mostFiles = 4
+const maxFiles = 4
 
 /**
  * Returns the path of the per-user code cache, which is needed if the program was built with another Node.js version. V8 trusts
@@ -53,6 +53,6 @@ function removeOldest(folder: string): void {
     .filter((name) => codeFile.test(name))
     .map((name) => join(folder, name))
   const age = new Map(files.map((path) => [path, statSync(path).mtimeMs]))
-  for (const path of files.sort((a, b) => age.get(b)! - age.get(a)!).slice(mostFiles))
+  for (const path of files.sort((a, b) => age.get(b)! - age.get(a)!).slice(maxFiles))
     rmSync(path, { force: true })
 }

@@ -28,7 +28,7 @@ export const common = ({ dice }: Place, name: string, loopVariable?: string): Da
   ...dice.maybe(0.25, () => ({ vars: variables(dice, name) })),
 })
 
-const handedDown = ({ dice }: Place): Data => ({
+const inheritedKeywords = ({ dice }: Place): Data => ({
   ...dice.maybe(0.06, () => ({ run_once: true })),
   ...dice.maybe(0.06, () => ({ delegate_to: dice.pick([...hosts, 'localhost']) })),
   ...dice.maybe(0.06, () => ({ ignore_errors: true })),
@@ -48,7 +48,7 @@ export function debug(place: Place): Data {
     ...(loops && loop(dice, 'item')),
     ...(changes && { changed_when: dice.chance(0.7) || condition(dice), ...notify(place, 0.85) }),
     ...common(place, name, loops ? 'item' : undefined),
-    ...handedDown(place),
+    ...inheritedKeywords(place),
     ...dice.maybe(0.12, () => ({ register: 'result' })),
   }
 }
@@ -64,7 +64,7 @@ function failure(place: Place): Data {
       { assert: { that: `inventory_hostname != '${host}'` } },
       { set_fact: { unused: `{{ {'a': 1, 'b': 2}[inventory_hostname] }}` } },
     ]),
-    ...handedDown(place),
+    ...inheritedKeywords(place),
     ...dice.maybe(0.15, () => ({ ignore_errors: true })),
     ...dice.maybe(0.05, () => ({ any_errors_fatal: true })),
     ...dice.maybe(0.3, () => ({ register: 'result' })),
@@ -88,7 +88,7 @@ function setter(place: Place): Data {
       () => ({ add_host: { name: dice.pick(['b', 'd']), groups: 'made', x: name }, changed_when: false }),
     ],
   ])
-  return { name, ...handedDown(place), ...action, ...common(place, name) }
+  return { name, ...inheritedKeywords(place), ...action, ...common(place, name) }
 }
 
 function template(place: Place): Data {
@@ -112,7 +112,7 @@ function block(place: Place): Data {
     ...(rescues && { rescue: taskList(inner, 1, 2) }),
     ...dice.maybe(0.4, () => ({ always: taskList(inner, 1, 2) })),
     ...common(place, name),
-    ...handedDown(place),
+    ...inheritedKeywords(place),
     ...notify(place, 0.1),
   }
 }
@@ -125,7 +125,9 @@ function included(place: Place, name: string): Data {
 }
 
 const applied = (place: Place, name: string): Data =>
-  place.dice.maybe(0.15, () => ({ apply: { ...common(place, `${name}.apply`), ...handedDown(place) } }))
+  place.dice.maybe(0.15, () => ({
+    apply: { ...common(place, `${name}.apply`), ...inheritedKeywords(place) },
+  }))
 
 function taskFile(place: Place): Data {
   const { dice, files, role } = place
@@ -135,7 +137,7 @@ function taskFile(place: Place): Data {
   }
   write(name)
   if (dice.chance(0.35))
-    return { name, import_tasks: `${name}.yml`, ...common(place, name), ...handedDown(place) }
+    return { name, import_tasks: `${name}.yml`, ...common(place, name), ...inheritedKeywords(place) }
   const isComputed = dice.chance(0.2)
   if (isComputed) write(`${name}-web`)
   const file = isComputed ? `${name}{{ '-web' if 'web' in group_names else '' }}.yml` : `${name}.yml`
@@ -147,7 +149,8 @@ function useRole(place: Place): Data {
   const { dice } = place
   const name = place.name('use')
   const role = { name: dice.pick(place.roles), ...dice.maybe(0.15, () => ({ tasks_from: 'other' })) }
-  if (dice.chance(0.35)) return { name, import_role: role, ...common(place, name), ...handedDown(place) }
+  if (dice.chance(0.35))
+    return { name, import_role: role, ...common(place, name), ...inheritedKeywords(place) }
   const visibility = dice.maybe(0.25, () => ({ public: true }))
   return { name, include_role: { ...role, ...visibility, ...applied(place, name) }, ...included(place, name) }
 }

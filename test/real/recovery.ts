@@ -23,7 +23,7 @@ async function updateToken(cluster: Cluster): Promise<void> {
 }
 
 /** Restores data saved under the initial release. Asserts that later changes are reverted and cluster.yaml changes nothing. */
-async function goBack(cluster: Cluster, source: string): Promise<void> {
+async function restoreAndVerify(cluster: Cluster, source: string): Promise<void> {
   // The API may be down after a failed restore. Tolerate that, so that the step can be rerun.
   await cluster.kubectl(
     'create namespace later --request-timeout=20s || [ -e /etc/rancher/k3s/.tsplay-restore ]',
@@ -89,14 +89,14 @@ export async function refusals(cluster: Cluster): Promise<void> {
 export const restore = (cluster: Cluster): Promise<void> =>
   cluster.topology.datastore === 'external'
     ? restoreDatabase(cluster)
-    : goBack(cluster, `backup=${lastBackup(cluster)}`)
+    : restoreAndVerify(cluster, `backup=${lastBackup(cluster)}`)
 
 /** Restores the pre-upgrade snapshot stored on the first server. */
 export async function rollback(cluster: Cluster): Promise<void> {
   const listed = await cluster.play('snapshots')
   const name = /server-1 .* ((?:before|db)-v\S+)/.exec(listed)?.[1]
   assert.ok(name, listed)
-  await goBack(cluster, `snapshot=${name}`)
+  await restoreAndVerify(cluster, `snapshot=${name}`)
 }
 
 /** Restores the backup on new machines. */

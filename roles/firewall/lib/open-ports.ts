@@ -49,12 +49,12 @@ export function firewallTable(request: FirewallRequest): readonly FirewallLine[]
   const dualStack = request.clusterNetworks.some((cidr) => cidr.includes(':'))
   const api = node.server ? [...request.loadBalancers, ...request.apiFrom] : []
   const nodePort = node.agent ? '10250' : String(node.api)
-  const strangers = [...api, ...node.vpn_networks, ...request.clusterNetworks]
-  const kept = keptSources(peers, request.allowed, nodePort, gone, strangers)
+  const nonNodeSources = [...api, ...node.vpn_networks, ...request.clusterNetworks]
+  const kept = keptSources(peers, request.allowed, nodePort, gone, nonNodeSources)
   const addresses = (those: readonly FirewallPeer[]) => those.flatMap((peer) => addressesOf(peer, dualStack))
   const servers = [
     ...addresses(peers.filter((peer) => peer.server)),
-    ...keptSources(peers, request.allowed, etcd, gone, strangers),
+    ...keptSources(peers, request.allowed, etcd, gone, nonNodeSources),
     ...node.vpn_networks,
   ]
   const nodes = [

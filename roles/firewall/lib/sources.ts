@@ -62,11 +62,11 @@ export function keptSources(
   /** Addresses of nodes that have left the cluster. */
   gone: readonly string[],
   /** Allowed sources that are not nodes. */
-  strangers: readonly string[],
+  nonNodeSources: readonly string[],
 ): readonly string[] {
   if (peers.every((peer) => peer.nodeIps.length > 0 || peer.defaults !== null)) return []
   const nodes = allowed.filter(({ ports }) => ports.includes(nodePort)).map(({ from }) => from)
   return nodes
-    .filter((from) => isSource(from) && !strangers.includes(from))
+    .filter((from) => isSource(from) && !nonNodeSources.includes(from))
     .flatMap((from) => without(from, gone))
 }

@@ -28,9 +28,11 @@ export function podSecurityProblem({ pod_security: wish }: NamespaceRequest): st
   return `pod_security must be ${standards.join(', ')}, or a mapping of enforce, audit, warn and version; not ${wrong.join(': ')}`
 }
 
-function podSecurityLabels(wish: NamespaceRequest['pod_security']): Record<string, string> {
+function podSecurityLabels(podSecurity: NamespaceRequest['pod_security']): Record<string, string> {
   const given: Readonly<Record<string, string>> =
-    typeof wish === 'string' ? Object.fromEntries(modes.map((mode) => [mode, wish])) : (wish ?? {})
+    typeof podSecurity === 'string'
+      ? Object.fromEntries(modes.map((mode) => [mode, podSecurity]))
+      : (podSecurity ?? {})
   const labels = modes.flatMap((mode) => {
     const standard = given[mode]
     if (standard === undefined) return []

@@ -102,14 +102,14 @@ function annotationSteps({ name, annotations }: NodeArgs, node: NodeInfo): NodeS
 }
 
 // Kubernetes manages these taints itself (not-ready, unschedulable, disk pressure, …).
-const isOwn = (taint: string) => /^node(\.cloudprovider)?\.kubernetes\.io\//.test(taint)
+const isSystemTaint = (taint: string) => /^node(\.cloudprovider)?\.kubernetes\.io\//.test(taint)
 
 function taintSteps({ name, taints }: NodeArgs, node: NodeInfo): NodeStep[] {
   if (taints === undefined) return []
   const normal = taints.map((taint) => taint.replace('=:', ':'))
   const bare = (taint: string) => taint.replace(/=[^:]*/, '')
   const extra = node.taints.filter(
-    (taint) => !isOwn(taint) && !normal.some((want) => bare(want) === bare(taint)),
+    (taint) => !isSystemTaint(taint) && !normal.some((want) => bare(want) === bare(taint)),
   )
   const words = [
     ...extra.map((taint) => `${bare(taint)}-`),
@@ -135,7 +135,7 @@ function difference(args: NodeArgs, node: NodeInfo, pods: readonly string[]) {
   const before = now + (args.drain ? lines('pod', pods) : '')
   if (args.state === 'absent') return { subject, before, after: '' }
   const { drain, schedulable = !node.unschedulable, labels, annotations } = args
-  const taints = args.taints ? [...node.taints.filter(isOwn), ...args.taints] : node.taints
+  const taints = args.taints ? [...node.taints.filter(isSystemTaint), ...args.taints] : node.taints
   return {
     subject,
     before,

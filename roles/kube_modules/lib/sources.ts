@@ -73,7 +73,7 @@ export async function definitionsOf(
 }
 
 /** Whether the task has no `definition`, `src` or `name`, and therefore selects existing objects by kind. */
-export const namesNothing = ({ definition, src, name }: SourceArgs): boolean =>
+export const selectsByKind = ({ definition, src, name }: SourceArgs): boolean =>
   (definition ?? src ?? name) === undefined
 
 /** Lists objects by kind and label selectors, by default in all namespaces. Returns undefined if the kind does not exist. */

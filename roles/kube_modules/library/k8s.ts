@@ -7,7 +7,13 @@ import { applyPlans, isPending, isSkipped, plannedResult, taskFields } from '../
 import { type K8sArgs as Args, k8sArgs as args, strategyOf } from '../lib/k8s-args.js'
 import { inNamespace, labelOf } from '../lib/manifest.js'
 import { changeOf, type ObjectPlan, planObjects } from '../lib/object-plan.js'
-import { definitionsOf, namesNothing, selectObjects, sourceAliases, withLocalSource } from '../lib/sources.js'
+import {
+  definitionsOf,
+  selectObjects,
+  selectsByKind,
+  sourceAliases,
+  withLocalSource,
+} from '../lib/sources.js'
 
 /** Manages Kubernetes objects. Follows the interface of `kubernetes.core.k8s`. */
 export const k8s = defineModule({
@@ -28,7 +34,7 @@ export const k8s = defineModule({
   prepare: (args, controller) => prepare(args, controller),
   async probe(host, args: Args): Promise<readonly ObjectPlan[] | undefined> {
     const client = clientOf(host, args)
-    const selects = namesNothing(args) && args.generate_name === undefined
+    const selects = selectsByKind(args) && args.generate_name === undefined
     const plans = await (selects ? planSelected(client, args) : planDefinitions(client, args))
     return plans?.map((plan) => (isSkipped(args, plan) ? { ...plan, changed: false } : plan))
   },

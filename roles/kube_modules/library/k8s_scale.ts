@@ -7,8 +7,8 @@ import { isReady, poll, waitArgs } from '../lib/readiness.js'
 import { hasLabels } from '../lib/selectors.js'
 import {
   definitionsOf,
-  namesNothing,
   selectObjects,
+  selectsByKind,
   sourceAliases,
   sourceArgs,
   withLocalSource,
@@ -105,7 +105,7 @@ export const k8sScale = defineModule({
   async probe(host, args: Args): Promise<State> {
     const client = clientOf(host, args)
     const plan = (objects: readonly KubeObject[]) => objects.map((live) => planScaling(args, live))
-    if (namesNothing(args)) {
+    if (selectsByKind(args)) {
       const selected = await selectObjects(client, args)
       return { scalings: plan(selected ?? []), missing: selected ? [] : [`kind:${args.kind}`] }
     }
@@ -136,7 +136,7 @@ export const k8sScale = defineModule({
     for (const { changed, result } of data) if (changed) await scale(client, args, result)
     const done: Scaling[] = []
     for (const scaling of data)
-      done.push(scaling.changed ? await settle(client, args, scaling.result) : scaling)
+      done.push(scaling.changed ? await readAfterScaling(client, args, scaling.result) : scaling)
     return fieldsOf(done)
   },
   result: (_args, { scalings }) => fieldsOf(scalings),
@@ -158,7 +158,7 @@ async function scale(client: Client, args: Args, object: KubeObject): Promise<vo
 }
 
 /** Reads an object again after scaling it. If `wait` is set, polls until it is ready. */
-async function settle(client: Client, args: Args, object: KubeObject): Promise<Scaling> {
+async function readAfterScaling(client: Client, args: Args, object: KubeObject): Promise<Scaling> {
   const start = Date.now()
   const read = async () => (await getObjects(client, [object]))[0] ?? object
   if (!args.wait) return { changed: true, result: await read() }

@@ -162,7 +162,7 @@ function scriptFor(args: Args, limit: number) {
   return script(values, { timeoutMs: (limit + args.sleep + 60) * 1000 })
 }
 
-function wish({ node, ready, voter, version, absent, api }: Args): string {
+function describeConditions({ node, ready, voter, version, absent, api }: Args): string {
   const parts = [
     api ? 'the API to be ready' : '',
     ready === undefined ? '' : `node ${node} to be ${ready ? '' : 'not '}ready`,
@@ -188,14 +188,19 @@ export const k8sWait = defineModule({
   canOverlap: true,
   probe: (host, args: Args) => ask(host, scriptFor(args, 0)),
   diff(args, { met }) {
-    return met ? undefined : { summary: [`wait for ${wish(args)}`], waits: true, data: undefined }
+    return met
+      ? undefined
+      : { summary: [`wait for ${describeConditions(args)}`], waits: true, data: undefined }
   },
   async apply(host, args) {
     const start = Date.now()
     const { met, seen } = await ask(host, { ...scriptFor(args, args.timeout), repeatable: true })
     const fields = { seen, elapsed: Math.round((Date.now() - start) / 1000) }
     if (met) return fields
-    throw new ModuleFailure(`waited ${args.timeout} s for ${wish(args)}; last seen: ${seen}`, fields)
+    throw new ModuleFailure(
+      `waited ${args.timeout} s for ${describeConditions(args)}; last seen: ${seen}`,
+      fields,
+    )
   },
   result: (_args, { seen }) => ({ seen, elapsed: 0 }),
 })

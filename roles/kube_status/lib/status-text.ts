@@ -41,7 +41,7 @@ function common(name: string, hosts: ClusterStatus['hosts'], read: (host: Reacha
 /** The maximum number of problems to list. The rest are only counted. */
 const most = 20
 
-const firstOf = (lines: readonly string[]): string[] => [
+const truncateProblems = (lines: readonly string[]): string[] => [
   ...lines.slice(0, most).map((line) => `  ${line}`),
   ...(lines.length > most ? [`  and ${lines.length - most} more`] : []),
 ]
@@ -57,7 +57,7 @@ export function statusLines(
   )
   // Pod problems come last, because they are less specific.
   const problems = [...status.problems.slice(0, status.problems.length - pods.length), ...ofPods]
-  const end = problems.length === 0 ? ['no problems'] : ['problems:', ...firstOf(problems)]
+  const end = problems.length === 0 ? ['no problems'] : ['problems:', ...truncateProblems(problems)]
   if (!status.answers)
     return [
       options.asked ? 'nodes: no server answers' : 'nodes: unknown, because --limit excludes all servers',

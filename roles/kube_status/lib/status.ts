@@ -72,7 +72,7 @@ function nodeOf({ metadata, spec, status }: ClusterItem, { voters, zones }: Stat
 }
 
 /** Whether a pod is healthy: it has succeeded, or it is running with all containers ready. */
-function isWell({ status }: ClusterItem): boolean {
+function isHealthyPod({ status }: ClusterItem): boolean {
   if (status?.phase === 'Succeeded') return true
   return status?.phase === 'Running' && (status.containerStatuses ?? []).every(({ ready }) => ready !== false)
 }
@@ -106,10 +106,10 @@ function hostOf(
   const { host, server, look, digests, wanted } = view
   const role = server ? 'server' : 'agent'
   if (look === null) return { host, role, reachable: false, problems: ['unreachable'], name: null } as const
-  const told = (key: string) => new RegExp(`^${key} (.*)$`, 'm').exec(look)?.[1] ?? null
-  const name = (view.nodeName ?? told('hostname') ?? host).toLowerCase()
+  const probeValue = (key: string) => new RegExp(`^${key} (.*)$`, 'm').exec(look)?.[1] ?? null
+  const name = (view.nodeName ?? probeValue('hostname') ?? host).toLowerCase()
   const node = nodes?.find((found) => found.name === name) ?? null
-  const [unit, service, installed] = [told('unit'), told('state'), told('version')]
+  const [unit, service, installed] = [probeValue('unit'), probeValue('state'), probeValue('version')]
   const isActive = service === 'active'
   const [kubelet, cgroup] = isActive
     ? [view.cgroups.kubelet || null, view.cgroups.runtime || null]
@@ -145,7 +145,7 @@ function hostOf(
     ...{ host, name, role, reachable: true, service, installed, version: node?.version ?? null },
     ...{ ready: node?.ready ?? null, voter: node?.voter ?? null, cordoned: node?.cordoned ?? null },
     ...{ certificate_days: certificateDays, cgroup_driver: cgroup, kubelet_cgroup_driver: kubelet },
-    ...{ runtime: view.runtime, firewall: told('firewall'), roles: node?.roles ?? null },
+    ...{ runtime: view.runtime, firewall: probeValue('firewall'), roles: node?.roles ?? null },
     problems: problems.filter((text) => text !== false),
     drift: drift.filter((text) => text !== false),
   } as const
@@ -184,7 +184,7 @@ export function statusOf(request: StatusRequest) {
     .filter((node) => findHost(node, request.others ?? []) === null)
     .map(({ name }) => name)
     .filter((name) => !hosts.some((host) => (host.reachable ? host.name : host.host.toLowerCase()) === name))
-  const pods = (items ?? []).filter((item) => item.kind === 'Pod' && !isWell(item)).map(podOf)
+  const pods = (items ?? []).filter((item) => item.kind === 'Pod' && !isHealthyPod(item)).map(podOf)
   const members = [
     ...(nodes ?? []).filter(({ voter }) => voter !== null),
     ...(request.agentless ?? []).map(({ learner, healthy }) => ({ voter: !learner, ready: healthy })),

@@ -37,7 +37,7 @@ const exitCode = (pod: PodObject | undefined) => pod && containerState(pod)?.ter
 const killed = 128 + 9
 
 /** Each check returns an error message, or false if the node passes. The server pod logs and serves its node's name. */
-const judges: Readonly<Record<NodeCheck, (evidence: Evidence) => string | false>> = {
+const nodeCheckers: Readonly<Record<NodeCheck, (evidence: Evidence) => string | false>> = {
   logs: ({ node, answer }) =>
     answer.text !== node &&
     `kubectl logs fails for pods on ${node} (${answer.text || 'the log is empty'}): check /var/log/pods there, and the connection from the API to its kubelet`,
@@ -65,7 +65,7 @@ const judges: Readonly<Record<NodeCheck, (evidence: Evidence) => string | false>
   },
 }
 
-export const isNodeCheck = (check: VerifyCheck): check is NodeCheck => Object.hasOwn(judges, check)
+export const isNodeCheck = (check: VerifyCheck): check is NodeCheck => Object.hasOwn(nodeCheckers, check)
 
 /** Runs the checks for the nodes whose server pod is running, and returns the problems. */
 export function nodeProblems(
@@ -85,7 +85,7 @@ export function nodeProblems(
     checks.flatMap((check) => {
       const key = `${check} ${node}`
       const answer = answers.get(key) ?? { ok: false, text: '' }
-      return judges[check]({ node, answer, pod: pods.get(key), runtime: found.runtimes[node] }) || []
+      return nodeCheckers[check]({ node, answer, pod: pods.get(key), runtime: found.runtimes[node] }) || []
     }),
   )
 }

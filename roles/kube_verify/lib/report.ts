@@ -33,7 +33,7 @@ export function startProblems(pods: readonly PodObject[]): readonly string[] {
 export const hasEnded = (pod: PodObject): boolean => containerState(pod)?.terminated !== undefined
 
 /** Returns the message that lists the untested checks, for when no client pod has finished. */
-export const unproven = (checks: readonly VerifyCheck[]): string =>
+export const untestedChecksMessage = (checks: readonly VerifyCheck[]): string =>
   `not checked: ${checks.map((check) => meanings[check]).join(', ')}`
 
 /** Returns one error message for each failed request that the client pods report. */

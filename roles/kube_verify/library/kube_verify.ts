@@ -11,7 +11,7 @@ import {
   type ServiceObject,
   sortNodes,
 } from '../lib/probes.js'
-import { hasEnded, probeProblems, startProblems, unproven } from '../lib/report.js'
+import { hasEnded, probeProblems, startProblems, untestedChecksMessage } from '../lib/report.js'
 
 const object = z.looseObject({ kind: text })
 const args = z.strictObject({
@@ -74,7 +74,7 @@ export const kubeVerifyModule = defineControl({
       ...startProblems(servers),
       ...probeProblems(clients, probes, ports.pod_ports),
       ...nodeProblems(checks.filter(isNodeCheck), working, found),
-      ...(clients.some(hasEnded) ? [] : [unproven(checks)]),
+      ...(clients.some(hasEnded) ? [] : [untestedChecksMessage(checks)]),
     ]
     return { fields: { objects: [], questions: [], problems, lines: successLines(checks, working, found) } }
   },

@@ -73,7 +73,7 @@ export class RunMerger implements ShardListener {
     const run = this.runs.get(shard)!
     run.hasBegun = true
     for (const event of events) {
-      if (event.type === 'message') this.tell(event)
+      if (event.type === 'message') this.emitOnce(event)
       else if (event.type === 'run_finished') run.end = event
       else if (event.type !== 'run_started') run.queue.push(event)
     }
@@ -88,7 +88,7 @@ export class RunMerger implements ShardListener {
     run.isOver = true
     if (run.hasBegun || !this.stop.aborted) {
       run.loss = why
-      this.tell({
+      this.emitOnce({
         type: 'message',
         level: 'error',
         text: `shard ${shard}/${this.count} is lost, and is not repeated`,
@@ -98,7 +98,7 @@ export class RunMerger implements ShardListener {
   }
 
   warn(text: string): void {
-    this.tell({ type: 'message', level: 'warning', text })
+    this.emitOnce({ type: 'message', level: 'warning', text })
   }
 
   /** Reports the hosts of lost shards as failed, and returns the recap. Call it after all shards have ended. */
@@ -134,7 +134,7 @@ export class RunMerger implements ShardListener {
   }
 
   /** Emits a message only once, since several shards often send the same one. */
-  private tell(event: Extract<RunEvent, { type: 'message' }>): void {
+  private emitOnce(event: Extract<RunEvent, { type: 'message' }>): void {
     if (!this.told.has(event.text)) this.emit(event)
     this.told.add(event.text)
   }

@@ -57,7 +57,7 @@ const explain = (...parts: readonly (Explained | undefined)[]): string =>
     .join(': ')
 
 /** Waiting reasons that never resolve by themselves. */
-const hopeless = ['InvalidImageName', 'ErrImageNeverPull']
+const fatalReasons = ['InvalidImageName', 'ErrImageNeverPull']
 const usual = ['PodInitializing', 'ContainerCreating']
 
 export function stateOf({ metadata, status = {} }: Pod): PodState {
@@ -82,7 +82,7 @@ export function stateOf({ metadata, status = {} }: Pod): PodState {
     const waiting = [...initContainerStatuses, ...containerStatuses]
       .map(({ state }) => state?.waiting)
       .find((each) => each?.reason !== undefined && !usual.includes(each.reason))
-    if (hopeless.includes(waiting?.reason ?? ''))
+    if (fatalReasons.includes(waiting?.reason ?? ''))
       return { kind: 'gone', text: `could not start: ${explain(waiting)}`, patienceMs: 0 }
     return waitingState(explain(waiting ?? isNot('PodScheduled')) || undefined)
   }

@@ -143,19 +143,19 @@ export function readAnsibleSettings(env: NodeJS.ProcessEnv, cwd: string): Ansibl
   const origins: Record<string, string> = {}
   for (const [name, { kind, option, env: variable }] of Object.entries(used)) {
     const variableName = `ANSIBLE_${variable ?? name.replace(/^.*\./, '').toUpperCase()}`
-    const said = env[variableName]
+    const fromEnv = env[variableName]
     const setting = found.get(name)
-    if (said === undefined && !setting) continue
+    if (fromEnv === undefined && !setting) continue
     const value = settingValue(
       kind,
-      said ?? unquoted(setting!.value),
-      { from: said === undefined ? setting!.from : cwd, env },
+      fromEnv ?? unquoted(setting!.value),
+      { from: fromEnv === undefined ? setting!.from : cwd, env },
       name,
     )
     if (value === undefined) continue
     values.set(name, value)
     if (option) options[option] = value
-    origins[option ?? name] = said === undefined ? formatPosition(setting!.span) : variableName
+    origins[option ?? name] = fromEnv === undefined ? formatPosition(setting!.span) : variableName
   }
   const listed = (name: string) => values.get(name) as string[] | undefined
   const text = (name: string) => values.get(name) as string | undefined

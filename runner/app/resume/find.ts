@@ -56,7 +56,7 @@ export function findPast(folder: string | undefined, wanted: string, now: StartL
 }
 
 /** Returns the message that a resumed run prints before its first task. */
-export function whatResumes({ run, changed, hosts }: Past): { level: 'info' | 'warning'; text: string } {
+export function resumeMessage({ run, changed, hosts }: Past): { level: 'info' | 'warning'; text: string } {
   if (changed.length > 0) {
     const text = `all tasks run again, because this has changed since ${run}: ${changed.join(', ')}`
     return { level: 'warning', text }

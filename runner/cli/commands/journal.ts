@@ -41,7 +41,7 @@ export function journalCommand(argv: readonly string[], world: JournalWorld): Ex
   show(`${run}  ${titleOf(events)}\n`)
   const reporter = createPlainReporter({ colour: world.colour, verbosity: 0, listsAll: true, write: show })
   for (const event of events) reporter.handle(event)
-  if (!hasEnded(events)) show(`\n${lastWords(events)}\n`)
+  if (!hasEnded(events)) show(`\n${describeLastTask(events)}\n`)
   return exitCodes.ok
 }
 
@@ -56,7 +56,7 @@ const hasEnded = (events: readonly JournalEvent[]): boolean =>
   events.some((event) => event.type === 'run_finished')
 
 /** Describes the position of a run that is still going or was killed. */
-function lastWords(events: readonly JournalEvent[]): string {
+function describeLastTask(events: readonly JournalEvent[]): string {
   const at = events.findLastIndex((event) => event.type === 'task_started')
   const started = events[at]
   if (started?.type !== 'task_started') return 'the run did not finish; no task had started'

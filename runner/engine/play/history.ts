@@ -42,7 +42,7 @@ export function createHistory(effects: Effects): History {
   const writtenAt = new Map<string, { readonly task: Task; readonly at: number }>()
   let files = 0
 
-  const isSetAnew = ({ variables: since }: Moment, { names, blockedBy }: Dependencies): boolean => {
+  const hasVariableChanged = ({ variables: since }: Moment, { names, blockedBy }: Dependencies): boolean => {
     if (since === variables) return false
     if (names.has(allNames)) return true
     for (const [name, at] of setAt) if (at > since && (names.has(name) || name === blockedBy)) return true
@@ -71,7 +71,7 @@ export function createHistory(effects: Effects): History {
     },
     holds(since, dependencies) {
       const isSame = since.changes === changes + effects.count && !this.isOverwritten(since, dependencies)
-      return isSame && !isSetAnew(since, dependencies)
+      return isSame && !hasVariableChanged(since, dependencies)
     },
   }
 }

@@ -192,7 +192,7 @@ function gathering(run: Run, batch: Batch): Task | undefined {
   const { play } = batch
   const wanted = play.gatherFacts
   if (wanted === false) return undefined
-  if (wanted === 'smart' && batch.hosts.every((host) => knows(run, batch, host))) return undefined
+  if (wanted === 'smart' && batch.hosts.every((host) => hasAllFacts(run, batch, host))) return undefined
   return {
     kind: 'task',
     id: 0,
@@ -209,7 +209,7 @@ function gathering(run: Run, batch: Batch): Task | undefined {
 }
 
 /** Whether a host has all the fact groups that the play needs. Returns false on errors, which the gathering task reports. */
-function knows(run: Run, batch: Batch, host: HostRun): boolean {
+function hasAllFacts(run: Run, batch: Batch, host: HostRun): boolean {
   if (!host.facts) return false
   try {
     const { module, args } = batch.play.gathering

@@ -51,7 +51,7 @@ export interface Lookahead {
 }
 
 /** A prefetched task and the inputs that its result depends on. */
-interface Begun {
+interface PrefetchEntry {
   readonly layers: readonly Layer[]
   readonly at: number
   readonly since: Moment
@@ -70,11 +70,11 @@ interface Begun {
 }
 
 /** The prefetch state of one host. */
-interface HostAhead {
+interface HostPrefetchState {
   readonly changes: number
   /** The maximum number of tasks in flight on the host, including the current one. */
   readonly width: number
-  readonly begun: Map<Task | Include, Begun>
+  readonly begun: Map<Task | Include, PrefetchEntry>
 }
 
 /** The initial prefetch window: a guess at how many consecutive tasks change nothing. */
@@ -104,12 +104,12 @@ export function createPrefetcher(
   now: () => number = () => performance.now(),
 ): Prefetcher {
   const maxPerHost = Math.min(maxBatch, Math.floor(maxAttempts / hosts))
-  const ahead = new Map<HostRun, HostAhead>()
+  const ahead = new Map<HostRun, HostPrefetchState>()
   const history = createHistory(effects)
   /** Counts the changes that invalidated prefetched results, or could have. After one, the window shrinks. */
   let changes = 0
 
-  const isFresh = (begun: Begun): boolean =>
+  const isFresh = (begun: PrefetchEntry): boolean =>
     begun.effects.count === 0 && now() - begun.at < freshMs && history.holds(begun.since, begun)
 
   return {
@@ -136,7 +136,7 @@ export function createPrefetcher(
       const width = Math.min(maxPerHost, widthAfter(before, changes, host))
       const begun = new Map([...(before?.begun ?? [])].filter(([, each]) => isFresh(each)))
       ahead.set(host, { changes, width, begun })
-      const newBegun = (layers: readonly Layer[]): Begun => ({
+      const newBegun = (layers: readonly Layer[]): PrefetchEntry => ({
         layers,
         at: now(),
         since: history.moment,
@@ -144,7 +144,7 @@ export function createPrefetcher(
         names: new Set(),
         effects: new ForbiddenEffects(),
       })
-      if (onlyReads(task)) beginAfter(remaining, task, width, begun, lookahead, newBegun)
+      if (onlyReads(task)) prefetchUpcoming(remaining, task, width, begun, lookahead, newBegun)
     },
     finished(task, { result, applied, wrote }) {
       const { status } = result
@@ -169,13 +169,13 @@ const notYetSet = new EvaluationError('an earlier task sets the variable', {
 })
 
 /** Prefetches the tasks after `task` until `width` tasks are in flight. */
-function beginAfter(
+function prefetchUpcoming(
   remaining: RemainingNodes,
   task: Task,
   width: number,
-  begun: Map<Task | Include, Begun>,
+  begun: Map<Task | Include, PrefetchEntry>,
   lookahead: Lookahead,
-  newBegun: (layers: readonly Layer[]) => Begun,
+  newBegun: (layers: readonly Layer[]) => PrefetchEntry,
 ): void {
   /** The variables that unfinished tasks will set, each with the position of the first such task. */
   const unsettled = new Map<string, number>()
@@ -184,7 +184,7 @@ function beginAfter(
     place++
     for (const name of variablesSetBy(passed, isLeftOut)) if (!unsettled.has(name)) unsettled.set(name, place)
   }
-  const watching = (each: Begun): Watch => {
+  const watching = (each: PrefetchEntry): Watch => {
     const own = place
     const onVariable: OnVariable = (name) => {
       each.names.add(name)
@@ -219,7 +219,7 @@ function beginAfter(
     const each = isKnown ? known : newBegun(layers)
     if (!isKnown) {
       const watch = watching(each)
-      const way = orElse<Way>('nothing', () => wayOf(upcoming, lookahead, watch))
+      const way = orElse<PrefetchDecision>('nothing', () => decidePrefetch(upcoming, lookahead, watch))
       if (way === 'stop' || each.effects.count > 0) return
       if (typeof way === 'object') each.leftOut = way
       else if (way === 'begin') {
@@ -239,7 +239,7 @@ function beginAfter(
 }
 
 /** Records the files that a task depends on. For a loop, it waits until all items have been probed. */
-function noteFiles(begun: Begun, { reads, items }: Attempt): void {
+function noteFiles(begun: PrefetchEntry, { reads, items }: Attempt): void {
   begun.files = reads
   if (!items) return
   const note = (all: readonly Attempt[]): void => {
@@ -250,9 +250,9 @@ function noteFiles(begun: Begun, { reads, items }: Attempt): void {
 }
 
 /** The prefetch decision for a task, or its result if it is skipped. */
-type Way = ItemOutcome | 'begin' | 'nothing' | 'stop'
+type PrefetchDecision = ItemOutcome | 'begin' | 'nothing' | 'stop'
 
-function wayOf(upcoming: UpcomingTask, lookahead: Lookahead, watch: Watch): Way {
+function decidePrefetch(upcoming: UpcomingTask, lookahead: Lookahead, watch: Watch): PrefetchDecision {
   const { task } = upcoming
   // A task that only reads variables is too cheap to be worth prefetching.
   if (isControl(task) && variablesSetBy(task).length === 0) return 'nothing'
@@ -273,7 +273,7 @@ function orElse<T>(other: T, ask: () => T): T {
   }
 }
 
-function widthAfter(before: HostAhead | undefined, changes: number, { stats }: HostRun): number {
+function widthAfter(before: HostPrefetchState | undefined, changes: number, { stats }: HostRun): number {
   if (!before) return stats.changed === 0 && stats.ok >= steadyAfter ? maxBatch : firstWidth
   return before.changes === changes ? Math.min(maxBatch, before.width * 2) : 1
 }

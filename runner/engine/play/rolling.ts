@@ -7,7 +7,7 @@ export type RunBatch = (run: Run, batch: Batch) => Promise<boolean>
 /** The maximum number of batches in one trial. Each batch needs a separate view of all hosts. */
 const maxAtOnce = 50
 /** Trials stop after this many in a row finish no batch: they gain nothing when every batch has changes. */
-const maxVainTrials = 2
+const maxFruitlessTrials = 2
 
 /** Runs the batches of a play in order, but checks unchanged batches in parallel. Returns true if the run must end. */
 export async function runBatches(run: Run, batches: readonly Batch[], runBatch: RunBatch): Promise<boolean> {
@@ -21,7 +21,7 @@ export async function runBatches(run: Run, batches: readonly Batch[], runBatch: 
   while (next < batches.length && !run.stop.aborted) {
     const first = next
     const together = batches.slice(first, first + maxAtOnce)
-    if (run.options.prefetch && together.length > 1 && vainTrials < maxVainTrials) {
+    if (run.options.prefetch && together.length > 1 && vainTrials < maxFruitlessTrials) {
       next += await finishUnchanged(run, together, (view, batch, index) => runOne(view, batch, first + index))
       vainTrials = next === first ? vainTrials + 1 : 0
       if (next === first + together.length || run.stop.aborted) continue

@@ -59,7 +59,7 @@ export async function finishUnchanged(
   )
   let done = 0
   for (const trial of trials) {
-    if (!trial.isUnchanged || !isStillSo(run, trial)) break
+    if (!trial.isUnchanged || !areReadsValid(run, trial)) break
     keep(run, trial)
     done++
   }
@@ -102,7 +102,7 @@ function readOnlyRun(run: Run, trial: Trial, refuse: () => never, isOver: () => 
     hosts: new Map([...run.hosts, ...copies.map((copy) => [copy.name, copy] as const)]),
     emit(event) {
       // Never throw for output: it arrives in a connection callback, where an exception would close the connection.
-      if (event.type !== 'host_output' && (isOver() || isMoreThanReading(event))) refuse()
+      if (event.type !== 'host_output' && (isOver() || hasSideEffects(event))) refuse()
       events.push(event)
     },
     appliers: { for: () => async () => refuse() },
@@ -118,7 +118,7 @@ function readOnlyRun(run: Run, trial: Trial, refuse: () => never, isOver: () => 
 }
 
 /** Whether an event shows a retry, a failure or a change, any of which may affect the state that later batches see. */
-function isMoreThanReading(event: RunEvent): boolean {
+function hasSideEffects(event: RunEvent): boolean {
   if (event.type === 'retrying') return true
   if (event.type === 'message') return event.level === 'error'
   return event.type === 'host_finished' && event.result.status !== 'ok' && event.result.status !== 'skipped'
@@ -139,7 +139,7 @@ function recordingProgress(progress: Progress, calls: Trial['progress']): Progre
 }
 
 /** Whether the trial's `hostvars` reads are still valid. An earlier batch may have changed those variables since. */
-function isStillSo(run: Run, { batch, looks }: Trial): boolean {
+function areReadsValid(run: Run, { batch, looks }: Trial): boolean {
   const hostvars = taskScope(run, batch, batch.hosts[0]!).lookup(hostVarsName)!.value as Readonly<
     Record<string, object>
   >

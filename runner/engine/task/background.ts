@@ -105,7 +105,7 @@ async function start(
     return { state: 'running', folder, note: job.note }
   } catch (error) {
     if (!isLost(error)) throw error
-    const report = await jobs.askJob(host, job.id)
+    const report = await jobs.queryJob(host, job.id)
     if (report.state === 'absent') throw error
     return report
   }
@@ -119,7 +119,7 @@ async function look(
   before: jobs.JobReport,
 ): Promise<jobs.JobReport> {
   try {
-    const report = await jobs.askJob(host, id)
+    const report = await jobs.queryJob(host, id)
     if (report.state !== 'running' || Date.now() < until) return report
   } catch (error) {
     if (!isLost(error) || Date.now() >= until) throw error

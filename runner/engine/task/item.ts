@@ -1,7 +1,7 @@
 import { InputError } from '../../errors.js'
 import { type Compiled, EvaluationError, type Scope } from '../../expression/compiled.js'
 import { isJinja, mayBeAnsible } from '../../expression/language.js'
-import { asAnsibleReturns } from '../../modules/kit/ansible-result.js'
+import { toAnsibleResult } from '../../modules/kit/ansible-result.js'
 import { withHomes } from '../../modules/kit/homes.js'
 import { withHostPaths } from '../../modules/kit/host-paths.js'
 import { type AnyModule, type ApplyHost, HostError, ModuleFailure } from '../../modules/kit/module.js'
@@ -24,16 +24,16 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
   let effective: Effective | undefined
   try {
     const skipped = firstFalse(context.task.keywords.when, scope, 'when')
-    if (skipped) return overAttempt(skippedItem(label, conditionText(skipped)))
+    if (skipped) return finishedAttempt(skippedItem(label, conditionText(skipped)))
     effective = evaluateKeywords(context.task.keywords, scope, context.run.options)
     effective = withAsyncLimit(effective, context.task, scope)
-    if (effective.runOnce) refuseAlone(context)
+    if (effective.runOnce) rejectRunOnce(context)
     const { action } = context.task
     const values = action.args.evaluate(scope)
     if (action.kind === 'control')
       return deferredAttempt(runControl.bind(null, context, action, values, scope), effective, label)
     if (effective.checkMode && isSkippedCommand(context, values))
-      return overAttempt(skippedCommand(label, effective))
+      return finishedAttempt(skippedCommand(label, effective))
     if (action.module.probeHasEffects) context.run.effects.before('effect')
     if (isPythonModule(action.module))
       return deferredAttempt(runPython.bind(null, context, action.module, values, scope), effective, label)
@@ -52,7 +52,7 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
     return moduleAttempt(context, action.module, { planned, host, applier }, effective, label)
   } catch (error) {
     // Everything above is read-only, so nothing was applied.
-    return overAttempt({ ...failedItem(label, error), applied: false, effective }, true)
+    return finishedAttempt({ ...failedItem(label, error), applied: false, effective }, true)
   }
 }
 
@@ -68,7 +68,7 @@ export async function prefetchItem(
 
 // Many attempts stay in memory at once. Each kind has a separate factory, so its closure retains only the values it needs.
 
-function overAttempt(outcome: ItemOutcome, failed = false): Attempt {
+function finishedAttempt(outcome: ItemOutcome, failed = false): Attempt {
   const { effective } = outcome
   const finish = async (): Promise<ItemOutcome> => outcome
   return failed ? { effective, finish, failed } : { effective, finish, reads: [] }
@@ -113,7 +113,7 @@ function moduleAttempt(
       summary,
       differences,
       result: isJinja(context.task.span.file)
-        ? asAnsibleReturns(module, fields, differences, effective.diff)
+        ? toAnsibleResult(module, fields, differences, effective.diff)
         : fields,
       applied: isApplied,
       wrote: isApplied ? namesWrittenBy(module, planned) : undefined,
@@ -136,7 +136,7 @@ function namesWrittenBy(module: AnyModule, { change }: Planned): readonly string
 }
 
 /** Rejects `run_once` outside the linear strategy. The plan check misses templated values and dynamic includes. */
-function refuseAlone({ batch, task }: TaskRun): void {
+function rejectRunOnce({ batch, task }: TaskRun): void {
   const { strategy } = batch.play
   if (strategy === 'linear') return
   throw new EvaluationError(

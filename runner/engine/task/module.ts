@@ -1,6 +1,6 @@
 import type { ItemResult } from '../../events.js'
 import { floatsAs } from '../../expression/float.js'
-import { asAnsibleTakes } from '../../modules/kit/convert.js'
+import { coerceAnsibleArgs } from '../../modules/kit/convert.js'
 import {
   type AnyModule,
   type ApplyHost,
@@ -62,7 +62,7 @@ export function validate(
   const parsed =
     first.success || !isAnsible
       ? first
-      : module.args.safeParse(asAnsibleTakes(module.args, floatsAs('number', values)))
+      : module.args.safeParse(coerceAnsibleArgs(module.args, floatsAs('number', values)))
   if (parsed.success) return parsed.data
   const problems = problemsOf(parsed.error).map(({ path, message }) =>
     path.length > 0 ? `argument '${path.join('.')}': ${message}` : message,
@@ -165,7 +165,11 @@ function checkRequirements(
     const opaque = earlier.findLast((change) => change.provides.includes('*'))
     if (opaque) throw new UnknownError(opaque.task)
     const reason = reasonFor(resource)
-    throw new ModuleFailure(reason, { ...found, missing: resource, ...wordsOfAnsible(resource, reason) })
+    throw new ModuleFailure(reason, {
+      ...found,
+      missing: resource,
+      ...ansibleMessageFields(resource, reason),
+    })
   }
 }
 
@@ -193,7 +197,7 @@ const obstacles: Readonly<Record<string, (name: string) => string>> = {
 }
 
 /** Adds Ansible's wording for a missing service, because playbooks match on it in `msg`. */
-function wordsOfAnsible(resource: Resource, reason: string): ResultFields {
+function ansibleMessageFields(resource: Resource, reason: string): ResultFields {
   const [, name] = /^unit:(.*?)(?:\.service)?$/.exec(resource) ?? []
   return name === undefined ? {} : { msg: `${reason} (Could not find the requested service ${name}: host)` }
 }

@@ -12,10 +12,10 @@ export function retryReason(
 ): string {
   if (status !== 'failed' && /^wait /i.test(title)) return short(title.replace(/^wait/i, 'waiting'))
   if (status !== 'failed') return unmet ? `\`${short(conditionText(unmet))}\` is false` : ''
-  const said = lastLine(result.stderr) || lastLine(result.stdout)
+  const lastOutput = lastLine(result.stderr) || lastLine(result.stdout)
   const isExit = typeof result.rc === 'number' && (!message || message === 'non-zero return code')
   const what = isExit ? `exit code ${result.rc}` : (message ?? '')
-  return short(isExit && said ? `${what}: ${said}` : what)
+  return short(isExit && lastOutput ? `${what}: ${lastOutput}` : what)
 }
 
 const lastLine = (text: unknown): string =>

@@ -120,7 +120,7 @@ async function untilDone(
   const retries = repeats ? (asCount(task.retries, 'retries', scope) ?? 3) : 0
   const delayMs = 1000 * (asCount(task.delay, 'delay', scope) ?? 5)
   for (let attempt = 1; ; attempt++) {
-    const finished = await (await begunOrNew(context, itemScope, label)).finish()
+    const finished = await (await prefetchedOrNew(context, itemScope, label)).finish()
     // Conditions such as `changed_when` may read `attempts`.
     const counted = retries > 0 ? withAttempts(finished, attempt) : finished
     const outcome = await applyConditions(context, itemScope, counted)
@@ -161,7 +161,11 @@ const withAttempts = (outcome: ItemOutcome, attempts: number): ItemOutcome => ({
 })
 
 /** Returns the prefetched attempt, or starts a new one if there is none or it failed. */
-async function begunOrNew(context: TaskRun, scope: HostScope, label: string | undefined): Promise<Attempt> {
+async function prefetchedOrNew(
+  context: TaskRun,
+  scope: HostScope,
+  label: string | undefined,
+): Promise<Attempt> {
   // Await only if there is an attempt. Otherwise, this task's script must be sent before those of later tasks.
   const begun = context.begun && (await context.begun)
   return begun && !begun.failed ? begun : beginItem(context, scope, label)
@@ -195,7 +199,7 @@ async function judge(context: TaskRun, scope: HostScope, outcome: ItemOutcome): 
       ? firstFalse(failedWhen, outcomeScope, 'failed_when') === undefined
       : outcome.status === 'failed'
     const changed = changedWhen
-      ? (holdsWhere(changedWhen, outcomeScope, failed) ?? hasChanged(outcome))
+      ? (evaluateChangedWhen(changedWhen, outcomeScope, failed) ?? hasChanged(outcome))
       : hasChanged(outcome)
     const result = failedWhen ? { ...outcome.result, failed_when_result: failed } : outcome.result
     if (failed) {
@@ -210,7 +214,11 @@ async function judge(context: TaskRun, scope: HostScope, outcome: ItemOutcome): 
 }
 
 /** Evaluates `changed_when`. Errors are ignored for a failed task, whose result may lack the fields that it reads. */
-function holdsWhere(conditions: readonly Compiled[], scope: Scope, failed: boolean): boolean | undefined {
+function evaluateChangedWhen(
+  conditions: readonly Compiled[],
+  scope: Scope,
+  failed: boolean,
+): boolean | undefined {
   try {
     return firstFalse(conditions, scope, 'changed_when') === undefined
   } catch (error) {

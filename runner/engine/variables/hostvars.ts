@@ -1,7 +1,7 @@
 import { EvaluationError } from '../../expression/compiled.js'
 import { hostVarsName } from '../../expression/javascript/names.js'
 import { lazyView, withoutPlay } from '../../expression/jinja/hostvars.js'
-import { lookedElsewhere, markVolatile } from '../../expression/variable-cache.js'
+import { markVolatile, trackHostRead } from '../../expression/variable-cache.js'
 import { allNames, type HostScope } from '../../vars/scope.js'
 import type { Run } from '../context.js'
 import { createHostRun, type HostRun } from '../host/host.js'
@@ -82,14 +82,14 @@ function viewOf(run: Run, host: HostRun, scopeOf: ScopeOfHost): object {
       shard?.checkRead?.(nameIn(key))
       // `'facts' in hostvars[host]` must report whether facts were gathered, because reading missing facts throws.
       const isThere = nameIn(key) === 'facts' ? host.facts !== undefined : namesFor(key).has(nameIn(key))
-      if (key === 'facts') lookedElsewhere({ host: host.name, name: key, was: isThere, isPresence: true })
+      if (key === 'facts') trackHostRead({ host: host.name, name: key, was: isThere, isPresence: true })
       else markVolatile()
       trial?.onLook(host.name, (variables) => key in variables, isThere)
       return isThere
     },
     get(key) {
       const value = key === withoutPlay ? listed(key) : read(nameIn(key), sideOf(key))
-      lookedElsewhere({ host: host.name, name: key, was: value })
+      trackHostRead({ host: host.name, name: key, was: value })
       trial?.onLook(host.name, (variables) => Reflect.get(variables, key), value)
       return value
     },

@@ -6,7 +6,7 @@ import type { Compiled, Scope } from '../compiled.js'
 import { seal } from '../data.js'
 import { helperNames } from '../helpers.js'
 import { type Locate, locator } from '../locate.js'
-import { cachedIfOfHosts } from '../variable-cache.js'
+import { cacheIfReadsHostvars } from '../variable-cache.js'
 import { type Analysis, analyse } from './analyse.js'
 import { allowedGlobals, refusedName, varsName } from './names.js'
 import { explainError, lazyCode, resolveName } from './run.js'
@@ -17,7 +17,7 @@ import { explainError, lazyCode, resolveName } from './run.js'
  */
 export function compileExpression(text: string, span: Span, report: Report): Compiled | undefined {
   return compiled(span, report, (each) =>
-    cachedIfOfHosts(compileAt(text, span, locator(text, span), each), text),
+    cacheIfReadsHostvars(compileAt(text, span, locator(text, span), each), text),
   )
 }
 

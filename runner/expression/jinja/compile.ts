@@ -7,7 +7,7 @@ import { varsName } from '../javascript/names.js'
 import { isJinja } from '../language.js'
 import { type Locate, locator } from '../locate.js'
 import type { JinjaPlugins } from '../plugins.js'
-import { cachedIfOfHosts } from '../variable-cache.js'
+import { cacheIfReadsHostvars } from '../variable-cache.js'
 import { type CertainUses, certainUses } from './certain.js'
 import { contextOf } from './context.js'
 import { hasDefault } from './defaults.js'
@@ -38,7 +38,7 @@ export function compileJinjaExpression(
   // Braces around a condition are deprecated in Ansible, but still common.
   const hasBraces = /^\s*\{[{%]/.test(text)
   const read = () => (hasBraces ? readTemplate(text) : readCondition(text))
-  const compiled = cachedIfOfHosts(compile(text, span, report, read), text)
+  const compiled = cacheIfReadsHostvars(compile(text, span, report, read), text)
   if (!compiled || !isCondition) return compiled
   const { evaluate } = compiled
   const holds = hasBraces ? (value: unknown) => truthOfTemplate(value, span) : truth
@@ -71,7 +71,7 @@ export function compileJinjaFile(
   )
   if (!compiled) return undefined
   const { evaluate } = compiled
-  return cachedIfOfHosts(
+  return cacheIfReadsHostvars(
     Object.assign(compiled, { evaluate: (scope: Scope) => toText(evaluate(scope) ?? '') }),
     text,
   )

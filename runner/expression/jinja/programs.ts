@@ -3,7 +3,7 @@ import { checkUse } from '../../disk.js'
 import { fail } from './values/values.js'
 
 /** Ansible's default timeout for the `url` lookup. */
-const usualSeconds = 10
+const defaultTimeoutSeconds = 10
 
 /** Runs a command on the controller and returns its stdout, for `lookup('pipe', …)`. @throws ValueError if it fails */
 export function outputOf(command: string, folder: string | undefined): string {
@@ -40,7 +40,12 @@ fetch(url, { headers, signal: AbortSignal.timeout(seconds * 1000) }).then(async 
 })`
 
 /** Fetches a URL and returns the response body, for `lookup('url', …)`. @throws ValueError */
-export function answerOf({ url, headers, seconds = usualSeconds, checksCertificate }: WebRequest): string {
+export function fetchText({
+  url,
+  headers,
+  seconds = defaultTimeoutSeconds,
+  checksCertificate,
+}: WebRequest): string {
   try {
     return execFileSync(process.execPath, ['--no-warnings', '-e', reader], {
       input: JSON.stringify({ url, headers, seconds }),

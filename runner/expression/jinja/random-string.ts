@@ -19,7 +19,7 @@ export function randomString(options: Mapping): string {
   }
   const sets = characterSets(options)
   const all = options.override_all ? toText(options.override_all) : sets.map(({ own }) => own).join('')
-  const certain = options.override_all ? [] : leastOf(sets, options).flatMap((each) => pick(...each))
+  const certain = options.override_all ? [] : minimumCounts(sets, options).flatMap((each) => pick(...each))
   const text = [...certain, ...pick(all, Number(toText(options.length ?? 8)) - certain.length)]
   if (!random) shuffle(text)
   return truth(options.base64 ?? false) ? Buffer.from(text.join('')).toString('base64') : text.join('')
@@ -51,7 +51,7 @@ function characterSets(options: Mapping): CharacterSet[] {
 }
 
 /** Returns the characters and the minimum count of each required set, in the order in which Ansible draws them. */
-function leastOf(sets: readonly CharacterSet[], options: Mapping): [string, number][] {
+function minimumCounts(sets: readonly CharacterSet[], options: Mapping): [string, number][] {
   return ['min_numeric', 'min_lower', 'min_upper', 'min_special'].flatMap((least) => {
     const count = Number(toText(options[least] ?? 0))
     const { characters } = sets.find((set) => set.least === least)!

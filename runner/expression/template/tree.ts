@@ -7,7 +7,7 @@ import { seal } from '../data.js'
 import { Float } from '../float.js'
 import { isJinja } from '../language.js'
 import { omit } from '../omit.js'
-import { cachedIfOfHosts } from '../variable-cache.js'
+import { cacheIfReadsHostvars } from '../variable-cache.js'
 import { compileMarked, markedInJson } from '../vault.js'
 import { compileText, type TextOptions } from './text.js'
 
@@ -55,7 +55,7 @@ function compileScalar(node: Node & { kind: 'scalar' }, report: Report, options:
   const compiled = compileText(node.value, node.span, report, options) ?? constant(null, node.span)
   return compiled.constant
     ? compiled
-    : cachedIfOfHosts(Object.assign(compiled, { written: node.value }), node.value)
+    : cacheIfReadsHostvars(Object.assign(compiled, { written: node.value }), node.value)
 }
 
 function compileItems(node: Node & { kind: 'sequence' }, report: Report, options: TextOptions): Compiled {

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { defineModule, ModuleFailure } from '../kit/module.js'
-import { askJob, jobFields, jobIdRule, removeJob } from './async/job.js'
+import { jobFields, jobIdRule, queryJob, removeJob } from './async/job.js'
 
 const args = z.strictObject({
   jid: z
@@ -33,7 +33,7 @@ export const asyncStatus = defineModule({
     ],
   },
   args,
-  probe: (host, { jid }: Args) => askJob(host, jid),
+  probe: (host, { jid }: Args) => queryJob(host, jid),
   diff({ jid, mode }, report) {
     if (mode === 'status') return undefined
     if (report.state === 'absent') return undefined

@@ -118,8 +118,8 @@ function notStarted(error: unknown, program: string): ModuleFailure | undefined 
   if (!(error instanceof ModuleFailure) || typeof error.fields.stderr !== 'string') return undefined
   const { rc } = error.fields
   const stderr = error.fields.stderr.trimEnd()
-  const said = ['not found', 'No such file or directory', 'Permission denied']
-  const why = said.find(
+  const reasons = ['not found', 'No such file or directory', 'Permission denied']
+  const why = reasons.find(
     (one) => stderr.endsWith(`${program}: ${one}`) || stderr.endsWith(`${program}: cannot execute: ${one}`),
   )
   if ((rc !== 127 && rc !== 126) || why === undefined) return undefined

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { createReadStream } from '../../disk.js'
 import { type Change, defineModule, ModuleFailure, type ResultFields } from '../kit/module.js'
 import { bool, localPath, path } from '../kit/schema.js'
-import { type Brought, bring, sumOf } from './lib/bring.js'
+import { bring, type FetchSpec, sumOf } from './lib/bring.js'
 import { type FileAnswer, probeFile } from './lib/probe.js'
 import { ansibleChecksum, ansibleSums, checksumAlgorithm } from './lib/reported-sums.js'
 
@@ -59,7 +59,7 @@ export const fetch = defineModule({
     const local = await sumOf(target)
     return { answer, root, target, local, sums: local === undefined ? {} : await sumsOf(args, target, local) }
   },
-  diff(args, { answer, target, root, local }): Change<Brought> | undefined {
+  diff(args, { answer, target, root, local }): Change<FetchSpec> | undefined {
     const { file } = answer
     if (file.kind === 'absent') {
       if (!args.fail_on_missing) return undefined

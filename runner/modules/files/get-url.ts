@@ -29,7 +29,7 @@ import { readUrl, webGet } from './lib/web-get.js'
 const web = text.refine((v) => /^(https?|ftp|file):\/\/\S+$/.test(v) && URL.canParse(v), 'must be a URL')
 
 function isChecksum(checksum: string): boolean {
-  const { algorithm, value } = parted(checksum)
+  const { algorithm, value } = splitChecksum(checksum)
   if (!Object.hasOwn(sumLengths, algorithm)) return false
   return (
     /^(https?|ftp|file):\/\/\S+$/.test(value) ||
@@ -38,7 +38,7 @@ function isChecksum(checksum: string): boolean {
 }
 
 /** Splits `ALGORITHM:VALUE`, where the value is a checksum or the URL of a checksum file. */
-function parted(checksum: string): { readonly algorithm: Algorithm; readonly value: string } {
+function splitChecksum(checksum: string): { readonly algorithm: Algorithm; readonly value: string } {
   const at = checksum.indexOf(':')
   return { algorithm: checksum.slice(0, at) as Algorithm, value: checksum.slice(at + 1) }
 }
@@ -104,7 +104,7 @@ type Args = z.output<typeof args>
 
 /** Returns the URL of the checksum file, if `checksum` refers to one. */
 function sumUrl(checksum: string | undefined): string | undefined {
-  return checksum?.includes('://') ? parted(checksum).value : undefined
+  return checksum?.includes('://') ? splitChecksum(checksum).value : undefined
 }
 
 // Sends a HEAD request. Of the HTTP errors it reports only 404 and 410, because some servers reject HEAD but allow GET.
@@ -137,7 +137,7 @@ export const getUrl = defineModule({
   aliases: { username: 'url_username', password: 'url_password' },
   async probe(host, args: Args) {
     const place = { path: args.dest, base: lastName(args.url) }
-    const { algorithm } = parted(args.checksum ?? 'sha256:')
+    const { algorithm } = splitChecksum(args.checksum ?? 'sha256:')
     const [answer, here, sum] = await Promise.all([
       probeFile(host, { ...place, policy: needsPolicyContext(args), large: true }),
       algorithm === 'sha256' ? '' : probeChecksum(host, place, algorithm),
@@ -163,13 +163,13 @@ export const getUrl = defineModule({
     return missingOwners(host, args)
   },
   async apply(host, args, { data, summary }) {
-    const fields = await applyFile(host, await atHand(host, args, data))
+    const fields = await applyFile(host, await downloadOnController(host, args, data))
     // A forced download that yields identical content is not a change.
     const isSame =
       data.kind === 'write' && data.spec.before.sha256 === fields.checksum && summary.length === 1
     const msg = `OK (${fields.size ?? 'unknown'} bytes)`
-    const told = data.kind === 'write' ? { status_code: 200, msg } : {}
-    return { url: args.url, ...fields, ...told, ...(isSame && { changed: false }) }
+    const statusFields = data.kind === 'write' ? { status_code: 200, msg } : {}
+    return { url: args.url, ...fields, ...statusFields, ...(isSame && { changed: false }) }
   },
   result: (args, { answer }) => ({
     ...{ url: args.url, status_code: 304, msg: 'not downloaded: the file is there' },
@@ -201,7 +201,7 @@ function downloadOf(args: Args, url: string, sum: Checksum | undefined, kept?: s
 }
 
 /** Performs a `via: controller` download. It is deferred until now so that it happens only if a host needs the file. */
-async function atHand(host: ProbeHost, { via }: Args, work: FileChanges): Promise<FileChanges> {
+async function downloadOnController(host: ProbeHost, { via }: Args, work: FileChanges): Promise<FileChanges> {
   if (via === 'host' || work.kind !== 'write' || !('url' in work.spec.content)) return work
   return { ...work, spec: { ...work.spec, content: await downloadHere(work.spec.content, host.store) } }
 }
@@ -209,7 +209,7 @@ async function atHand(host: ProbeHost, { via }: Args, work: FileChanges): Promis
 /** Returns the expected checksum, if any, downloading the checksum file if necessary. */
 async function wantedSum(host: ProbeHost, args: Args): Promise<Checksum | undefined> {
   if (args.checksum === undefined) return undefined
-  const { algorithm, value } = parted(args.checksum)
+  const { algorithm, value } = splitChecksum(args.checksum)
   const url = sumUrl(args.checksum)
   if (url === undefined) return { algorithm, hex: value.toLowerCase() }
   const body = await sumsOf(host, args, downloadOf(args, url, undefined))

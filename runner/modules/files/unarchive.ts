@@ -27,7 +27,7 @@ import {
   readZipListing,
 } from './archive/manifest.js'
 import { extract, listArchive, probeEntries } from './archive/scripts.js'
-import { isMeant, readOptions, type Selection, selectEntries } from './archive/select.js'
+import { isSelected, readOptions, type Selection, selectEntries } from './archive/select.js'
 import { onlyMode } from './lib/attributes.js'
 import { decrypting } from './lib/content.js'
 import { shownUrl } from './lib/download.js'
@@ -40,7 +40,7 @@ import { writeFile } from './lib/write.js'
 const isTar = (src: string) => /\.(tar|tar\.gz|tgz)$/i.test(src)
 
 /** Returns whether the archive can be listed before it is transferred to the host. */
-const isSeen = (args: Source & { src: string }) => (isRemote(args) ? !isUrl(args.src) : isTar(args.src))
+const canListEarly = (args: Source & { src: string }) => (isRemote(args) ? !isUrl(args.src) : isTar(args.src))
 
 type Args = z.output<typeof args> & {
   /** Added by `prepare` if the archive is on the controller. */
@@ -115,7 +115,7 @@ async function prepare(args: Args, controller: Controller): Promise<Args> {
   const found = controller.find('files', args.src)
   const { sha256 } = await controller.digest(found)
   const manifest = isTar(args.src)
-    ? await readTar(controller.stream(found), (path) => isMeant(path, selectionOf(args)))
+    ? await readTar(controller.stream(found), (path) => isSelected(path, selectionOf(args)))
     : undefined
   return { ...args, local: { sha256, stream: () => controller.stream(found), manifest } }
 }
@@ -123,7 +123,7 @@ async function prepare(args: Args, controller: Controller): Promise<Args> {
 async function probe(host: ProbeHost, args: Args): Promise<State> {
   const guard = await probeGuards(host, { creates: args.creates })
   if (guard.skip !== undefined) return { skip: guard.skip }
-  if (!isSeen(args)) return {}
+  if (!canListEarly(args)) return {}
   const all = args.local?.manifest ?? (await listed(host, args.src))
   if (!all) return { missing: [`file:${args.src}`] }
   checkNames(all)
@@ -199,9 +199,9 @@ async function unpack(host: ApplyHost, args: Args, known: Manifest | undefined):
     : isUrl(args.src)
       ? await download(host, args.src, base, args.validate_certs)
       : args.src
-  const manifest = known ?? (await lookAt(host, args, src))
+  const manifest = known ?? (await listUploaded(host, args, src))
   const fields = args.list_files ? { files: manifest.entries.map((entry) => entry.path) } : {}
-  if (!known && args.creates === undefined && !(await brings(host, args, manifest, src))) {
+  if (!known && args.creates === undefined && !(await wouldChange(host, args, manifest, src))) {
     await removeUpload(host, src)
     return { ...fields, changed: false }
   }
@@ -221,7 +221,7 @@ async function unpack(host: ApplyHost, args: Args, known: Manifest | undefined):
   return outputText(stdout) === 'kept' ? { ...fields, changed: false } : fields
 }
 
-async function brings(host: ApplyHost, args: Args, manifest: Manifest, src: string): Promise<boolean> {
+async function wouldChange(host: ApplyHost, args: Args, manifest: Manifest, src: string): Promise<boolean> {
   try {
     const { missing = [], different = [] } = await compare(host, args, manifest, src)
     return missing.length > 0 || different.length > 0
@@ -232,7 +232,7 @@ async function brings(host: ApplyHost, args: Args, manifest: Manifest, src: stri
 }
 
 /** Lists an archive after its transfer to the host, and removes the upload on failure. */
-async function lookAt(host: ApplyHost, args: Args, src: string): Promise<Manifest> {
+async function listUploaded(host: ApplyHost, args: Args, src: string): Promise<Manifest> {
   try {
     const all = await listed(host, src)
     if (!all) throw new ModuleFailure(`${shownUrl(args.src)} was not transferred`)

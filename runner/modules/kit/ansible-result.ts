@@ -2,7 +2,7 @@ import type { Difference } from '../../events.js'
 import type { AnyModule, ResultFields } from './module.js'
 
 /** Converts a result to the form that Ansible tasks expect, adding `diff` in diff mode. */
-export function asAnsibleReturns(
+export function toAnsibleResult(
   module: Pick<AnyModule, 'ansibleDiff' | 'ansibleFields'>,
   own: ResultFields,
   differences: readonly Difference[],

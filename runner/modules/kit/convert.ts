@@ -8,11 +8,11 @@ type Values = Readonly<Record<string, unknown>>
  * Coerces arguments as Ansible modules do. A value that the schema rejects is dropped if it is null or empty, and otherwise
  * converted as Ansible would convert it. If no conversion helps, the value is left for the schema to report.
  */
-export function asAnsibleTakes(schema: z.ZodType, values: unknown): unknown {
+export function coerceAnsibleArgs(schema: z.ZodType, values: unknown): unknown {
   if (typeof values !== 'object' || values === null || Array.isArray(values)) return values
   let current = values as Values
   for (const name of refused(schema, current)) {
-    const better = readings(current[name])
+    const better = conversionsOf(current[name])
       .map((reading) => withReading(current, name, reading))
       .find((candidate) => !refused(schema, candidate).has(name))
     if (better) current = better
@@ -32,7 +32,7 @@ function withReading(values: Values, name: string, reading: unknown): Values {
 }
 
 /** Returns the conversions that Ansible might apply to a value. An undefined entry means that the argument is omitted. */
-function readings(value: unknown): unknown[] {
+function conversionsOf(value: unknown): unknown[] {
   if (value === null || value === '') return [undefined]
   // YAML may have parsed a word that the module expects, such as `yes`, as a boolean.
   if (value === true) return ['True', 'yes', 'on', 'true', 1]

@@ -11,14 +11,14 @@ export interface Problem {
  * matches the value's type instead of a generic union error.
  */
 export function problemsOf(error: z.ZodError): Problem[] {
-  return error.issues.map(told)
+  return error.issues.map(toProblem)
 }
 
-function told(issue: z.core.$ZodIssue): Problem {
+function toProblem(issue: z.core.$ZodIssue): Problem {
   if (issue.code !== 'invalid_union') return issue
   const inner = issue.errors.flat()
   const best = inner.find(({ code }) => code !== 'invalid_type') ?? inner[0]
   if (!best) return issue
-  const { path, message } = told(best)
+  const { path, message } = toProblem(best)
   return { path: [...issue.path, ...path], message }
 }

@@ -2,7 +2,7 @@ import type { ApplyHost, Change, Module, ResultFields } from './module.js'
 import { FileChanged } from './outcome.js'
 
 /** The retry limit, in case another process keeps modifying the file. */
-const mostAttempts = 100
+const maxAttempts = 100
 
 /** The most recently queued edit for each host and file. */
 type Edits = Map<string, Promise<unknown>>
@@ -27,7 +27,7 @@ export function editsSharedFile<A, S, C>(module: Module<A, S, C>): Module<A, S, 
     try {
       return await module.apply(host, args, change)
     } catch (error) {
-      if (!(error instanceof FileChanged) || attempt === mostAttempts) throw error
+      if (!(error instanceof FileChanged) || attempt === maxAttempts) throw error
       return applyAgain(host, args, attempt + 1)
     }
   }

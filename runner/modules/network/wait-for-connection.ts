@@ -51,8 +51,12 @@ export const waitForConnection = defineModule({
     reached ? undefined : { summary: ['wait for the connection'], waits: true, data: since },
   async apply(host, args, { data: since }) {
     await sleep(args.delay * 1000)
-    const patience = { timeout: args.timeout, pause: args.sleep, attempt: Math.max(1, args.connect_timeout) }
-    await pollHost(host, script({}), ({ code }) => code === 0, patience)
+    const retryOptions = {
+      timeout: args.timeout,
+      pause: args.sleep,
+      attempt: Math.max(1, args.connect_timeout),
+    }
+    await pollHost(host, script({}), ({ code }) => code === 0, retryOptions)
     return { elapsed: secondsSince(since) }
   },
   // Report the elapsed time even if the first attempt succeeded, because it may have been slow.

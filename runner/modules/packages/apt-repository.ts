@@ -108,7 +108,7 @@ export const aptRepository = editsSharedFile({
     try {
       await applyPackages(host, spec, { manager: 'apt', names: [], update: true, pending: false })
     } catch (error) {
-      for (const answer of answers) await putBack(host, answer)
+      for (const answer of answers) await restoreFile(host, answer)
       throw error instanceof ModuleFailure
         ? new ModuleFailure(
             [error.message, ...answers.map(({ path }) => `${path} was restored`)].join('\n'),
@@ -122,7 +122,7 @@ export const aptRepository = editsSharedFile({
 })
 
 /** Atomically restores a file to its probed state. */
-async function putBack(host: ApplyHost, { path, file, content }: FileAnswer): Promise<void> {
+async function restoreFile(host: ApplyHost, { path, file, content }: FileAnswer): Promise<void> {
   if (file.kind === 'absent') return applyTextFile(host, { remove: path })
   await writeFile(host, {
     path,

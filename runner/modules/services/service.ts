@@ -69,7 +69,7 @@ type Changes =
 
 const suffix = /\.(service|socket|timer|mount|automount|target|path|slice|scope|swap|device)$/
 
-function unitOrder({ name: given, ...args }: Args): UnitSpec {
+function unitSpecOf({ name: given, ...args }: Args): UnitSpec {
   return {
     ...args,
     unit: given === undefined || suffix.test(given) ? given : `${given}.service`,
@@ -117,7 +117,7 @@ export const service = defineModule({
   aliases: { 'daemon-reload': 'daemon_reload' },
   canPrefetch: true,
   async probe(host, args: Args): Promise<State> {
-    const spec = unitOrder(args)
+    const spec = unitSpecOf(args)
     const values = { name: args.name ?? '', unit: spec.unit ?? '', use: args.use, scope: 'system' }
     const [kind, ...lines] = (await host.query(probeScript(values))).stdout.toString('utf8').split('\n')
     if (kind === 'openrc' && args.name === undefined)
@@ -131,7 +131,7 @@ export const service = defineModule({
   },
   diff(args, state): Change<Changes> | undefined {
     if (state.kind === 'systemd') {
-      const change = planUnit(unitOrder(args), state.unit)
+      const change = planUnit(unitSpecOf(args), state.unit)
       return change && { ...change, data: { kind: 'systemd', unit: change.data } }
     }
     const change = planOpenrc(named(args), state.service)
@@ -139,7 +139,7 @@ export const service = defineModule({
   },
   apply: (host, args, { data }) =>
     data.kind === 'systemd'
-      ? applyUnit(host, unitOrder(args), data.unit)
+      ? applyUnit(host, unitSpecOf(args), data.unit)
       : applyOpenrc(host, named(args), data.service),
   result: (args, state) => ({
     name: args.name,

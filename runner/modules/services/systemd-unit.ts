@@ -169,7 +169,7 @@ export async function applyUnit(host: ApplyHost, spec: UnitSpec, work: UnitChang
   })
   if (completed.code === 0) return fieldsOf(spec, readStatus(completed.stdout.toString('utf8')))
   const [head = '', ...rest] = completed.stdout.toString('utf8').split('\n')
-  const { status, journal } = readTold(rest.join('\n'))
+  const { status, journal } = parseDiagnostics(rest.join('\n'))
   const { stderr, rc } = outputFields(completed)
   const doing = head.startsWith('--- ') ? `${head.slice(4)} ${unit}` : 'reload the unit files'
   throw new ModuleFailure(`could not ${doing}: ${stderr}${indented(journal)}`, {
@@ -185,13 +185,13 @@ async function timedOut(
   { unit = '', scope, timeout }: UnitSpec,
   verb: string,
 ): Promise<never> {
-  const told = readTold((await host.run(journalScript({ unit, scope }))).stdout.toString('utf8'))
+  const told = parseDiagnostics((await host.run(journalScript({ unit, scope }))).stdout.toString('utf8'))
   const { ActiveState = '?', SubState = '?' } = told.status
   const message = `could not ${verb} ${unit} in ${timeout} s: it is ${ActiveState} (${SubState})`
   throw new ModuleFailure(`${message}${indented(told.journal)}`, { ...told, timed_out: true })
 }
 
-function readTold(text: string): { status: UnitStatus; journal: string[] } {
+function parseDiagnostics(text: string): { status: UnitStatus; journal: string[] } {
   const lines = text.split('\n')
   const cut = lines.indexOf('---')
   const journal = cut < 0 ? [] : lines.slice(cut + 1).filter((line) => line !== '' && !line.startsWith('-- '))

@@ -1,6 +1,6 @@
 import { createHmac, randomBytes } from 'node:crypto'
 import { z } from 'zod'
-import { parseKnownHosts, standsFor } from '../../transport/ssh/known-hosts/file.js'
+import { matchesHost, parseKnownHosts } from '../../transport/ssh/known-hosts/file.js'
 import { linesOfAnswer, planEdit } from '../files/edit/edit.js'
 import { applyFile } from '../files/lib/apply.js'
 import { probeFile } from '../files/lib/probe.js'
@@ -32,7 +32,7 @@ const args = z
   .superRefine(({ state, key, name }, context) => {
     if (state === 'absent' && key === undefined) return
     const [entry] = parseKnownHosts(key ?? '', '')
-    if (!entry || !standsFor(entry, name.toLowerCase()))
+    if (!entry || !matchesHost(entry, name.toLowerCase()))
       context.addIssue({
         code: 'custom',
         message: 'must be a line of known_hosts that begins with the name',
@@ -77,7 +77,7 @@ function linesAfter(args: Args, lines: readonly string[]): readonly string[] {
   let found = false
   const kept = lines.filter((line) => {
     const [entry] = parseKnownHosts(line, '')
-    if (!entry || !standsFor(entry, args.name.toLowerCase())) return true
+    if (!entry || !matchesHost(entry, args.name.toLowerCase())) return true
     if (!wanted) return entry.revoked || entry.authority
     if (
       entry.keyType !== wanted.keyType ||

@@ -89,12 +89,16 @@ export const reboot = defineModule({
     await mustRun(host, rebootScript(values), 'reboot the host')
     const isBack = (printed: Buffer) =>
       printed.toString('utf8').trim() !== '' && outputText(printed) !== before
-    const patience = { timeout: args.reboot_timeout, pause: 1, attempt: Math.max(1, args.connect_timeout) }
+    const retryOptions = {
+      timeout: args.reboot_timeout,
+      pause: 1,
+      attempt: Math.max(1, args.connect_timeout),
+    }
     const answer = await pollHost(
       host,
       testScript({ boot: args.boot_time_command, test: args.test_command }),
       ({ code, stdout }) => code === 0 && isBack(stdout),
-      patience,
+      retryOptions,
     ).catch((error: unknown) => {
       if (error instanceof ModuleFailure) throw new ModuleFailure(error.message, { rebooted: false })
       throw error

@@ -18,7 +18,7 @@ export function checkCycles(
 ): void {
   const own = new Set(tasks.flatMap((task) => task.layers))
   const all = [...hosts.flatMap((host) => inventory.layersFor(host)), ...layers, ...own]
-  const suspects = inCircles(namesOf(new Set(all)))
+  const suspects = cycleCandidates(namesOf(new Set(all)))
   if (suspects.size === 0) return
   const places = [[], ...[...own].filter((layer) => holdsAny(layer, suspects)).map((layer) => [layer])]
   const scopes = places.map((more) => staticScopes(inventory, [...layers, ...more]))
@@ -44,7 +44,7 @@ function namesOf(layers: Iterable<Layer>): Map<string, Set<string>> {
 }
 
 /** Returns the names that can reach a cycle, by repeatedly removing names with no remaining dependencies. */
-function inCircles(needs: Map<string, Set<string>>): Set<string> {
+function cycleCandidates(needs: Map<string, Set<string>>): Set<string> {
   const left = new Map(
     [...needs].map(([name, needed]) => [name, new Set([...needed].filter((n) => needs.has(n)))]),
   )

@@ -3,7 +3,7 @@ import { didYouMean } from '../../errors.js'
 import type { Compiled } from '../../expression/index.js'
 import { isJinja, mayBeAnsible } from '../../expression/language.js'
 import type { ControlModule } from '../../modules/control/control.js'
-import { asAnsibleTakes } from '../../modules/kit/convert.js'
+import { coerceAnsibleArgs } from '../../modules/kit/convert.js'
 import { withSamplePaths } from '../../modules/kit/host-paths.js'
 import { type Problem, problemsOf } from '../../modules/kit/problems.js'
 import { unsupportedReason } from '../../modules/kit/unsupported-arguments.js'
@@ -84,7 +84,7 @@ function checkConstants(
   const first = judge(found.module.args, given)
   const verdict =
     first.issues && isAnsible
-      ? judge(found.module.args, asAnsibleTakes(found.module.args, given) as typeof given)
+      ? judge(found.module.args, coerceAnsibleArgs(found.module.args, given) as typeof given)
       : first
   if (!verdict.issues) {
     checkDigits(found, args, verdict.data, isAnsible ? 'warning' : 'error', reader)

@@ -40,7 +40,7 @@ export function readAction(
   )
   const computed = sources.filter((source) => 'evaluate' in source)
   const args = sources.reduceRight<MappingEntry[]>(
-    (all, source) => ('evaluate' in source ? all : besides(all, source)),
+    (all, source) => ('evaluate' in source ? all : mergeEntries(all, source)),
     [],
   )
   const control = found.kind === 'control' ? found.module : undefined
@@ -50,7 +50,7 @@ export function readAction(
     if (control?.conditions?.includes(key)) conditions[key] = readConditions(value, reader)
     else if (control?.expressions?.includes(key)) {
       const compiled = readExpression(value, reader)
-      if (compiled) values.push([key, isJinja(entry.keySpan.file) ? forgiving(compiled) : compiled])
+      if (compiled) values.push([key, isJinja(entry.keySpan.file) ? withErrorAsValue(compiled) : compiled])
     } else values.push([key, readValue(value, reader)])
   }
   for (const name of control?.conditions ?? [])
@@ -81,7 +81,7 @@ export function readAction(
 }
 
 /** Returns the error message as the value if evaluation fails, as Ansible does for expressions that it only prints. */
-function forgiving(compiled: Compiled): Compiled {
+function withErrorAsValue(compiled: Compiled): Compiled {
   if (compiled.constant) return compiled
   const evaluate = (scope: Scope): unknown => {
     try {
@@ -113,7 +113,7 @@ function extraArguments(task: MappingNode, reader: Reader): readonly MappingEntr
 }
 
 /** Merges two argument lists. Entries in `own` take precedence. */
-function besides(own: readonly MappingEntry[], more: readonly MappingEntry[]): MappingEntry[] {
+function mergeEntries(own: readonly MappingEntry[], more: readonly MappingEntry[]): MappingEntry[] {
   return [...own, ...more.filter(({ key }) => !own.some((each) => each.key === key))]
 }
 

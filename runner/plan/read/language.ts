@@ -37,7 +37,7 @@ export function decideRole(path: string, reader: Reader, outer: boolean): boolea
   const found = sources.flatMap((source) => read(source, files))
   const templates = filesIn(resolve(path, 'templates'), files)
   const hasJinjaTemplates = templates.some((name) => name.endsWith('.j2'))
-  if (!found.some(isJinja) && !(showJinja(found, reader) ?? (outer || hasJinjaTemplates))) return false
+  if (!found.some(isJinja) && !(detectJinja(found, reader) ?? (outer || hasJinjaTemplates))) return false
   for (const file of found) markJinja(file)
   for (const file of templates.flatMap((source) => read(source, files)))
     if (!file.path.endsWith('.ejs') || findJinja(file.text)) markJinja(file)
@@ -46,14 +46,15 @@ export function decideRole(path: string, reader: Reader, outer: boolean): boolea
 
 /** Detects the language of a playbook, or of a task file outside a role's directories, and marks the file. */
 export function decideFile(file: SourceFile, reader: Reader, outer: boolean): void {
-  if (!isShipped(file.path, reader) && !isJinja(file) && (showJinja([file], reader) ?? outer)) markJinja(file)
+  if (!isShipped(file.path, reader) && !isJinja(file) && (detectJinja([file], reader) ?? outer))
+    markJinja(file)
 }
 
 export const isShipped = (path: string, { shipped }: Reader): boolean =>
   shipped.some((folder) => path.startsWith(`${folder}/`))
 
 /** Whether the files use Jinja, by a marker or else the strongest sign. Warns if the choice changes the meaning of `<%`. */
-function showJinja(files: readonly SourceFile[], { report }: Reader): boolean | undefined {
+function detectJinja(files: readonly SourceFile[], { report }: Reader): boolean | undefined {
   const marked = files.map(markedLanguage).find(Boolean)
   if (marked) return marked === 'jinja'
   const roots = files.map((file) => parseYaml(file, () => undefined))

@@ -29,7 +29,7 @@ function readItem(item: Node, dir: string, reader: Reader): Layer | HostVarsFile
   const nodes = item.kind === 'sequence' ? item.items : [item]
   if (nodes.some(isTemplate)) return readOfHosts(item, nodes, dir, reader)
   const names = nodes.flatMap((node) => expectText(node, "a file of 'vars_files'", reader) ?? [])
-  const path = firstThere(names, dir, reader.files)
+  const path = firstExisting(names, dir, reader.files)
   if (path !== undefined) return layerOf(path, reader.files, reader.report)
   if (names.length === nodes.length)
     reader.report({
@@ -68,7 +68,7 @@ function readOfHosts(item: Node, nodes: readonly Node[], dir: string, reader: Re
     names,
     possible: [...possible.values()],
     read(texts, current = files) {
-      const path = firstThere(texts, dir, current)
+      const path = firstExisting(texts, dir, current)
       if (path === undefined)
         throw new EvaluationError(`the file of variables does not exist: ${texts.join(', ')}`, item.span)
       const known = layers.get(path)
@@ -90,7 +90,7 @@ function places(name: string, dir: string): string[] {
   return [resolve(dir, 'vars', name), resolve(dir, name)]
 }
 
-function firstThere(names: readonly string[], dir: string, files: Files): string | undefined {
+function firstExisting(names: readonly string[], dir: string, files: Files): string | undefined {
   return names.flatMap((name) => places(name, dir)).find((path) => files.isFile(path))
 }
 

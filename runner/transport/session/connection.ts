@@ -45,8 +45,8 @@ const killMs = 15_000
 const releaseMs = 60_000
 const removeMs = 4000
 const sessionTries = 3
-const roomTries = 5
-const roomPauseMs = 100
+const sessionLimitTries = 5
+const sessionLimitPauseMs = 100
 
 /**
  * A connection to one host. It has one persistent shell per become user, or several if other hosts delegate tasks to it.
@@ -246,10 +246,10 @@ export class HostConnection implements Connection {
       try {
         return await openSession(this.#remote, become, options)
       } catch (error) {
-        if (!isRefusedChannel(error) || tries >= roomTries) throw error
+        if (!isRefusedChannel(error) || tries >= sessionLimitTries) throw error
         const idle = [...this.#lanes.values()].flatMap(({ session }) => (session?.idle ? [session] : []))
         await Promise.all(idle.map((session) => session.close()))
-        await sleep(roomPauseMs)
+        await sleep(sessionLimitPauseMs)
       }
     }
   }

@@ -28,7 +28,7 @@ export interface SessionOptions extends KillOptions {
   /** How long to wait for the shell to become ready, in ms. */
   readonly readyTimeoutMs?: number
   /** Builds the error for a shell that exited before it was ready, from the output of the login. */
-  readonly refusal?: (end: ChannelEnd, said: string) => ConnectError
+  readonly refusal?: (end: ChannelEnd, loginOutput: string) => ConnectError
 }
 
 const defaultOutputLimit = 10 * 1024 * 1024

@@ -1,5 +1,5 @@
 /** Matches Ansible's default of 5 forks, and leaves room for uploads within sshd's default limit of 10 sessions. */
-const usualShells = 5
+const defaultShells = 5
 
 /**
  * Assigns scripts to one user's persistent shells. A host's scripts stay in order: while one is in flight, the next goes to
@@ -10,7 +10,7 @@ export class ShellChoice {
   readonly #underWay: Map<string, number>[] = []
   #most: number
 
-  constructor(most = usualShells) {
+  constructor(most = defaultShells) {
     this.#most = most
   }
 

@@ -49,7 +49,7 @@ export function createDialer(given: DialerOptions): Dialer {
     const loaded = await loadCredentials(settings, settings.batchMode ? unasked : unlocked, readKeyFile)
     const hop = via && (await abortable(through(via), signal, (late) => late.release()))
     try {
-      const client = await tryToEnter(settings, loaded, options, hop, signal)
+      const client = await connectWithRetry(settings, loaded, options, hop, signal)
       client.once('close', () => hop?.release())
       return client
     } catch (error) {
@@ -108,7 +108,7 @@ function keyHint(problems: readonly string[]): string {
  * Connects and logs in. Retries if the host refuses or drops the connection before authentication (MaxStartups, booting),
  * limited by the connect timeout and ConnectionAttempts.
  */
-async function tryToEnter(
+async function connectWithRetry(
   settings: Settings,
   loaded: Identities,
   options: DialerOptions & { readonly knownHosts: KnownHostsCache },

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { runAnsible, type Said } from '../../support/ansible/ansible.js'
+import { type AnsibleOutput, runAnsible } from '../../support/ansible/ansible.js'
 import { isRecording, Recording } from '../../support/ansible/recording.js'
 import { play } from '../../support/playbook.js'
 import { type Conduct, type Corner, filesOf, type Line, readCorners, traceOf } from './corners.js'
@@ -62,7 +62,7 @@ const countersOf = (stats: Readonly<Record<string, Readonly<Record<string, numbe
   )
 
 /** What Ansible did, as the lines of its callback tell. @throws what it said instead */
-function conductOfAnsible({ stdout, stderr, code }: Said): Conduct {
+function conductOfAnsible({ stdout, stderr, code }: AnsibleOutput): Conduct {
   const lines = stdout.split('\n').flatMap((line) => (line.startsWith('{') ? [JSON.parse(line)] : []))
   const last = lines.find((line) => 'stats' in line)
   if (!last) throw new Error(`ansible-playbook has no recap:\n${stdout}${stderr}`)

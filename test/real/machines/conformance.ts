@@ -86,7 +86,7 @@ const command = (bench: Bench, vars: object) => [
 const play = (bench: Bench, code: number, vars: object, ...options: string[]) =>
   bench.tsplay(code, ...command(bench, vars), ...options)
 
-const holdings = (bench: Bench) =>
+const hostState = (bench: Bench) =>
   bench.sh(
     host,
     'docker ps -aq; docker images -q; crictl pods -q; crictl images -q; ls /etc/test-pods /var/lib; systemctl is-active kubelet',
@@ -96,9 +96,9 @@ const holdings = (bench: Bench) =>
 async function tested(bench: Bench, code: number, vars: object): Promise<string> {
   const results = join(bench.dir, 'conformance')
   rmSync(results, { recursive: true, force: true })
-  const before = await holdings(bench)
+  const before = await hostState(bench)
   const output = await play(bench, code, vars)
-  assert.equal(await holdings(bench), before)
+  assert.equal(await hostState(bench), before)
   const saved = join(results, readdirSync(results)[0]!)
   assert.deepEqual(readdirSync(saved, { recursive: true }).toSorted(), [
     'given',
@@ -128,14 +128,14 @@ export const conformance = (k3s: string): Steps => ({
   },
 
   async guards(bench) {
-    const before = await holdings(bench)
+    const before = await hostState(bench)
     await play(bench, 0, {}, '--check')
     assert.match(await play(bench, 2, { conformance_focus: '[a' }), /must be a regular expression/)
     assert.match(await play(bench, 2, { conformance_image: 'localhost:5999/none' }), /localhost:5999/)
     await bench.sh(host, 'mkdir -p /var/lib/rancher/k3s/agent')
     assert.match(await play(bench, 2, {}), /this host is in a cluster/)
     await bench.sh(host, 'rm -r /var/lib/rancher')
-    assert.equal(await holdings(bench), before)
+    assert.equal(await hostState(bench), before)
   },
 
   async passes(bench) {
@@ -162,13 +162,13 @@ export const conformance = (k3s: string): Steps => ({
 
   /** Checks that the next run cleans up after a killed run. */
   async killed(bench) {
-    const before = await holdings(bench)
+    const before = await hostState(bench)
     const argv = [program, ...command(bench, { conformance_focus: 'Slow' })]
     const child = spawn(process.execPath, argv, { cwd: bench.dir, stdio: 'ignore' })
     const ended = once(child, 'close')
     await eventually(() => bench.sh(host, 'crictl ps | grep left')).finally(() => child.kill('SIGKILL'))
     await ended
     await play(bench, 0, {})
-    assert.equal(await holdings(bench), before)
+    assert.equal(await hostState(bench), before)
   },
 })

@@ -11,7 +11,7 @@ interface AnsibleCommand {
 }
 
 /** The output and exit code of an Ansible command. */
-export interface Said {
+export interface AnsibleOutput {
   readonly stdout: string
   readonly stderr: string
   readonly code: number
@@ -24,7 +24,7 @@ export interface Said {
 export async function runAnsible(
   commands: ReadonlyMap<string, AnsibleCommand>,
   env: Readonly<Record<string, string>>,
-): Promise<ReadonlyMap<string, Said>> {
+): Promise<ReadonlyMap<string, AnsibleOutput>> {
   for (const [folder, command] of commands) {
     mkdirSync(folder, { recursive: true })
     writeFileSync(join(folder, 'command.json'), JSON.stringify(command))

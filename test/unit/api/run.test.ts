@@ -8,19 +8,19 @@ const inventory = { web: { hosts: { a: null, b: null }, vars: { ansible_connecti
 const root = resolve(import.meta.dirname, '../../..')
 
 it('runs a playbook and an inventory given as objects', async () => {
-  const said: unknown[] = []
+  const reported: unknown[] = []
   const { exitCode, stats } = await run({
     playbook: [{ hosts: 'web', gather_facts: false, tasks: [{ debug: { msg: '{{ word }}' } }] }],
     inventory,
     limit: 'b',
     extraVars: { word: 'hello' },
     onEvent: (event) => {
-      if (event.type === 'host_finished') said.push(event.result.host, event.result.items[0]?.says)
+      if (event.type === 'host_finished') reported.push(event.result.host, event.result.items[0]?.says)
     },
   })
   expect(exitCode).toBe(0)
   expect(Object.keys(stats)).toEqual(['b'])
-  expect(said).toEqual(['b', 'hello'])
+  expect(reported).toEqual(['b', 'hello'])
 })
 
 it('resolves when hosts fail, and throws on invalid input', async () => {

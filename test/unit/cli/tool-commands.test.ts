@@ -14,7 +14,7 @@ import { loadPlan } from '../../../runner/plan/load.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
-function world(cwd: string) {
+function commandContext(cwd: string) {
   const parts: string[] = []
   const stream = { write: (text: string) => void parts.push(text) }
   return { stdout: stream, stderr: stream, cwd, text: () => parts.join('') }
@@ -26,10 +26,10 @@ describe('tsplay init', () => {
   it('prompts for api_vip if there are several servers', async () => {
     const cwd = temporaryFolder()
     const answers = ['10.0.0.[11:13]', '', '', '10.0.0.10']
-    await initCommand([], { ...world(cwd), ask: async () => answers.shift()! })
+    await initCommand([], { ...commandContext(cwd), ask: async () => answers.shift()! })
     expect(readFileSync(join(cwd, 'inventory.yaml'), 'utf8')).toMatch(/^ {4}api_vip: 10.0.0.10$/m)
     const taken = ['--server', '10.0.0.1', '--api-vip', '10.0.0.1', 'x.yaml']
-    await expect(initCommand(taken, { ...world(cwd), ask: noTerminal })).rejects.toThrow(
+    await expect(initCommand(taken, { ...commandContext(cwd), ask: noTerminal })).rejects.toThrow(
       'not a free IPv4 address',
     )
   })
@@ -37,7 +37,7 @@ describe('tsplay init', () => {
   it('writes an inventory that the shipped playbooks accept', async () => {
     const cwd = temporaryFolder()
     const hosts = ['--server', '10.0.0.[11:13]', '--agent', 'agent-1,agent-2', '--user', 'debian']
-    expect(await initCommand(hosts, { ...world(cwd), ask: noTerminal })).toBe(0)
+    expect(await initCommand(hosts, { ...commandContext(cwd), ask: noTerminal })).toBe(0)
     const { plan, warnings } = loadPlan({
       inventories: [join(cwd, 'inventory.yaml')],
       playbooks: ['preflight.yaml', 'cluster.yaml'],
@@ -58,10 +58,10 @@ describe('tsplay init', () => {
   it('writes an inventory for kubeadm', async () => {
     const cwd = temporaryFolder()
     const options = ['--server', '10.0.0.11', '--distribution', 'kubeadm']
-    await expect(initCommand(options, { ...world(cwd), ask: noTerminal })).rejects.toThrow(
+    await expect(initCommand(options, { ...commandContext(cwd), ask: noTerminal })).rejects.toThrow(
       '--kubeadm-version',
     )
-    await initCommand(options, { ...world(cwd), ask: async () => '1.34.3' })
+    await initCommand(options, { ...commandContext(cwd), ask: async () => '1.34.3' })
     const text = readFileSync(join(cwd, 'inventory.yaml'), 'utf8')
     expect(text).toContain('    distribution: kubeadm\n    kubeadm_version: "v1.34.3"\n')
     expect(text).not.toContain('k3s')
@@ -75,30 +75,32 @@ describe('tsplay init', () => {
     [['--server', 'a', '--distribution', 'rke2'], 'must be k3s or kubeadm'],
   ])('rejects %j', async (options, message) => {
     const run = () => expect.unreachable()
-    await expect(initCommand(options, { ...world(temporaryFolder()), ask: noTerminal, run })).rejects.toThrow(
-      message,
-    )
+    await expect(
+      initCommand(options, { ...commandContext(temporaryFolder()), ask: noTerminal, run }),
+    ).rejects.toThrow(message)
   })
 
   it('prompts if no server is given, and never overwrites a file', async () => {
     const cwd = temporaryFolder()
     const answers = ['10.0.0.1', '', '']
     const ask = () => Promise.resolve(answers.shift()!)
-    expect(await initCommand([], { ...world(cwd), ask })).toBe(0)
+    expect(await initCommand([], { ...commandContext(cwd), ask })).toBe(0)
     const text = readFileSync(join(cwd, 'inventory.yaml'), 'utf8')
     expect(text).toContain('"10.0.0.1":')
     expect(text).not.toContain('become')
-    await expect(initCommand(['--server', 'a'], { ...world(cwd), ask })).rejects.toThrow('exists')
-    await expect(initCommand(['x.yaml'], { ...world(cwd), ask: noTerminal })).rejects.toThrow(
+    await expect(initCommand(['--server', 'a'], { ...commandContext(cwd), ask })).rejects.toThrow('exists')
+    await expect(initCommand(['x.yaml'], { ...commandContext(cwd), ask: noTerminal })).rejects.toThrow(
       'no servers given',
     )
-    await expect(initCommand(['--server', 'a: b', 'x.yaml'], { ...world(cwd), ask })).rejects.toThrow("'a:'")
+    await expect(
+      initCommand(['--server', 'a: b', 'x.yaml'], { ...commandContext(cwd), ask }),
+    ).rejects.toThrow("'a:'")
   })
 })
 
 it('tsplay config prints each setting with its origin, but no variables', () => {
   const cwd = temporaryFolder({ 'ansible.cfg': '[defaults]\nforks = 7\nremote_user = admin\n' })
-  const out = world(cwd)
+  const out = commandContext(cwd)
   const env = { ANSIBLE_REMOTE_USER: 'eve', TSPLAY_JOURNAL: 'none' }
   expect(configCommand(['-b', '-e', 'token=sesame'], env, out)).toBe(0)
   expect(out.text()).toMatch(/^forks +7 +.*ansible.cfg:2:1$/m)
@@ -144,7 +146,7 @@ describe('tsplay completion', () => {
   ])('completes %j', (words, found) => {
     const folder = cwd()
     const names = words.map((word) => (/^(hosts|nowhere).yaml$/.test(word) ? join(folder, word) : word))
-    expect(candidates(names, world(folder)).map(([word]) => word)).toEqual(found)
+    expect(candidates(names, commandContext(folder)).map(([word]) => word)).toEqual(found)
   })
 
   it('does not execute project code', () => {
@@ -154,7 +156,7 @@ describe('tsplay completion', () => {
       'site.yml': `- hosts: all\n  roles: [r]\n  tasks: [{ import_tasks: "{{ lookup('pipe', 'touch ran') }}" }]\n`,
     })
     writeFileSync(join(folder, 'hosts'), `#!/bin/sh\ntouch ${folder}/ran\n`, { mode: 0o755 })
-    const words = (...given: string[]) => candidates(given, world(folder)).map(([word]) => word)
+    const words = (...given: string[]) => candidates(given, commandContext(folder)).map(([word]) => word)
     expect(words('doc', 'ow')).toEqual(['own'])
     expect(words('site.yml', '--tags', 'o')).toEqual(['of-role'])
     expect(words('-i', join(folder, 'hosts'), '-l', '')).toEqual(['@failed'])
@@ -162,7 +164,7 @@ describe('tsplay completion', () => {
   })
 
   it.each(['bash', 'zsh', 'fish'])('prints a syntactically valid %s script', (shell) => {
-    const out = world('/')
+    const out = commandContext('/')
     expect(completionCommand([shell], out)).toBe(0)
     const file = join(temporaryFolder({ script: out.text() }), 'script')
     const { error, status, stderr } = spawnSync(shell, ['-n', file], { encoding: 'utf8' })
@@ -171,7 +173,7 @@ describe('tsplay completion', () => {
   })
 
   it('completes in bash', () => {
-    const out = world('/')
+    const out = commandContext('/')
     completionCommand(['bash'], out)
     const script = `tsplay() { printf 'web-1\\thost\\nweb-2\\thost\\n'; }\n${out.text()}
 COMP_WORDS=(tsplay -l we) COMP_CWORD=2; _tsplay; printf '%s ' "\${COMPREPLY[@]}"`

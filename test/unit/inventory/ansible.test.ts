@@ -42,11 +42,11 @@ const questions: readonly Query[] = inventories.flatMap(({ name, sources, files,
     argv: [...given, ...words],
   })
   const graph = ask('--graph', ...(plainGraph ? [] : ['--vars']))
-  const host = /^ {12}"([^"]+)": \{$/m.exec(ours(ask('--list')))?.[1]
+  const host = /^ {12}"([^"]+)": \{$/m.exec(runTsplayInventory(ask('--list')))?.[1]
   return [ask('--list'), graph, ...(index % 7 === 0 && host ? [ask('--host', host)] : [])]
 })
 
-function ours({ home, argv }: Query): string {
+function runTsplayInventory({ home, argv }: Query): string {
   let stdout = ''
   const write = (text: string) => (stdout += text)
   inventoryCommand(argv, { stdout: { write }, stderr: { write: () => undefined }, cwd: home })
@@ -72,6 +72,6 @@ beforeAll(async () => {
 
 describe('the output matches ansible-inventory', () => {
   it.each(questions)('$name', (question) => {
-    expect(ours(question)).toBe(recording.answer(question.name, question.files))
+    expect(runTsplayInventory(question)).toBe(recording.answer(question.name, question.files))
   })
 })

@@ -30,7 +30,7 @@ const changes = 'command: "true"'
 const say = (text: string) => `debug: { msg: "${text}" }`
 
 /** Tasks that wait for the async job registered as `r`, then remove its files. */
-const forgetsJob = [
+const cleanUpJob = [
   '{ async_status: { jid: <%= r.ansible_job_id %> }, register: s, until: s.finished, delay: 0.05, retries: 100 }',
   '{ async_status: { jid: <%= r.ansible_job_id %>, mode: cleanup } }',
 ]
@@ -48,7 +48,7 @@ const ofTasks: Readonly<Record<string, Effect>> = {
     playbook: tasks(
       '{ command: sleep 0.01, async: 5, poll: 0, register: r }',
       say('<%= r.ansible_job_id !== undefined %>'),
-      ...forgetsJob,
+      ...cleanUpJob,
     ),
     ...shows('h1: true'),
   },
@@ -150,7 +150,7 @@ const ofTasks: Readonly<Record<string, Effect>> = {
     playbook: tasks(
       '{ command: sleep 0.01, async: 5, poll: 0, register: r }',
       say('<%= r.finished %>'),
-      ...forgetsJob,
+      ...cleanUpJob,
     ),
     ...shows('h1: false'),
   },

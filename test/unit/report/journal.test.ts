@@ -10,7 +10,7 @@ import { play, temporaryFolder } from '../../support/playbook.js'
 import { eventsOf, result } from './support.js'
 
 /** Returns the output of `tsplay journal`. */
-function told(folder: string, ...argv: readonly string[]): string {
+function journalOutput(folder: string, ...argv: readonly string[]): string {
   let text = ''
   const stdout = { write: (more: string) => (text += more) }
   expect(journalCommand(argv, { stdout, stderr: stdout, cwd: '/', journal: folder, colour: false })).toBe(0)
@@ -40,7 +40,7 @@ describe('the journal', () => {
       ...['600', '600', '600', '600'],
     ])
     const [last, first] = journalRuns(folder)
-    const text = told(folder)
+    const text = journalOutput(folder)
     expect(text).toMatch(/^\S+Z-\d+ {2}exit 2 {2}play\.yaml\n/)
     expect(text).toContain('▶ Two steps  2 hosts')
     expect(text).toContain('  first  changed=2\n')
@@ -48,8 +48,8 @@ describe('the journal', () => {
     expect(text).not.toContain('third')
     expect(text).toMatch(/^h1 +: ok=2 +changed=2 .* failed=1 /m)
     expect(readFileSync(join(folder, `${last}.jsonl`), 'utf8')).not.toContain('sesame')
-    expect(told(folder, first!)).toMatch(/exit 0 {2}play\.yaml\n[\s\S]*ping {2}ok=1/)
-    expect(told(folder, '--list').split('\n')).toEqual([
+    expect(journalOutput(folder, first!)).toMatch(/exit 0 {2}play\.yaml\n[\s\S]*ping {2}ok=1/)
+    expect(journalOutput(folder, '--list').split('\n')).toEqual([
       `${last}  exit 2  play.yaml`,
       `${first}  exit 0  play.yaml`,
       '',
@@ -63,8 +63,8 @@ describe('the journal', () => {
     for (const event of eventsOf([result('a'), result('b')]).slice(0, 4)) journal.handle(event)
     file.write('{"v":1,"type":"host_fin')
     file.close()
-    expect(told(folder)).toMatch(/^\S+ {2}interrupted {2}play\.yaml\n/)
-    expect(told(folder)).toMatch(
+    expect(journalOutput(folder)).toMatch(/^\S+ {2}interrupted {2}play\.yaml\n/)
+    expect(journalOutput(folder)).toMatch(
       /the run did not finish; its last task was web : write a file, at 2\S+Z; no result from: b\n$/,
     )
   })
@@ -154,10 +154,10 @@ describe('the journal', () => {
 
   it('reports an input error if the requested run is not recorded', () => {
     const folder = temporaryFolder()
-    expect(() => told(folder)).toThrow(InputError)
+    expect(() => journalOutput(folder)).toThrow(InputError)
     mkdirSync(join(folder, 'x'))
     openJournal(folder, () => undefined).close()
-    expect(() => told(folder, '1999')).toThrow(/no run 1999 is recorded/)
+    expect(() => journalOutput(folder, '1999')).toThrow(/no run 1999 is recorded/)
   })
 })
 

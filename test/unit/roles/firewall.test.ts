@@ -6,7 +6,7 @@ const comment = 'tsplay k3s'
 const elsewhere = { inside: '10.0.0.12', outside: '192.0.2.12' }
 
 /** The existing rules of each firewall. They allow node b, one API client and the pod network. */
-const standing = {
+const existingRules = {
   ufw: {
     ufw: [
       { from: elsewhere.outside, port: '2379:2380,6443,10250', proto: 'tcp', comment },
@@ -60,7 +60,7 @@ function planned(hosts: Readonly<Record<'a' | 'b', Given>>, read: object = {}): 
 }
 
 /** Returns the sources that server a allows, by port, in a run that excludes server b. */
-function letIn(read: object, vars: Record<string, unknown> = {}): Record<string, string[]> {
+function allowedSources(read: object, vars: Record<string, unknown> = {}): Record<string, string[]> {
   const run = { groups: { server: ['a', 'b', 'c'] }, ansible_play_hosts: ['a', 'c'] }
   const facts = (address: string) => ({ hostname: 'h', network: { default_ipv4: { address } } })
   const node = (host: string, inside: string, own = {}) => ({
@@ -80,18 +80,18 @@ const seen = ['10.0.0.13', '192.0.2.13']
 const nodes = [...seen, elsewhere.outside].sort()
 const all = [...nodes, elsewhere.inside].sort()
 
-describe.each(Object.entries(standing))('with %s, a node excluded from the run', (_, read) => {
+describe.each(Object.entries(existingRules))('with %s, a node excluded from the run', (_, read) => {
   it('stays allowed at the address that an earlier run found in its facts', () => {
-    expect(letIn(read)).toEqual({ '2379-2380/tcp': all, '6443/tcp': all, '10250/tcp': all })
+    expect(allowedSources(read)).toEqual({ '2379-2380/tcp': all, '6443/tcp': all, '10250/tcp': all })
   })
 
   it('loses an address that is listed in firewall_gone', () => {
-    const gone = letIn(read, { firewall_gone: [elsewhere.inside] })
+    const gone = allowedSources(read, { firewall_gone: [elsewhere.inside] })
     expect(gone).toEqual({ '2379-2380/tcp': nodes, '6443/tcp': nodes, '10250/tcp': nodes })
   })
 
   it('is allowed only at its known addresses if it is listed in firewall_seen', () => {
-    expect(letIn(read, { firewall_seen: ['a', 'b', 'c'] })).toMatchObject({ '10250/tcp': nodes })
+    expect(allowedSources(read, { firewall_seen: ['a', 'b', 'c'] })).toMatchObject({ '10250/tcp': nodes })
   })
 })
 

@@ -36,19 +36,23 @@ describe('dedicated etcd and control-plane servers', () => {
   }
 
   it('join the first etcd server, because the API at api_endpoint starts later', () => {
-    const told = configs(hosts, { api_endpoint: '192.0.2.10', api_port: 443 })
-    expect(serverOf(told)).toEqual({ s1: undefined, s2: 'https://s1:6443', s4: 'https://s1:6443' })
-    expect(told.s1).toMatchObject({ 'cluster-init': true, 'disable-apiserver': true })
-    expect(told.s4).toMatchObject({ 'disable-etcd': true })
+    const serverConfigs = configs(hosts, { api_endpoint: '192.0.2.10', api_port: 443 })
+    expect(serverOf(serverConfigs)).toEqual({ s1: undefined, s2: 'https://s1:6443', s4: 'https://s1:6443' })
+    expect(serverConfigs.s1).toMatchObject({ 'cluster-init': true, 'disable-apiserver': true })
+    expect(serverConfigs.s4).toMatchObject({ 'disable-etcd': true })
   })
 
   it('keep the server URL that they originally joined', () => {
-    const told = configs(
+    const serverConfigs = configs(
       hosts,
       { api_endpoint: '192.0.2.10' },
       { s1: 'https://s2:6443', s4: 'https://s2:6443' },
     )
-    expect(serverOf(told)).toEqual({ s1: 'https://s2:6443', s2: 'https://s1:6443', s4: 'https://s2:6443' })
+    expect(serverOf(serverConfigs)).toEqual({
+      s1: 'https://s2:6443',
+      s2: 'https://s1:6443',
+      s4: 'https://s2:6443',
+    })
   })
 
   it('default to egress-selector-mode cluster if a server is agentless', () => {

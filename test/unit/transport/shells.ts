@@ -19,12 +19,12 @@ const patient: Partial<SessionOptions> = { abortGraceMs: 60_000, killGraceMs: 60
 
 /**
  * Opens a session on a local shell. Scripts are killed through a second shell of the same kind.
- * @param ofKill modifies the kill script, to simulate a different kernel
+ * @param editKillScript modifies the kill script, to simulate a different kernel
  */
 export function openShell(
   shell: readonly string[],
   options: Partial<SessionOptions> = {},
-  ofKill = (body: string): string => body,
+  editKillScript = (body: string): string => body,
 ): Session {
   const [program = '', ...args] = shell
   const open = (kill: SessionOptions['kill']): Session => {
@@ -34,7 +34,7 @@ export function openShell(
   return open(async (victim: Victim) => {
     const killer = open(async () => false)
     const script = killScript(victim)
-    const outcome = await killer.run({ ...script, body: ofKill(script.body) })
+    const outcome = await killer.run({ ...script, body: editKillScript(script.body) })
     await killer.close()
     return outcome.kind === 'exited' && outcome.code === 0
   })

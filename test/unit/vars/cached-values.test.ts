@@ -63,10 +63,10 @@ describe('cached values shared between scopes', () => {
     const scope = sharing({ a: '<%= [x] %>', b: '<%= [a] %>' })
     const set = layer('set-fact', { x: 1 }).vars
     scope(set).lookup('b')
-    const told: string[] = []
-    scope(set, (name) => told.push(name)).lookup('b')
-    expect(told).toEqual(['b', 'a', 'x'])
-    expect(told).not.toContain(allNames)
+    const reported: string[] = []
+    scope(set, (name) => reported.push(name)).lookup('b')
+    expect(reported).toEqual(['b', 'a', 'x'])
+    expect(reported).not.toContain(allNames)
   })
 })
 

@@ -44,13 +44,13 @@ const role = {
     '- debug: { msg: "<%= JSON.stringify([sure, replicas, lost, label, late]) %>" }\n  when: sure\n',
 }
 const playbook = '- hosts: web\n  gather_facts: false\n  roles: [r]\n'
-const said = ['h1: [true,5,["a","b"],"yes",true]']
+const expectedMessages = ['h1: [true,5,["a","b"],"yes",true]']
 const words = ['sure=yes', 'replicas=5', 'lost=a,b', 'label=yes', 'late=true']
 
 describe('the variable types in an argument spec', () => {
   it('convert strings from the command line', async () => {
     const ran = await play(playbook, { files: role, args: words.flatMap((word) => ['-e', word]) })
-    expect(ran.messages).toEqual(said)
+    expect(ran.messages).toEqual(expectedMessages)
   })
 
   it('convert strings from an INI inventory and from prompts', async () => {
@@ -60,7 +60,7 @@ describe('the variable types in an argument spec', () => {
         '[web]\nh1 ansible_connection=local\n[web:vars]\nreplicas="5"\nsure=yes\nlate=true\nlost=a,b\n',
     }
     const asking = playbook.replace('  roles', '  vars_prompt: [{ name: label, prompt: which }]\n  roles')
-    expect((await play(asking, { files, answers: ['yes'] })).messages).toEqual(said)
+    expect((await play(asking, { files, answers: ['yes'] })).messages).toEqual(expectedMessages)
   })
 
   it('apply to a dynamically included role, and to the whole play of a role', async () => {
@@ -69,9 +69,9 @@ describe('the variable types in an argument spec', () => {
       'vars: { which: r }\n  tasks: [{ include_role: { name: <%= which %> } }]',
     )
     const args = words.flatMap((word) => ['-e', word])
-    expect((await play(late, { files: role, args })).messages).toEqual(said)
+    expect((await play(late, { files: role, args })).messages).toEqual(expectedMessages)
     const around = `${playbook}  post_tasks: [{ debug: { msg: after }, when: sure }]\n`
-    expect((await play(around, { files: role, args })).messages).toEqual([...said, 'h1: after'])
+    expect((await play(around, { files: role, args })).messages).toEqual([...expectedMessages, 'h1: after'])
   })
 
   it('reject unconvertible strings before any host is contacted', async () => {

@@ -4,7 +4,7 @@ import { createHash, randomInt } from 'node:crypto'
 const digits = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
 
 /** The number of rounds implied by a hash without `rounds=`. */
-const unnamedRounds = 5000
+const implicitRounds = 5000
 
 /** Digest bytes are encoded in triples. `first` has the indices of the first triple; `step` is the offset to the next. */
 const kinds = {
@@ -41,7 +41,7 @@ export function shaCrypt(kind: ShaCryptKind, password: string, salt: string, rou
       isOdd ? digest : p,
     )
   }
-  const named = rounds === unnamedRounds ? '' : `rounds=${rounds}$`
+  const named = rounds === implicitRounds ? '' : `rounds=${rounds}$`
   return `$${mark}$${named}${salt}$${encoded(digest, kind)}`
 }
 

@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto'
 import { storedPassword } from '../password.js'
-import { answerOf, outputOf } from '../programs.js'
+import { fetchText, outputOf } from '../programs.js'
 import { randomString } from '../random-string.js'
 import { toText } from '../values/text.js'
 import { fail, type Mapping, toMapping } from '../values/values.js'
@@ -58,7 +58,7 @@ function download(url: string, options: Mapping): string {
   if (username) given.push(['Authorization', `Basic ${basic}`])
   if (options.http_agent) given.push(['User-Agent', toText(options.http_agent)])
   if (flag(options.force)) given.push(['Cache-Control', 'no-cache'])
-  return answerOf({
+  return fetchText({
     url,
     headers: Object.fromEntries(given),
     ...(timeout !== undefined && { seconds: Number(toText(timeout)) }),

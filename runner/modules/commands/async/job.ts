@@ -55,7 +55,7 @@ export async function startJob(
 }
 
 /** @throws ModuleFailure, HostError, ConnectError */
-export async function askJob(host: ProbeHost, job: string): Promise<JobReport> {
+export async function queryJob(host: ProbeHost, job: string): Promise<JobReport> {
   return readJob(await host.query(statusScript({ job })))
 }
 

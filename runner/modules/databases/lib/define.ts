@@ -71,7 +71,9 @@ export function defineDatabaseModule<L, A extends L, S extends object>(module: D
     args,
     aliases,
     async probe(host, values: A): Promise<S | Unavailable> {
-      const answer = await hiding(values, () => client.ask(host, values, module.questions(values)))
+      const answer = await withRedactedErrors(values, () =>
+        client.ask(host, values, module.questions(values)),
+      )
       return isUnavailable(answer) ? answer : module.read(values, answer)
     },
     diff(values, state): Change<Work> | undefined {
@@ -82,9 +84,10 @@ export function defineDatabaseModule<L, A extends L, S extends object>(module: D
       return { ...change, data: { statements } }
     },
     apply: (host, values, { data, requires = [] }) =>
-      hiding(values, async () => {
+      withRedactedErrors(values, async () => {
         if (data.refusal !== undefined) throw new ModuleFailure(data.refusal)
-        if (requires.length > 0) throw new ModuleFailure(`${requires.map(told).join(', ')} does not exist`)
+        if (requires.length > 0)
+          throw new ModuleFailure(`${requires.map(describeResource).join(', ')} does not exist`)
         if (module.apply) return module.apply(host, values, data)
         await client.run(host, values, data.statements, module.title(values))
         return {}
@@ -93,7 +96,7 @@ export function defineDatabaseModule<L, A extends L, S extends object>(module: D
   })
 }
 
-const told = (resource: Resource) => resource.replace(':', ' ')
+const describeResource = (resource: Resource) => resource.replace(':', ' ')
 
 /** Returns the change for a task whose database is not available yet. */
 export const unavailable = (title: string, { missing, message }: Unavailable): Change<Work> => ({
@@ -105,7 +108,7 @@ export const unavailable = (title: string, { missing, message }: Unavailable): C
 const isPassword = (name: string) => /password|plugin_auth_string/.test(name)
 
 /** Runs `work` and redacts passwords from its failure, because database clients may echo their input. */
-export async function hiding<T>(args: unknown, work: () => Promise<T>): Promise<T> {
+export async function withRedactedErrors<T>(args: unknown, work: () => Promise<T>): Promise<T> {
   try {
     return await work()
   } catch (error) {

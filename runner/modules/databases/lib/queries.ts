@@ -8,7 +8,7 @@ import {
   type ResultFields,
 } from '../../kit/module.js'
 import { text, withoutNul } from '../../kit/schema.js'
-import { hiding, isUnavailable, type Unavailable, unavailable } from './define.js'
+import { isUnavailable, type Unavailable, unavailable, withRedactedErrors } from './define.js'
 import { type Dialect, maskSql } from './sql-text.js'
 
 /** The arguments shared by modules that run user-supplied SQL. */
@@ -70,9 +70,9 @@ export function defineQueryModule<A extends Given>({
     ...module,
     probeHasEffects: true,
     async probe(host, args) {
-      const statements = filled(args, literal)
+      const statements = substituteArgs(args, literal)
       if (!statements.every((one) => readsOnly(one, dialect))) return { read: undefined }
-      const answer = await hiding(args, () => read(host, args, statements))
+      const answer = await withRedactedErrors(args, () => read(host, args, statements))
       return isUnavailable(answer) ? answer : { read: answer }
     },
     diff({ query }, state) {
@@ -80,7 +80,7 @@ export function defineQueryModule<A extends Given>({
       if (isUnavailable(state)) return { ...unavailable(title, state), data: undefined }
       return state.read ? undefined : { summary: [title], data: undefined }
     },
-    apply: (host, args) => hiding(args, () => run(host, args, filled(args, literal))),
+    apply: (host, args) => withRedactedErrors(args, () => run(host, args, substituteArgs(args, literal))),
     result(_args, state) {
       if (isUnavailable(state) || !state.read) return {}
       const { changed: _, ...fields } = state.read
@@ -90,7 +90,7 @@ export function defineQueryModule<A extends Given>({
 }
 
 /** Substitutes the arguments into the statements. @throws ModuleFailure if a value is missing */
-export function filled(given: Given, literal: (value: unknown) => string): string[] {
+export function substituteArgs(given: Given, literal: (value: unknown) => string): string[] {
   const { query, positional_args: positional, named_args: named } = given
   if (!positional?.length && !Object.keys(named ?? {}).length) return [...query]
   return query.map((statement) => {

@@ -27,7 +27,7 @@ export interface Manifest {
 /** PATH_MAX on Linux. */
 const longestPath = 4096
 /** The limit on archive members. For comparison, a Linux kernel release has 90,000. */
-const mostEntries = 1_000_000
+const maxEntries = 1_000_000
 
 /** @throws ModuleFailure if a name escapes the destination through `..`, an absolute path or a symlink */
 export function checkNames({ entries }: Manifest): void {
@@ -86,19 +86,19 @@ const block = 512
 
 /**
  * Reads a plain or gzipped tar archive with bounded memory. Supports ustar, GNU long names and pax paths.
- * @param isMeant selects the entries whose content is included in the SHA-256
+ * @param isSelected selects the entries whose content is included in the SHA-256
  * @throws ModuleFailure if the input is not such an archive
  */
-export async function readTar(source: Readable, isMeant: (raw: string) => boolean): Promise<Manifest> {
+export async function readTar(source: Readable, isSelected: (raw: string) => boolean): Promise<Manifest> {
   try {
-    return await readEntries(source, isMeant)
+    return await readEntries(source, isSelected)
   } finally {
     // Close the file explicitly, because data after the end-of-archive marker is never read.
     source.destroy()
   }
 }
 
-async function readEntries(source: Readable, isMeant: (raw: string) => boolean): Promise<Manifest> {
+async function readEntries(source: Readable, isSelected: (raw: string) => boolean): Promise<Manifest> {
   const hash = createHash('sha256')
   const entries: Entry[] = []
   const reader = new Blocks(await unpacked(source))
@@ -118,10 +118,10 @@ async function readEntries(source: Readable, isMeant: (raw: string) => boolean):
     const raw = long.path ?? path
     if (raw.length > longestPath)
       throw new ModuleFailure(`the archive holds a name of more than ${longestPath} characters`)
-    if (entries.length >= mostEntries)
-      throw new ModuleFailure(`the archive holds more than ${mostEntries} files`)
+    if (entries.length >= maxEntries)
+      throw new ModuleFailure(`the archive holds more than ${maxEntries} files`)
     const clean = plainPath(raw)
-    const counts = kind === 'file' && isMeant(raw)
+    const counts = kind === 'file' && isSelected(raw)
     await reader.pass(size, counts ? (chunk) => hash.update(chunk) : () => undefined)
     if (type !== 'g' && clean !== '' && clean !== '.')
       entries.push({

@@ -43,7 +43,7 @@ const stripped = (raw: string, strip: number): string =>
  * Returns whether an entry is selected. As in tar, a pattern that matches a directory also matches its content.
  * @param raw the entry's name in the archive
  */
-export function isMeant(raw: string, { include, exclude, strip }: Selection): boolean {
+export function isSelected(raw: string, { include, exclude, strip }: Selection): boolean {
   if (stripped(raw, strip) === '') return false
   const parts = plainPath(raw).split('/')
   const above = parts.map((_, at) => parts.slice(0, at + 1).join('/'))
@@ -58,7 +58,7 @@ export function isMeant(raw: string, { include, exclude, strip }: Selection): bo
 export function selectEntries(manifest: Manifest, selection: Selection): Manifest {
   const { strip } = selection
   const entries = manifest.entries
-    .filter(({ raw }) => isMeant(raw, selection))
+    .filter(({ raw }) => isSelected(raw, selection))
     .map((entry): Entry => ({ ...entry, path: stripped(entry.raw, strip) }))
   const namesTop = manifest.entries.some(
     ({ kind, raw }) => raw.startsWith('./') || (kind === 'directory' && stripped(raw, strip) === ''),

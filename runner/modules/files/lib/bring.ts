@@ -9,7 +9,7 @@ import { shellScript } from '../../kit/script.js'
 import { expandHome } from './fragments.js'
 
 /** A file to download from the host to the controller. */
-export interface Brought {
+export interface FetchSpec {
   /** The destination path on the controller. */
   readonly target: string
   /** The directory that the destination must stay inside. */
@@ -84,7 +84,7 @@ async function* piecesOf(host: ApplyHost, src: string, bytes: number): AsyncGene
 export async function bring(
   host: ApplyHost,
   src: string,
-  { target, root, sha256, size }: Brought,
+  { target, root, sha256, size }: FetchSpec,
 ): Promise<void> {
   await safeFolder(root, target)
   const temp = join(dirname(target), `.tsplay.${randomBytes(9).toString('hex')}`)

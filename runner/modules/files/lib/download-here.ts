@@ -21,8 +21,8 @@ const createDownloads = (): Map<string, Promise<Content>> => new Map()
 export function downloadHere(spec: Download, store = new RunStore()): Promise<Content> {
   const fetched = store.get(createDownloads)
   const { url, sha256, sum, headers, user } = spec
-  const told = Object.entries(headers).map(([name, value]) => [name, reveal(value)])
-  const key = JSON.stringify([url, sha256, sum, told, reveal(user ?? '')])
+  const headerPairs = Object.entries(headers).map(([name, value]) => [name, reveal(value)])
+  const key = JSON.stringify([url, sha256, sum, headerPairs, reveal(user ?? '')])
   const known = fetched.get(key)
   if (known) return known
   const content = request(spec, store.get(temporaryFolder))

@@ -247,7 +247,7 @@ function valuesOf(host: ApplyHost, spec: WriteSpec) {
     unique: randomBytes(8).toString('hex'),
     expect: edited ? (before.kind === 'absent' ? 'absent' : (before.sha256 ?? '')) : '',
     finish,
-    mask: keep === '' ? birthMask(attributes, host.user) : '',
+    mask: keep === '' ? creationUmask(attributes, host.user) : '',
     stays: yesNo(before.kind === 'file' && before.mode === attributes.mode),
   }
 }
@@ -256,7 +256,7 @@ function valuesOf(host: ApplyHost, spec: WriteSpec) {
  * Returns the umask that creates a file with its final attributes. Returns '' if the attributes must be set afterwards, or if
  * the file might initially belong to another group whose members must not read it.
  */
-function birthMask(
+function creationUmask(
   { mode, owner, group }: Pick<SetAttributes, 'mode' | 'owner' | 'group'>,
   user: string,
 ): string {

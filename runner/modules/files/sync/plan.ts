@@ -112,7 +112,9 @@ export function planSync(
   const { root } = state
   const found = stillThere(source, state)
   const differing = source.entries.filter((entry) => differs(entry, found.get(entry.path), options))
-  const clear = differing.flatMap((entry) => inTheWay(entry, found.get(entry.path), options.delete, root))
+  const clear = differing.flatMap((entry) =>
+    conflictsToRemove(entry, found.get(entry.path), options.delete, root),
+  )
   const files = differing
     .filter((entry) => entry.kind === 'file')
     .map((file) => ({ ...file, mode: modeFor(file, found.get(file.path), options) }))
@@ -141,8 +143,8 @@ export function planSync(
     differences: [
       ...differing.map((entry) => ({
         subject: full(entry.path),
-        before: tell(found.get(entry.path)),
-        after: tell(entry),
+        before: describeEntry(found.get(entry.path)),
+        after: describeEntry(entry),
       })),
       ...alone.map((entry) => ({
         subject: full(entry.path),
@@ -190,7 +192,12 @@ function modeDiffers(entry: SyncEntry, now: Found | undefined, options: SyncOpti
 }
 
 /** Returns the entry's path if it must be removed first. @throws ModuleFailure if removal is not allowed */
-function inTheWay(entry: SyncEntry, now: Found | undefined, mayRemove: boolean, root: string): string[] {
+function conflictsToRemove(
+  entry: SyncEntry,
+  now: Found | undefined,
+  mayRemove: boolean,
+  root: string,
+): string[] {
   if (now === undefined || (now.kind === 'directory') === (entry.kind === 'directory')) return []
   if (!mayRemove)
     throw new ModuleFailure(
@@ -232,7 +239,7 @@ const above = (path: string): string[] =>
     .slice(0, -1)
     .map((_, at, parts) => parts.slice(0, at + 1).join('/'))
 
-function tell(one: SyncEntry | Found | undefined): string {
+function describeEntry(one: SyncEntry | Found | undefined): string {
   if (one === undefined) return ''
   if (one.kind === 'link') return `link to ${one.target}\n`
   if (one.kind !== 'file') return `${one.kind}\n`

@@ -94,10 +94,10 @@ export async function applyPackages(
   const fields = outputFields(await host.run(script))
   const rest = { ...fields, cache_updated: work.update }
   if (fields.rc === 0) return { ...rest, ...(isIdle(fields.stdout, commands) && { changed: false }) }
-  const telling = fields.stdout_lines.filter((line) =>
+  const errorLines = fields.stdout_lines.filter((line) =>
     /^[EW]: |error|warning|dpkg:|fail|not found|locked/i.test(line),
   )
-  const printed = (telling.length > 0 ? telling : fields.stdout_lines).slice(-5)
+  const printed = (errorLines.length > 0 ? errorLines : fields.stdout_lines).slice(-5)
   const verb = spec.state === 'absent' ? 'remove' : 'install'
   const doing = work.names.length ? `${verb} ${work.names.join(' ')}` : 'update the packages'
   const unknown = /Unable to locate package|no installation candidate|No match for argument|not found/i

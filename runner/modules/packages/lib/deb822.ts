@@ -1,7 +1,7 @@
 type Field = string | string[] | boolean | undefined
 
 /** The desired state of a deb822 repository. List values are written as space-separated words. */
-export interface Deb822Order {
+export interface Deb822Spec {
   readonly name: string
   readonly fields: Readonly<Record<string, Field>>
 }
@@ -14,7 +14,7 @@ export const slugOf = (name: string) =>
     .replace(/[^a-z0-9-]+/g, '')
 
 /** Renders a .sources file with one stanza. Multi-line values are indented, with a dot for each empty line. */
-export function renderDeb822({ name, fields }: Deb822Order): string {
+export function renderDeb822({ name, fields }: Deb822Spec): string {
   const lines = Object.entries<Field>({ 'X-Repolib-Name': name, ...fields }).flatMap(([field, value]) => {
     if (value === undefined || (Array.isArray(value) && value.length === 0)) return []
     const text =

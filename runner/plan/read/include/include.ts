@@ -220,7 +220,7 @@ function readInclude(
     )
     return { ...base, children: [], exposes: [], secrets: [], load: { names: [], read, summary } }
   }
-  if (names && !isWithin(request, names, inner, reader)) {
+  if (names && !mustLoadLate(request, names, inner, reader)) {
     // Ansible loads an include only when a host reaches it, so errors in a conditional one are only warnings here.
     const isOptional = isConditional && isJinja(request.span.file)
     const { reader: now, errors } = recordErrors(isOptional ? onlyWarning(reader) : reader)
@@ -281,7 +281,7 @@ function taskFile(file: string, inner: ParseContext, reader: Reader): string {
 }
 
 /** Whether loading must wait until run time. That applies to a recursive include, which only a run-time condition ends. */
-function isWithin(request: Request, names: Names, inner: ParseContext, reader: Reader): boolean {
+function mustLoadLate(request: Request, names: Names, inner: ParseContext, reader: Reader): boolean {
   if (!request.isRole) return inner.chain.includes(taskFile(names.file!, inner, reader))
   // The role may be in a collection that no host needs, so look it up only when a host reaches the include.
   if (roleFolder(names.name!, inner, reader) === undefined)

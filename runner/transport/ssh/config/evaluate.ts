@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { type ConfigLine, ConnectError } from '../../transport.js'
-import { standing, toFlag, valueProblem } from './keywords.js'
+import { classifyKeyword, toFlag, valueProblem } from './keywords.js'
 import { matchesBlock } from './match.js'
 import { matchesList } from './pattern.js'
 import { type ConfigContext, type Evaluation, hostNameOf, type Values } from './state.js'
@@ -69,7 +69,7 @@ function needWords(line: ConfigLine): readonly string[] {
 
 function setValue(state: Evaluation, line: ConfigLine): void {
   const { keyword, words, place } = line
-  const kind = standing(keyword)
+  const kind = classifyKeyword(keyword)
   if (kind !== 'honoured') {
     report(state, line, kind)
     return
@@ -79,11 +79,11 @@ function setValue(state: Evaluation, line: ConfigLine): void {
   const { values } = state
   const before = values.get(keyword)
   if (cumulative.has(keyword)) values.set(keyword, [...new Set([...(before ?? []), ...words])])
-  else if (before === undefined && !isBeaten(values, keyword)) values.set(keyword, words)
+  else if (before === undefined && !isProxyAlreadySet(values, keyword)) values.set(keyword, words)
 }
 
 /** ProxyJump and ProxyCommand are mutually exclusive: the first one wins. */
-function isBeaten(values: Values, keyword: string): boolean {
+function isProxyAlreadySet(values: Values, keyword: string): boolean {
   if (keyword === 'proxyjump') return values.has('proxycommand')
   return keyword === 'proxycommand' && values.has('proxyjump')
 }

@@ -84,7 +84,7 @@ const missed = new Set(
 )
 
 /** Classifies a keyword as `honoured`, `ignorable` (safe to skip), `missed` (valid in ssh but unsupported) or `unknown`. */
-export function standing(keyword: string): 'honoured' | 'ignorable' | 'missed' | 'unknown' {
+export function classifyKeyword(keyword: string): 'honoured' | 'ignorable' | 'missed' | 'unknown' {
   if (Object.hasOwn(honoured, keyword)) return 'honoured'
   if (missed.has(keyword)) return 'missed'
   return ignorable.has(keyword) ? 'ignorable' : 'unknown'

@@ -20,13 +20,13 @@ export function configLine(raw: string, place: string): ConfigLine | undefined {
   const keyword = canonical(match[1]!)
   const rest = text.slice(match[0].length)
   if (honoured[keyword] === 'command') return { keyword, words: rest === '' ? [] : [rest], place }
-  const words = cutWords(rest)
+  const words = splitWords(rest)
   if (!words) throw new ConnectError('config', `${place}: a quote is not closed`)
   return { keyword, words, place }
 }
 
 /** Splits text into words, or returns undefined for an unclosed quote. `#` at the start of a word begins a comment. */
-function cutWords(text: string): string[] | undefined {
+function splitWords(text: string): string[] | undefined {
   const words: string[] = []
   const pattern = /\s*(#.*$|(?:"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|\\["'\\ ]|[^\s"'])+)/gsy
   let at = 0

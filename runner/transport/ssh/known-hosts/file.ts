@@ -47,7 +47,7 @@ export function knownHostName(address: string, port: number): string {
 }
 
 /** Whether an entry applies to a name: at least one pattern matches and no negated pattern does. */
-export function standsFor(entry: KnownHost, name: string): boolean {
+export function matchesHost(entry: KnownHost, name: string): boolean {
   const [first] = entry.names
   if (first?.startsWith('|1|')) return hashedMatch(first, name)
   let matched = false
@@ -114,7 +114,7 @@ function indexed(entries: readonly KnownHost[]): IndexedLines {
   return {
     add,
     for(name) {
-      const matching = others.filter((index) => standsFor(lines[index]!, name))
+      const matching = others.filter((index) => matchesHost(lines[index]!, name))
       return [...(byName.get(name) ?? []), ...matching].sort((a, b) => a - b).map((index) => lines[index]!)
     },
   }

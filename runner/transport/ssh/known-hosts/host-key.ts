@@ -10,7 +10,7 @@ import {
   type HostKeySettings,
   knownKeys,
   knownTypes,
-  lookedFor,
+  lookupName,
   verifyHostKey,
 } from './verify.js'
 
@@ -93,14 +93,14 @@ function described({ name, address, port }: HostKeySettings): string {
 
 /** Appends a new key to the first known_hosts file in a single write. If that fails, the key is not trusted. */
 function record(settings: HostKeySettings, key: Buffer, cache: KnownHostsCache): ConnectError | undefined {
-  const name = lookedFor(settings)
+  const name = lookupName(settings)
   const [file] = settings.knownHostsFiles
   try {
     if (!file || file.startsWith('/etc/')) throw new Error('the user has no known_hosts file')
     makeDirectory(dirname(file))
     const written = settings.hashKnownHosts ? hashedName(name) : name
     const line = `${written} ${typeOfKey(key)} ${key.toString('base64')}\n`
-    appendFileSync(file, endsInLine(file) ? line : `\n${line}`, { mode: 0o600 })
+    appendFileSync(file, endsWithNewline(file) ? line : `\n${line}`, { mode: 0o600 })
     void cache.add({
       file,
       line: 0,
@@ -127,7 +127,7 @@ function hashedName(name: string): string {
 }
 
 /** Whether the file is empty or ends with a newline. */
-function endsInLine(file: string): boolean {
+function endsWithNewline(file: string): boolean {
   const descriptor = openSync(file, 'a+', 0o600)
   try {
     const { size } = fstatSync(descriptor)

@@ -30,7 +30,7 @@ export interface KnownKeys {
 export async function knownKeys(settings: HostKeySettings, cache: KnownHostsCache): Promise<KnownKeys> {
   const files = [...settings.knownHostsFiles, ...settings.globalKnownHostsFiles]
   const { revokedHostKeys: file } = settings
-  const name = lookedFor(settings)
+  const name = lookupName(settings)
   const hasPort = settings.hostKeyAlias === undefined && name.startsWith('[')
   return {
     named: await cache.linesFor(files, name),
@@ -40,7 +40,7 @@ export async function knownKeys(settings: HostKeySettings, cache: KnownHostsCach
 }
 
 /** Returns the name to look up in known_hosts: HostKeyAlias if set, otherwise the address and port. */
-export function lookedFor({ hostKeyAlias, address, port }: HostKeySettings): string {
+export function lookupName({ hostKeyAlias, address, port }: HostKeySettings): string {
   return hostKeyAlias ?? knownHostName(address, port)
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { isPostgresqlPassword } from '../../../../runner/modules/databases/lib/postgresql-password.js'
-import { filled, readsOnly } from '../../../../runner/modules/databases/lib/queries.js'
+import { readsOnly, substituteArgs } from '../../../../runner/modules/databases/lib/queries.js'
 
 test.each([
   ["SELECT count(*) FROM users WHERE name = 'delete (x)'", true],
@@ -24,11 +24,13 @@ test.each([
 
 test('substitutes values for placeholders', () => {
   const literal = (value: unknown) => `<${value}>`
-  expect(filled({ query: ["a LIKE 'x%%' AND b = %s OR %s"], positional_args: ['%s', 2] }, literal)).toEqual([
-    "a LIKE 'x%' AND b = <%s> OR <2>",
-  ])
-  expect(filled({ query: ["LIKE 'x%'"] }, literal)).toEqual(["LIKE 'x%'"])
-  expect(() => filled({ query: ['%(b)s'], named_args: { a: 1 } }, literal)).toThrow('no value for %(b)s')
+  expect(
+    substituteArgs({ query: ["a LIKE 'x%%' AND b = %s OR %s"], positional_args: ['%s', 2] }, literal),
+  ).toEqual(["a LIKE 'x%' AND b = <%s> OR <2>"])
+  expect(substituteArgs({ query: ["LIKE 'x%'"] }, literal)).toEqual(["LIKE 'x%'"])
+  expect(() => substituteArgs({ query: ['%(b)s'], named_args: { a: 1 } }, literal)).toThrow(
+    'no value for %(b)s',
+  )
 })
 
 // A password hash as stored by PostgreSQL 15.

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { ansibleFacts } from '../../../../runner/expression/jinja/facts.js'
 import { readFacts } from '../../../../runner/modules/facts/parse.js'
 
-const said = `== os
+const probeOutput = `== os
 ID=debian
 VERSION_ID="12"
 PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"
@@ -58,7 +58,7 @@ sda 41943040 0 1 QEMU HARDDISK
 `
 
 test("provides Ansible's additional facts with the same names and structure", () => {
-  const facts = ansibleFacts(readFacts(said, { startMs: 0, endMs: 0 }))
+  const facts = ansibleFacts(readFacts(probeOutput, { startMs: 0, endMs: 0 }))
   expect(facts).toMatchObject({
     distribution_version: '12.11',
     distribution_minor_version: '11',

@@ -5,7 +5,7 @@ const asked = { startMs: 1_760_000_000_000, endMs: 1_760_000_000_100 }
 const facts = (...sections: readonly string[]) => readFacts(`${sections.join('\n')}\n== end\n`, asked)
 
 test('parses the facts of Alpine with busybox and OpenRC', () => {
-  const told = facts(
+  const parsed = facts(
     '== time\n1760000000 UTC +0000',
     '== os\nNAME="Alpine Linux"\nID=alpine\nVERSION_ID=3.20.3\nPRETTY_NAME="Alpine Linux v3.20"',
     '== kernel\n6.6.56-0-virt\n\n== machine\naarch64\n\n== init\nopenrc\n\n== package_manager\napk',
@@ -18,7 +18,7 @@ test('parses the facts of Alpine with busybox and OpenRC', () => {
     '== virtualization\n\n== container\n\n== product\nQEMU\nQEMU Virtual Machine',
     '== user\nuid=0(root) gid=0(root) groups=0(root)\n/root',
   )
-  expect(told).toMatchObject({
+  expect(parsed).toMatchObject({
     os: { family: 'alpine', version: '3.20.3', major: '3' },
     init: 'openrc',
     package_manager: 'apk',
@@ -30,7 +30,7 @@ test('parses the facts of Alpine with busybox and OpenRC', () => {
     network: { default_ipv4: { address: '192.168.1.7', interface: 'eth0', gateway: '192.168.1.1' } },
     virtualization: 'kvm',
   })
-  expect(told.network?.interfaces.map(({ name, mac }) => [name, mac])).toEqual([
+  expect(parsed.network?.interfaces.map(({ name, mac }) => [name, mac])).toEqual([
     ['eth0', '52:54:00:12:34:56'],
     ['tun0', ''],
   ])
@@ -86,9 +86,9 @@ test.each([
   ['Amazon Linux', 'ID="amzn"\nID_LIKE="centos rhel fedora"\nVERSION_ID="2"', 'yum', 'redhat', '2'],
   ['Linux Mint', 'ID=linuxmint\nID_LIKE="ubuntu debian"\nVERSION_ID="22"', 'apt-get', 'debian', '22'],
 ])('detects the family and package manager of %s', (_name, release, manager, family, major) => {
-  const told = facts(`== os\n${release}`, `== package_manager\n${manager}`)
-  expect(told.os).toMatchObject({ family, major })
-  expect(told.package_manager).toBe(manager === 'apt-get' ? 'apt' : manager)
+  const parsed = facts(`== os\n${release}`, `== package_manager\n${manager}`)
+  expect(parsed.os).toMatchObject({ family, major })
+  expect(parsed.package_manager).toBe(manager === 'apt-get' ? 'apt' : manager)
 })
 
 test('parses the facts of a Raspberry Pi with the memory cgroup disabled', () => {

@@ -53,8 +53,8 @@ describe.each(shellNames)('under %s', (name) => {
 
   test('clones a repository, then fetches new commits', async () => {
     const dest = folder()
-    const foretold = await play({ dest }, false)
-    expect(foretold.change?.summary).toEqual([`clone file://${repo} to ${dest}`])
+    const predicted = await play({ dest }, false)
+    expect(predicted.change?.summary).toEqual([`clone file://${repo} to ${dest}`])
     expect(existsSync(dest)).toBe(false)
     expect((await play({ dest })).fields).toMatchObject({ before: null, after: run('rev-parse', 'HEAD') })
     await unchanged({ dest })

@@ -12,7 +12,7 @@ afterAll(() => {
 })
 
 /** Runs the module in check mode with a stub of firewall-cmd. Returns the change and the calls to the stub. */
-async function foretell(shell: (typeof available)[number], answers: string, args: object) {
+async function runInCheckMode(shell: (typeof available)[number], answers: string, args: object) {
   const dir = temporaryFolder()
   const path = join(dir, 'firewall-cmd')
   const calls = join(dir, 'calls')
@@ -30,14 +30,14 @@ test.each(available)(
   'queries the permanent and the runtime configuration once each, under $name',
   async (shell) => {
     const both = { ...port, permanent: true, immediate: true }
-    const asked = await foretell(shell, 'case $1 in --permanent) exit 0 ;; *) exit 1 ;; esac', both)
+    const asked = await runInCheckMode(shell, 'case $1 in --permanent) exit 0 ;; *) exit 1 ;; esac', both)
     expect(asked.change?.summary).toEqual(['enable port 6443/tcp (runtime)'])
     expect(asked.calls).toEqual([
       '--permanent --zone=public --query-port=6443/tcp',
       '--zone=public --query-port=6443/tcp',
     ])
-    expect((await foretell(shell, 'echo block lab public', zone)).change).toBeUndefined()
-    expect((await foretell(shell, 'echo block public', zone)).change?.summary).toEqual([
+    expect((await runInCheckMode(shell, 'echo block lab public', zone)).change).toBeUndefined()
+    expect((await runInCheckMode(shell, 'echo block public', zone)).change?.summary).toEqual([
       'enable zone lab (permanent)',
     ])
   },
@@ -45,7 +45,7 @@ test.each(available)(
 
 test.each(available)('detects a stopped firewalld from the first query, under $name', async (shell) => {
   for (const args of [port, zone]) {
-    const { change, calls } = await foretell(shell, 'echo FirewallD is not running >&2; exit 252', args)
+    const { change, calls } = await runInCheckMode(shell, 'echo FirewallD is not running >&2; exit 252', args)
     expect(change?.requires).toEqual(['unit:firewalld.service'])
     expect(calls).toHaveLength(1)
   }
@@ -53,5 +53,7 @@ test.each(available)('detects a stopped firewalld from the first query, under $n
 
 test.each(available)('throws on any other failure of firewall-cmd, under $name', async (shell) => {
   for (const args of [port, zone])
-    await expect(foretell(shell, 'echo INVALID_ZONE >&2; exit 112', args)).rejects.toThrow('INVALID_ZONE')
+    await expect(runInCheckMode(shell, 'echo INVALID_ZONE >&2; exit 112', args)).rejects.toThrow(
+      'INVALID_ZONE',
+    )
 })

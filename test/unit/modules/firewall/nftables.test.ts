@@ -49,10 +49,10 @@ test('updates a rule in place, and moves it if its chain changes', () => {
 })
 
 describe('readNftables', () => {
-  const told = (...lines: string[]) => readNftables(`${lines.join('\n')}\n`, dest)
+  const parseLines = (...lines: string[]) => readNftables(`${lines.join('\n')}\n`, dest)
 
   test('parses a host without the managed table', () => {
-    expect(told('there', 'conf /etc/nftables.conf', 'service inactive')).toMatchObject({
+    expect(parseLines('there', 'conf /etc/nftables.conf', 'service inactive')).toMatchObject({
       conf: '/etc/nftables.conf',
       included: false,
       loaded: undefined,
@@ -63,7 +63,7 @@ describe('readNftables', () => {
 
   test('detects the include line, the rules in the file and the rules in the kernel', () => {
     const file = renderTable('tsplay', -10, rules)
-    const state = told(
+    const state = parseLines(
       'there',
       'conf /etc/nftables.nft',
       'include "/etc/nftables.d/*.nft"',

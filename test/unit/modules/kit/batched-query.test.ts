@@ -50,7 +50,7 @@ async function asked(probes: ((host: ProbeHost) => Promise<unknown>)[]): Promise
   return questions
 }
 
-const manners: Omit<FileQuestion, 'path'>[] = [
+const probeOptions: Omit<FileQuestion, 'path'>[] = [
   {},
   { follow: true, contentLimit: 100 },
   { contentLimit: 100, wantedSha: sumOfPlain },
@@ -58,7 +58,7 @@ const manners: Omit<FileQuestion, 'path'>[] = [
   { hash: false },
 ]
 const aboutFiles = [0, 1, 2].flatMap((turn) =>
-  paths.map((path, at) => (host: ProbeHost) => probeFile(host, { path, ...manners[(at + turn) % 5] })),
+  paths.map((path, at) => (host: ProbeHost) => probeFile(host, { path, ...probeOptions[(at + turn) % 5] })),
 )
 const aboutPaths = paths.flatMap((path) =>
   [false, true].map(

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { z } from 'zod'
-import { asAnsibleTakes } from '../../../../runner/modules/kit/convert.js'
+import { coerceAnsibleArgs } from '../../../../runner/modules/kit/convert.js'
 import { bool, int, name, path, text, textList } from '../../../../runner/modules/kit/schema.js'
 
 const schema = z.strictObject({
@@ -29,11 +29,11 @@ it.each([
   [{ map: '{"a": 1}' }, { map: { a: 1 } }],
   [{ text: { a: 1 } }, { text: '{"a":1}' }],
 ])('converts %j to %j', (given, taken) => {
-  const args = asAnsibleTakes(schema, given)
+  const args = coerceAnsibleArgs(schema, given)
   expect(args).toEqual(taken)
   expect(schema.safeParse(args).success).toBe(true)
 })
 
 it('leaves unconvertible values for the schema to reject', () => {
-  expect(asAnsibleTakes(schema, { int: 'five', path: 'x', name: '' })).toEqual({ int: 'five', path: 'x' })
+  expect(coerceAnsibleArgs(schema, { int: 'five', path: 'x', name: '' })).toEqual({ int: 'five', path: 'x' })
 })

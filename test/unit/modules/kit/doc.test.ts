@@ -10,19 +10,19 @@ import { directiveDocs } from '../../../../runner/plan/read/directives.js'
 import { roleFlags, roleNames } from '../../../../runner/plan/read/include/include.js'
 import { findModule, modules } from '../../../support/library.js'
 
-const told = async (...names: string[]) => {
+const docOutput = async (...names: string[]) => {
   let page = ''
   expect(await runDoc(names, (part) => (page += part))).toBe(0)
   return page
 }
 
 test('lists only top-level playbooks, and shows the options of a playbook', async () => {
-  const list = await told()
+  const list = await docOutput()
   expect(list).toMatch(/^scale\.yaml +Adds and removes nodes/m)
   expect(list).not.toContain('rollout.yaml')
-  expect(await told('scale.yaml')).toMatch(/^ {2}replicas +the number of nodes/m)
+  expect(await docOutput('scale.yaml')).toMatch(/^ {2}replicas +the number of nodes/m)
   for (const name of ['scael.yaml', 'scale'])
-    await expect(told(name)).rejects.toThrow("did you mean 'scale.yaml'?")
+    await expect(docOutput(name)).rejects.toThrow("did you mean 'scale.yaml'?")
 })
 
 test('extracts the types and defaults of arguments', () => {
@@ -37,7 +37,7 @@ test('extracts the types and defaults of arguments', () => {
 })
 
 test('prints the page of a module as text', async () => {
-  const page = await told('ansible.builtin.lineinfile')
+  const page = await docOutput('ansible.builtin.lineinfile')
   expect(page).toContain('lineinfile: Add, replace or remove a line in a text file')
   expect(page).toContain('  regexp  (text)\n      JavaScript regular expression.')
   expect(page).toContain('examples:\n\n  - name: Remove swap from fstab')
@@ -45,7 +45,7 @@ test('prints the page of a module as text', async () => {
 })
 
 test('documents the fields of a mapping argument', async () => {
-  const page = await told('k8s_node')
+  const page = await docOutput('k8s_node')
   expect(page).toContain(
     '  drain.timeout  (number, default 300)\n      Time limit for the eviction of all pods, in seconds.',
   )
@@ -64,11 +64,11 @@ test('every alias refers to an existing argument, and shadows none', () => {
 })
 
 test('shows the type of a condition argument', async () => {
-  expect(await told('assert')).toContain('  that  (condition | list of conditions, required)')
+  expect(await docOutput('assert')).toContain('  that  (condition | list of conditions, required)')
 })
 
 test.each(directiveDocs)('the directive $name has a page', async ({ name, doc, freeForm }) => {
-  const page = await told(`ansible.builtin.${name}`)
+  const page = await docOutput(`ansible.builtin.${name}`)
   expect(page).toContain(`${name}: ${doc.summary}`)
   for (const example of doc.examples) {
     const [task] = parse(example) as Record<string, unknown>[]
@@ -77,19 +77,19 @@ test.each(directiveDocs)('the directive $name has a page', async ({ name, doc, f
 })
 
 test('documents every meta action, every argument of include_role and every directive', async () => {
-  const page = (await told('meta')).replaceAll(/\s+/g, ' ')
+  const page = (await docOutput('meta')).replaceAll(/\s+/g, ' ')
   for (const action of metaActions) expect(page).toContain(`\`${action}\`: `)
   const names = argumentsOf(directiveDocs.find(({ name }) => name === 'include_role') as never)
   expect(names.map(({ name }) => name).sort()).toEqual([...roleNames, ...roleFlags, 'apply'].sort())
-  const lines = (await told()).trimEnd().split('\n')
+  const lines = (await docOutput()).trimEnd().split('\n')
   expect(lines.map((line) => line.split(' ')[0])).toEqual(expect.arrayContaining([...directives]))
 })
 
 test('lists unsupported Ansible arguments with their alternatives', async () => {
-  expect(await told('apt_repository')).toContain(
+  expect(await docOutput('apt_repository')).toContain(
     'not supported, unlike in Ansible:\n  codename\n      for PPAs only',
   )
-  expect(await told('apt')).toContain(
+  expect(await docOutput('apt')).toContain(
     'accepted, but without effect:\n  force_apt_get, auto_install_module_deps',
   )
   const page = docMarkdown(findModule('file')!)
@@ -103,9 +103,9 @@ test('lists unsupported Ansible arguments with their alternatives', async () => 
 })
 
 test('lists all modules, and suggests the closest name for a misspelt one', async () => {
-  const lines = (await told()).trimEnd().split('\n')
+  const lines = (await docOutput()).trimEnd().split('\n')
   expect(lines.map((line) => line.split(' ')[0])).toEqual(expect.arrayContaining(['assert', 'copy', 'user']))
-  await expect(told('copi')).rejects.toThrow("did you mean 'copy'?")
+  await expect(docOutput('copi')).rejects.toThrow("did you mean 'copy'?")
 })
 
 test.each(Object.values(modules))('$name: every example uses only known arguments', (module: AnyModule) => {

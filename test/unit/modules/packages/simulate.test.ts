@@ -3,7 +3,7 @@ import { releaseFiles } from '../../../../runner/modules/packages/lib/reach-repo
 import { readSimulation, simulationOf } from '../../../../runner/modules/packages/lib/simulate.js'
 import { type ManagerName, plainSpec } from '../../../../runner/modules/packages/lib/wanted.js'
 
-const asked = (manager: ManagerName, options: readonly string[] = []) =>
+const simulationCommand = (manager: ManagerName, options: readonly string[] = []) =>
   simulationOf(
     { ...plainSpec, use: manager, names: ['a'], state: 'present', options },
     { manager, names: ['a'], update: false, pending: false },
@@ -16,11 +16,11 @@ it.each([
   ['pacman', 'pacman --noconfirm --noprogressbar -S --needed --print -- a'],
   ['apk', 'apk --no-network --simulate add a'],
 ] as const)('simulates with %s, using only the cached package lists', (manager, words) => {
-  expect(asked(manager)).toBe(words)
+  expect(simulationCommand(manager)).toBe(words)
 })
 
 it('does not simulate dnf with --skip-broken', () => {
-  expect(asked('dnf', ['--skip-broken'])).toBeUndefined()
+  expect(simulationCommand('dnf', ['--skip-broken'])).toBeUndefined()
 })
 
 it.each([

@@ -4,7 +4,7 @@ import { callFunction, type Query } from './functions.js'
 import { type Token, tokensOf } from './tokens.js'
 
 /** The left binding power of each operator in the JMESPath grammar. */
-const strength: Readonly<Record<string, number>> = {
+const bindingPower: Readonly<Record<string, number>> = {
   '|': 1,
   '||': 2,
   '&&': 3,
@@ -84,7 +84,11 @@ class Parser {
     const first = this.tokens[this.at++]
     if (!first) return this.refuse()
     let left = this.start(first)
-    for (let sign = this.sign(); sign !== undefined && bound < (strength[sign] ?? 0); sign = this.sign()) {
+    for (
+      let sign = this.sign();
+      sign !== undefined && bound < (bindingPower[sign] ?? 0);
+      sign = this.sign()
+    ) {
       this.at++
       left = this.continuation(sign, left)
     }
@@ -102,7 +106,7 @@ class Parser {
         return () => query
       }
       case '!': {
-        const query = this.expression(strength['!']!)
+        const query = this.expression(bindingPower['!']!)
         return (input) => !isTrue(query(input))
       }
       case '(': {
@@ -111,7 +115,7 @@ class Parser {
         return query
       }
       case '*': {
-        const rest = this.rest(strength['*']!)
+        const rest = this.rest(bindingPower['*']!)
         return (input) => projected(valuesOf(input), rest)
       }
       case '{':
@@ -130,26 +134,26 @@ class Parser {
     switch (sign) {
       case '.': {
         if (this.takes('*')) {
-          const rest = this.rest(strength['.']!)
+          const rest = this.rest(bindingPower['.']!)
           return (input) => projected(valuesOf(left(input)), rest)
         }
-        const right = this.behindDot(strength['.']!)
+        const right = this.afterDot(bindingPower['.']!)
         return (input) => withValue(left(input), right)
       }
       case '|': {
-        const right = this.expression(strength['|']!)
+        const right = this.expression(bindingPower['|']!)
         return (input) => right(left(input))
       }
       case '||':
       case '&&': {
-        const right = this.expression(strength[sign]!)
+        const right = this.expression(bindingPower[sign]!)
         return (input) => {
           const value = left(input)
           return isTrue(value) === (sign === '||') ? value : right(input)
         }
       }
       case '[]': {
-        const rest = this.rest(strength['[]']!)
+        const rest = this.rest(bindingPower['[]']!)
         return (input) => {
           const items = left(input)
           return projected(Array.isArray(items) ? items.flat(1) : null, rest)
@@ -158,7 +162,7 @@ class Parser {
       case '[?': {
         const condition = this.expression(0)
         this.must(']')
-        const rest = this.sign() === '[]' ? itself : this.rest(strength['[?']!)
+        const rest = this.sign() === '[]' ? itself : this.rest(bindingPower['[?']!)
         return (input) => {
           const items = left(input)
           return projected(
@@ -171,7 +175,7 @@ class Parser {
         return this.index(left)
       default: {
         const compare = comparisons[sign] ?? this.refuse()
-        const right = this.expression(strength[sign]!)
+        const right = this.expression(bindingPower[sign]!)
         return (input) => compare(left(input), right(input))
       }
     }
@@ -180,15 +184,15 @@ class Parser {
   /** Parses the right side of a projection, which is applied to each item. */
   private rest(bound: number): Query {
     const sign = this.sign()
-    if (sign === undefined || (strength[sign] ?? 0) < endOfProjection) return itself
+    if (sign === undefined || (bindingPower[sign] ?? 0) < endOfProjection) return itself
     if (sign === '.') {
       this.at++
-      return this.behindDot(bound)
+      return this.afterDot(bound)
     }
     return sign === '[' || sign === '[?' ? this.expression(bound) : this.refuse()
   }
 
-  private behindDot(bound: number): Query {
+  private afterDot(bound: number): Query {
     if (this.takes('[')) return this.list()
     return this.takes('{') ? this.mapping() : this.expression(bound)
   }
@@ -203,7 +207,7 @@ class Parser {
   private index(left: Query): Query {
     if (this.takes('*')) {
       this.must(']')
-      const rest = this.rest(strength['*']!)
+      const rest = this.rest(bindingPower['*']!)
       return (input) => projected(left(input), rest)
     }
     const bounds: (number | undefined)[] = [undefined]
@@ -218,7 +222,7 @@ class Parser {
         const items = left(input)
         return Array.isArray(items) ? (items.at(bounds[0]!) ?? null) : null
       }
-    const rest = this.rest(strength['*']!)
+    const rest = this.rest(bindingPower['*']!)
     return (input) => projected(sliced(left(input), bounds), rest)
   }
 

@@ -34,12 +34,12 @@ interface Condition {
 }
 
 /** Sets a condition, keeping its transition time if the status is unchanged. `anew` also updates an identical condition. */
-export function setCondition(object: KubeObject, wanted: Condition, anew = false): KubeObject {
+export function setCondition(object: KubeObject, wanted: Condition, force = false): KubeObject {
   const old: Condition[] = object.status?.conditions ?? []
   const before = old.find((condition) => condition.type === wanted.type)
   const same =
     before?.status === wanted.status && before.reason === wanted.reason && before.message === wanted.message
-  if (same && !anew) return object
+  if (same && !force) return object
   const now = new Date().toISOString().replace(/\.\d+Z$/, 'Z')
   const lastTransitionTime = before?.status === wanted.status ? before.lastTransitionTime : now
   const next = { ...wanted, lastHeartbeatTime: now, lastTransitionTime: lastTransitionTime ?? now }

@@ -88,14 +88,14 @@ export function activeFault(point: FaultPoint, node?: string): Fault | undefined
 /** Applies the active fault at a point, if any: waits for `slow` and `stuck`, and throws Fatal for `fail`. */
 export async function passFault(point: FaultPoint, node?: string): Promise<void> {
   const started = Date.now()
-  let told = false
+  let logged = false
   for (;;) {
     const fault = activeFault(point, node)
     if (fault === undefined) return
     if (fault.mode === 'fail') throw new Fatal(fault.message ?? `fault injected at ${point}`)
     if (fault.mode === 'slow' && Date.now() - started >= (fault.ms ?? 5000)) return
-    if (!told) log('info', `fault switch: ${point} is ${fault.mode}`)
-    told = true
+    if (!logged) log('info', `fault switch: ${point} is ${fault.mode}`)
+    logged = true
     await sleep(100)
   }
 }

@@ -47,7 +47,7 @@ function makeOwnFiles(context: ServerContext): void {
 }
 
 /** Opens an external datastore, and loads the shared files from it unless this is the first server. @throws Fatal */
-async function openOutside(context: ServerContext, endpoint: string): Promise<Store> {
+async function openExternalStore(context: ServerContext, endpoint: string): Promise<Store> {
   const { nodeName, nodeIp } = context
   const store = await openExternal({ endpoint, nodeName, address: nodeIp, handle: leaderRoutes(context) })
   const sealed = localKv(store).data.get(bootstrapKey)?.value as Sealed | undefined
@@ -100,7 +100,7 @@ export async function prepareServer(context: ServerContext): Promise<() => Promi
   const restart = etcdExists(dirs.db)
   const [endpoint, server] = [config.str('datastore-endpoint'), config.str('server')]
   if (endpoint !== undefined && !restart) {
-    const store = await openOutside(context, endpoint)
+    const store = await openExternalStore(context, endpoint)
     return async () => store
   }
   const joins = !restart && server !== undefined

@@ -8,7 +8,7 @@ import { saveShared } from './bootstrap.js'
 import { bootstrapPaths, readShared, type SharedFiles } from './sharedFiles.js'
 
 /** Whether a new CA chains to one of the old certificates, possibly through other certificates in its own file. */
-function continues(pem: string, old: string): boolean {
+function chainsToOld(pem: string, old: string): boolean {
   const trusted = certificatesOf(old)
   const leads = (certificate: X509Certificate, others: X509Certificate[]): boolean =>
     trusted.some((known) => known.raw.equals(certificate.raw) || certificate.verify(known.publicKey)) ||
@@ -34,7 +34,7 @@ function problems(old: SharedFiles, files: SharedFiles): string[] {
       return [
         `${name}: new CA bundle contains only a single certificate but should include root or intermediate CA certificates`,
       ]
-    if (!continues(cert, content(old, `tls/${name}.crt`)))
+    if (!chainsToOld(cert, content(old, `tls/${name}.crt`)))
       return [`${name}: new CA cert cannot be verified using old CA chain`]
     const fits = new X509Certificate(cert).checkPrivateKey(createPrivateKey(key))
     return fits ? [] : [`${name}: new CA cert and key cannot be loaded as X590KeyPair`]

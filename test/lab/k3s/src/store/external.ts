@@ -95,7 +95,7 @@ class Shared {
 }
 
 /** Renews this server's lease and registration, and makes it the leader if there is none. Returns the lease. */
-async function takePart(
+async function renewMembership(
   gateway: Gateway,
   { nodeName, address }: ExternalOptions,
   lease: string,
@@ -114,7 +114,7 @@ export async function openExternal(options: ExternalOptions): Promise<Store> {
   let lease = ''
   let running = true
   const turn = async (): Promise<void> => {
-    lease = await takePart(gateway, options, lease)
+    lease = await renewMembership(gateway, options, lease)
     await shared.pull()
   }
   for (;;) {

@@ -32,7 +32,7 @@ export interface Gateway {
 const encode = (text: string): string => Buffer.from(text, 'utf8').toString('base64')
 const decode = (text: string | undefined): string => Buffer.from(text ?? '', 'base64').toString('utf8')
 /** Returns the exclusive end of the key range for a prefix. */
-const behind = (prefix: string): string =>
+const prefixEnd = (prefix: string): string =>
   prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1)
 
 /** @param endpoints comma-separated URLs such as `http://host:2379`, as in `datastore-endpoint` */
@@ -60,7 +60,7 @@ export function etcdGateway(endpoints: string): Gateway {
       interface Answer {
         kvs?: { key: string; value?: string; mod_revision: string }[]
       }
-      const range = { key: encode(prefix), range_end: encode(behind(prefix)) }
+      const range = { key: encode(prefix), range_end: encode(prefixEnd(prefix)) }
       const { kvs = [] } = await call<Answer>('kv/range', range)
       return kvs.map((kv) => ({ key: decode(kv.key), value: decode(kv.value), mod: kv.mod_revision }))
     },

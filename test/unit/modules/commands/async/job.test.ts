@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { afterAll, describe, expect, it } from 'vitest'
 import {
-  askJob,
   jobFields,
   newJobId,
+  queryJob,
   readJob,
   startJob,
 } from '../../../../../runner/modules/commands/async/job.js'
@@ -27,17 +27,17 @@ describe.each(kinds)('an async job under $name', ({ argv, env }) => {
   it('runs in the background, and reports its exit code and output', async () => {
     const host = localHost(argv, { ...env, HOME: temporaryFolder() })
     const job = newJobId()
-    expect((await askJob(host, job)).state).toBe('absent')
+    expect((await queryJob(host, job)).state).toBe('absent')
     const script = {
       body: 'cat; printf "%s\\n" "$word"; echo err >&2; exit 4',
       vars: { word: "it's" },
       stdin: 'in ',
     }
     const folder = await startJob(host, job, script, note)
-    let report = await askJob(host, job)
+    let report = await queryJob(host, job)
     for (let tries = 0; report.state === 'running' && tries < 200; tries++) {
       await delay(10)
-      report = await askJob(host, job)
+      report = await queryJob(host, job)
     }
     expect(report).toMatchObject({ state: 'finished', folder, note, expired: false })
     const { completed } = report as Extract<typeof report, { state: 'finished' }>
@@ -64,7 +64,7 @@ describe.each(kinds)('an async job under $name', ({ argv, env }) => {
     const folder = await startJob(host, 'j1', { body: 'sleep 5' }, note)
     const keeper = readFileSync(join(folder, 'keeper'), 'utf8').trim()
     execFileSync('kill', ['-KILL', '--', `-${keeper}`])
-    const report = await askJob(host, 'j1')
+    const report = await queryJob(host, 'j1')
     expect(report.state).toBe('lost')
     expect(() => jobFields('j1', report)).toThrow('is gone')
   })
