@@ -3,7 +3,7 @@ import type { TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 const withoutTag = (image: string): string => image.replace(/:[^/]*$/, '')
 
-/** The sandbox image of containerd and CRI-O; empty: it is not changed. */
+/** Returns the sandbox image for containerd or CRI-O, or an empty string to keep the configured image. */
 export const kubePauseImage = pure(
   (input: {
     cgroup_containerd_file?: TaskResult

@@ -5,7 +5,7 @@ import { configureContainerd, type Registries } from '../lib/containerd-config.j
 /** The commands that print the cgroup driver of each runtime. */
 const queries: Readonly<Record<string, readonly string[]>> = {
   docker: ['docker', 'info', '-f', '{{.CgroupDriver}}'],
-  // The other lines may hold passwords of registries.
+  // Filter the dump, because the other lines may contain registry passwords.
   containerd: ['sh', '-c', 'containerd config dump | grep -E "^ *(\\[|SystemdCgroup)"'],
   crio: ['crio', 'status', 'config'],
 }
@@ -34,7 +34,7 @@ function driverOfContainerd(config: string): string {
   return /^ *SystemdCgroup = true/m.test(runc) ? 'systemd' : 'cgroupfs'
 }
 
-/** The driver that a runtime reports; empty if it did not answer. Of containerd's runtimes, the options of runc count. */
+/** Parses the cgroup driver from a runtime's output; empty if there is none. For containerd, it reads the runc options. */
 export const kubeRuntimeDriver = pure(
   ({
     container_runtime: runtime,
@@ -49,7 +49,7 @@ export const kubeRuntimeDriver = pure(
   },
 )
 
-/** daemon.json of Docker, with the driver. */
+/** Returns the contents of Docker's daemon.json with the cgroup driver set. */
 export const kubeDockerConfig = pure(
   ({
     cgroup_docker_now: present,
@@ -83,7 +83,7 @@ export const kubeContainerdConfig = pure(
     }),
 )
 
-/** The drop-in of CRI-O. Without a new pause image, it keeps the one that it has. */
+/** Renders the CRI-O drop-in. Keeps the current pause image if no new one is set. */
 export const kubeCrioConfig = pure(
   (input: {
     cgroup_crio_now: string

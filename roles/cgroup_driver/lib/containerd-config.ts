@@ -3,9 +3,9 @@ export interface ContainerdSettings {
   /** The directories of the CNI plugins and of their configuration. */
   readonly binDir: string
   readonly confDir: string
-  /** Empty: that of containerd. */
+  /** The sandbox image. An empty string keeps containerd's current image. */
   readonly pauseImage: string
-  /** Undefined: the settings of registries are not changed. */
+  /** The registry settings. If undefined, the existing ones are kept. */
   readonly registries?: Registries | undefined
 }
 
@@ -25,7 +25,7 @@ interface Setting {
 const criPlugin =
   /^\s*["'](cri|io\.containerd\.grpc\.v1\.cri|io\.containerd\.cri\.v1\.(runtime|images))["']\s*$/
 
-/** Packages of Docker turn off the plugin that kubelet needs. */
+/** Removes the CRI plugin from `disabled_plugins`. Docker's packages disable it, but the kubelet needs it. */
 const enableCri = (config: string): string =>
   config.replace(
     /^([ \t]*disabled_plugins[ \t]*=[ \t]*\[)([^\]]*)/m,
@@ -37,7 +37,7 @@ const enableCri = (config: string): string =>
         .join(','),
   )
 
-/** A file without a version has version 1. That differs from 2 only in the names of plugins, so a file that names none is converted. */
+/** Converts a file without a version (implicitly 1) to version 2. Throws if it names plugins, as their names differ in 2. */
 function withVersion(config: string): string {
   if (/^[ \t]*version *= *[234]/m.test(config)) return config
   const settings = config.replace(/^[ \t]*#.*$/gm, '')
@@ -48,7 +48,7 @@ function withVersion(config: string): string {
   return `version = 2\n${config.trim() === '' ? '' : config}`
 }
 
-/** The configuration of containerd for a node. It is changed line by line, so that everything else stays as its owner wrote it. */
+/** Returns containerd's config.toml with the wanted settings. Edits single lines to preserve the rest of the file. */
 export function configureContainerd(present: string, wanted: ContainerdSettings): string {
   const base = withVersion(enableCri(present))
   const { registries } = wanted
@@ -99,11 +99,11 @@ function settingsFor(config: string, { driver, binDir, confDir, pauseImage }: Co
   ]
 }
 
-/** The heading of a table, in either kind of quotes. */
+/** Returns a pattern that matches a TOML table header with single or double quotes. */
 const headingOf = (table: string): string =>
   `^[ \\t]*[[]${table.replace(/\./g, '\\.').replace(/["']/g, '["\']')}\\][ \\t]*`
 
-/** Captures a table up to a key, and the value of that key. */
+/** Returns a pattern that captures the text from a table's header up to a key, and the key's value. */
 const entryPattern = (table: string, key: string): RegExp =>
   new RegExp(
     `(${headingOf(table)}\\n(?:(?![ \\t]*\\[)[^\\n]*\\n)*?[ \\t]*)${key}[ \\t]*=[ \\t]*([^\\n]*)`,

@@ -1,4 +1,4 @@
-# Asks the running programs after a start of the service. If their drivers differ, the node may be Ready and still start no pods.
+# Compares the live cgroup drivers after the service has started. If they differ, the node may be Ready but start no pods.
 - import_tasks: effective.yaml
 
 - name: Check that kubelet and runtime use the same cgroup driver

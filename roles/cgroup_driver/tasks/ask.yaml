@@ -1,4 +1,4 @@
-# Empty if the runtime is missing or does not answer.
+# The driver is empty if the runtime is missing or does not respond.
 - name: Read the cgroup driver of the runtime
   command: { argv: <%= cgroup_ask %> }
   timeout: 30

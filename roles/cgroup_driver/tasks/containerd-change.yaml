@@ -1,7 +1,7 @@
 - import_tasks: remember.yaml
   vars: { cgroup_file: /etc/containerd/config.toml, cgroup_text: <%= cgroup_containerd_wanted %> }
 
-# Ubuntu's package lacks it.
+# Ubuntu's package does not create this directory.
 - name: Create the directory of containerd's settings
   file: { path: /etc/containerd, state: directory }
 

@@ -8,7 +8,7 @@
 - name: Create the directory of CRI-O's settings
   file: { path: /etc/crio/crio.conf.d, state: directory, mode: '0755' }
 
-# The last drop-in wins; all other settings stay.
+# The last drop-in takes precedence, and leaves all other settings unchanged.
 - name: Write the settings of CRI-O
   copy: { content: <%= cgroup_crio_wanted %>, dest: <%= cgroup_crio_path %>, mode: '0644' }
   register: cgroup_crio_written

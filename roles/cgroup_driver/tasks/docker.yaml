@@ -3,7 +3,7 @@
   failed_when: false
   register: cgroup_docker_file
 
-# The running Docker decides: it may use the driver by default, or not have read its settings after an interrupted run.
+# Query the daemon, not the file: the driver may be Docker's default, or an interrupted run may have skipped the restart.
 - import_tasks: ask.yaml
 
 - include_tasks: docker-change.yaml

@@ -1,4 +1,4 @@
-# Only reads. Sets cgroup_restart_due: whether the role would restart containerd or CRI-O.
+# Sets cgroup_restart_due to whether the role would restart containerd or CRI-O. Changes nothing.
 - include_tasks: containerd-read.yaml
   when: container_runtime === 'containerd'
 

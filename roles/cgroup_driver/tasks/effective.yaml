@@ -1,5 +1,5 @@
-# Reads the cgroup drivers of the running runtime and kubelet; empty if one does not answer.
-# The defaults of cgroup_kubelet_retries and cgroup_asked_host are for a service that has just started.
+# Reads the cgroup drivers of the running runtime and kubelet. A driver is empty if its program does not respond.
+# The defaults of cgroup_kubelet_retries and cgroup_asked_host assume that the service has just started.
 - import_tasks: ask.yaml
 
 - name: Wait until the kubelet reports its cgroup driver
@@ -10,7 +10,7 @@
   check_mode: false
   changed_when: false
   failed_when: false
-  # `failed_when` does not cover an `until` that stays false.
+  # Exit on the last attempt, because `failed_when` does not suppress the failure when the retries run out.
   until: cgroup_kubelet.rc === 0 || (cgroup_kubelet.attempts ?? 1) > (vars.cgroup_kubelet_retries ?? 10)
   retries: <%= vars.cgroup_kubelet_retries ?? 10 %>
   delay: 1

@@ -1,4 +1,4 @@
-# A playbook that drains the nodes in turn sets cgroup_driver_rolls.
+# Playbooks that drain the nodes one at a time set cgroup_driver_rolls to pass these checks.
 - name: Check that no running pods would be orphaned
   assert:
     that: kube_installed.service !== 'active' || cgroup_driver_drain || vars.cgroup_driver_rolls === true

@@ -1,4 +1,4 @@
-# Also part of preflight, before any host is changed: a running node would lose its pods.
+# Rejects changes that would orphan the pods of a running node. Preflight also runs this file, before any host is changed.
 - name: Check that the init supports the cgroup driver
   assert:
     that: kube_cgroup_driver !== 'systemd' || facts.init === 'systemd'
@@ -6,7 +6,7 @@
 
 - include_role: { name: kube_distribution, tasks_from: runtime-in-use }
 
-# A distribution sets the same driver for its containerd and kubelet, unless a template of containerd sets another.
+# A distribution sets the same driver for its bundled containerd and its kubelet, unless a containerd template overrides it.
 - name: Check the cgroup driver of the distribution's own containerd
   assert:
     that: cgroup_own.length === 0 || cgroup_driver === 'auto' || cgroup_own.includes('runtime ' + (kube_cgroup_driver === 'systemd'))

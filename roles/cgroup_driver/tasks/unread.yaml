@@ -1,4 +1,4 @@
-# The socket has the age of the process. A caller can name more files in cgroup_runtime_files.
+# Files newer than the socket were changed after the runtime started. Callers can add files in cgroup_runtime_files.
 - name: Find settings that the runtime has not read
   inspect:
     script: 'socket=$1; shift; find "$@" -newer "$socket" 2>/dev/null; exit 0'

@@ -1,4 +1,4 @@
-# Some services, such as those of OpenRC, count as started before the runtime answers.
+# Some init systems, such as OpenRC, report a service as started before the runtime responds.
 - name: Wait until the runtime reports its cgroup driver
   command: { argv: <%= cgroup_ask %> }
   timeout: 30

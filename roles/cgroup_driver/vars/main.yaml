@@ -4,16 +4,15 @@ cgroup_pause_image: >-
     cgroup_containerd_file: vars.cgroup_containerd_file, cluster_pause_image: vars.cluster_pause_image, kube_runtime
   }) %>
 
-# How a runtime is asked for the driver in force, and what it said; nothing where it does not answer. Of containerd's runtimes, runc's
-# own options count.
+# The command that queries the runtime, its stdout, and the parsed cgroup driver (empty if the runtime does not respond).
 cgroup_ask: <%= kubeRuntimeQuery({ container_runtime, kube_runtime }) %>
 cgroup_said: "<%= vars.cgroup_answer?.rc === 0 ? vars.cgroup_answer.stdout : '' %>"
 cgroup_driver_now: <%= kubeRuntimeDriver({ container_runtime, cgroup_said }) %>
-# The same of kubelet, which tells it through the API; nothing where that does not.
+# The kubelet's cgroup driver, read through the Kubernetes API; empty if the request failed.
 cgroup_kubelet_now: >-
   <%= vars.cgroup_kubelet?.rc === 0 ? fromJson(vars.cgroup_kubelet.stdout).kubeletconfig?.cgroupDriver ?? '' : '' %>
 
-# The current and the wanted runtime: docker, a socket path, or empty for the distribution's own.
+# The current and the wanted runtime are each docker, a socket path, or empty for the distribution's bundled runtime.
 cgroup_look_lines: <%= vars.cgroup_look?.stdout_lines ?? [] %>
 cgroup_own: <%= cgroup_look_lines.filter(line => line.startsWith('runtime ')) %>
 cgroup_uses: <%= cgroup_look_lines.find(line => line.startsWith('uses '))?.slice('uses '.length) ?? '' %>
@@ -24,12 +23,12 @@ cgroup_change: >-
   the <%= cgroup_switches ? 'runtime would change from ' + cgroup_names.join(' to ') : 'cgroup driver of ' + container_runtime + ' would change' %>
 cgroup_names: <%= [cgroup_uses, kube_runtime_wanted].map(name => name || kube_distribution + "'s own containerd") %>
 
-# By vars: preflight has these variables in sight, and reads no file.
+# Use `vars.`, because these variables are also in scope in preflight, which does not read the file.
 cgroup_docker_now: <%= fromJson(vars.cgroup_docker_file.text?.trim() || '{}') %>
 cgroup_docker_wanted: <%= kubeDockerConfig({ cgroup_docker_now, kube_cgroup_driver }) %>
 cgroup_docker_text: <%= toJson(cgroup_docker_wanted, 2) + '\n' %>
 
-# containerd's settings are changed line by line, so that everything else stays as its owner wrote it.
+# containerd's configuration is edited line by line to preserve the rest of the file.
 cgroup_containerd_now: <%= vars.cgroup_containerd_file?.text ?? '' %>
 cgroup_containerd_wanted: >-
   <%= kubeContainerdConfig({

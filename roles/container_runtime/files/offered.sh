@@ -1,9 +1,10 @@
 #!/bin/sh
-# Prints the packages that no repository has. offered.sh RUNTIME_PACKAGE ITS_PROGRAM OTHER_PACKAGE; a package may be empty.
+# Prints the packages that no repository provides.
+# Usage: offered.sh RUNTIME_PACKAGE RUNTIME_PROGRAM OTHER_PACKAGE (either package may be empty)
 PATH=$PATH:/usr/local/bin:/usr/sbin
 if command -v "$2" >/dev/null; then set -- "$3"; else set -- "$1" "$3"; fi
 for name; do
   [ -n "$name" ] || continue
-  # If dnf fails, the installation reports why.
+  # Ignore dnf errors here: the installation will report them.
   if found=$(dnf -q repoquery --whatprovides "$name" </dev/null 2>/dev/null) && [ -z "$found" ]; then echo "unoffered $name"; fi
 done

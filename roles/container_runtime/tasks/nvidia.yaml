@@ -1,4 +1,4 @@
-# The directories that a distribution searches when it starts.
+# These are the directories that the distribution searches at startup.
 - name: Look for NVIDIA's runtime
   shell: |
     for folder in /usr/local/nvidia/toolkit /usr/local/nvidia/bin /usr/local/bin /usr/bin; do

@@ -1,4 +1,4 @@
-# For preflight: Enterprise Linux lacks some of the default packages.
+# Preflight runs this file, because Enterprise Linux lacks some of the default packages.
 - name: Ask dnf for the default packages
   script: offered.sh <%= container_runtime_asked.map(quote).join(' ') %>
   vars:

@@ -1,7 +1,7 @@
 - include_tasks: repository.yaml
   when: container_runtime_repository !== null
 
-# The packages of Docker's repository conflict with those of the system: an installed runtime stays, unless the inventory names packages.
+# Docker's own packages conflict with the system's, so keep an installed runtime unless the inventory lists packages.
 - name: Look for an installed runtime
   inspect: { script: 'PATH=$PATH:/usr/local/bin:/usr/sbin; command -v "$1" || true', argv: [<%= container_runtime_default.program %>] }
   register: container_runtime_installed

@@ -1,6 +1,7 @@
 #!/bin/sh
-# Prints "update NAME VERSION" for each update, and "any NAME" also for those that are held back.
-# pending.sh apt|dnf|yum keep|discard PATTERN...   With discard, apt's lists are refreshed in a temporary directory.
+# Prints "update NAME VERSION" for each update to install, and "any NAME VERSION" for all updates, including held ones.
+# Usage: pending.sh apt|dnf|yum keep|discard PATTERN...
+# With discard, apt's package lists are refreshed in a temporary directory.
 export LC_ALL=C
 manager=$1 lists=$2
 shift 2
@@ -12,7 +13,7 @@ with_apt() {
   [ ! -f /etc/apt/preferences ] || cat /etc/apt/preferences >>"$dir/pins"
   set -- -qq -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache=
   if [ "$lists" = discard ]; then
-    # Without the host's hooks, which would write files.
+    # Disable the host's apt hooks, which would write files.
     printf '#clear APT::Update::%s;\n' Pre-Invoke Post-Invoke Post-Invoke-Success >"$dir/conf"
     chmod 755 "$dir" && mkdir -p "$dir/lists/partial" || return 1
     set -- "$@" -c "$dir/conf" -o "Dir::State::Lists=$dir/lists"
@@ -20,11 +21,11 @@ with_apt() {
   fi
   apt-get "$@" --simulate --with-new-pkgs upgrade >"$dir/any" &&
     apt-get "$@" -o "Dir::Etc::preferences=$dir/pins" --simulate --with-new-pkgs upgrade >"$dir/update" || return 1
-  # A package without a present version is a new dependency.
+  # Skip packages without an installed version: they are new dependencies.
   for kind in any update; do sed -n "s/^Inst \([^ ]*\) \[[^]]*\] (\([^ ]*\).*/$kind \1 \2/p" "$dir/$kind"; done
 }
 
-# check_rpm KIND OPTION...: the exit code is 100 if there are updates. A long name has the rest of its row on the next line.
+# check_rpm KIND OPTION...: check-update exits with 100 if there are updates, and wraps the row after a long package name.
 check_rpm() {
   kind=$1
   shift

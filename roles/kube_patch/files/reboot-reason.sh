@@ -1,5 +1,5 @@
 #!/bin/sh
-# Prints why the host must reboot, if it must.
+# Prints the reason why the host needs a reboot, or nothing if it needs none.
 booted=$(($(date +%s) - $(cut -d . -f 1 /proc/uptime)))
 if [ -e /run/reboot-required ]; then
   echo '/run/reboot-required exists'

@@ -1,10 +1,10 @@
 import { pure } from 'tsplay'
 
 /**
- * The updates of a host, and whether it needs a turn.
+ * Returns the pending updates of a host, a report, and whether the host is due for patching.
  * @param lines the output of pending.sh
- * @param reason why it must reboot, or empty
- * @param isUnfinished an earlier run has begun its turn
+ * @param reason the reason why the host needs a reboot, or empty
+ * @param isUnfinished whether an earlier run started to patch the host and did not finish
  */
 export const kubePendingUpdates = pure((lines: readonly string[], reason: string, isUnfinished: boolean) => {
   const rowsOf = (kind: string) => lines.map((line) => line.split(' ')).filter(([first]) => first === kind)

@@ -1,4 +1,4 @@
-# The node is drained. Afterwards, kube_patch_reboot.stdout is empty unless the host must reboot.
+# Runs on a drained node. Afterwards, kube_patch_reboot.stdout is empty unless the host needs a reboot.
 - name: Record that the turn has begun
   copy: { content: '', dest: /var/lib/tsplay-patching, mode: '0644' }
   changed_when: false
@@ -11,7 +11,7 @@
   dnf: { name: '*', state: latest, exclude: <%= kube_patch_held %>, lock_timeout: 600 }
   when: facts.package_manager !== 'apt' && kube_patch_names.length > 0 && !ansible_check_mode
 
-# Check mode has not refreshed the lists that the modules read.
+# In check mode, the package lists are not refreshed, so the package modules cannot predict the updates.
 - name: Predict the updates
   debug: { msg: "update <%= kube_patch_names.join(', ') %>" }
   changed_when: true

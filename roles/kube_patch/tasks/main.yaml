@@ -1,4 +1,4 @@
-# Sets kube_patch, which lets the turns of reboot.yaml install the updates.
+# Sets the fact kube_patch, which makes reboot.yaml install the updates on each node.
 - name: Check the package manager
   assert:
     that: "['apt', 'dnf', 'yum'].includes(facts.package_manager)"

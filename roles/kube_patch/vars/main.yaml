@@ -1,4 +1,4 @@
-# Kubernetes and the runtimes, whose releases must fit each other.
+# Kubernetes and the container runtimes are held back, because their versions must stay compatible.
 kube_patch_held: >-
   <%= ['kubeadm', 'kubelet', 'kubectl', 'kubernetes-cni', 'containernetworking-plugins', 'cri-*', 'containerd*', 'docker*', 'moby-*', 'runc', ...cluster_patch_hold] %>
 kube_patch_names: <%= vars.kube_patch?.names ?? [] %>

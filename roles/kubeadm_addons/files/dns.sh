@@ -1,5 +1,6 @@
 #!/bin/sh
-# Fails with the last warning of a pod while CoreDNS should run and does not. dns.sh KUBECTL...
+# Fails and prints the last pod warning if CoreDNS should have replicas but none is available.
+# Usage: dns.sh KUBECTL...
 counts=$("$@" get deployment coredns --namespace kube-system --ignore-not-found --request-timeout=30s \
   -o 'jsonpath={.spec.replicas} {.status.availableReplicas}') || exit 1
 case $counts in

@@ -2,10 +2,10 @@ import { pure } from 'tsplay'
 import { fromYaml } from 'tsplay/kit'
 import type { Chart } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** An item of `cluster_charts`, as the arguments of the module helm. */
+/** Converts an item of `cluster_charts` to arguments for the helm module. */
 export const kubeadmChart = pure(
   ({ name, chart, namespace, repo, version, values, spec = {} }: Chart, helm: string) => {
-    // Helm never waits for a pod of its own, so `bootstrap` always holds.
+    // `bootstrap` is accepted and ignored: Helm runs on the server, so it needs no pod to install a chart.
     const other = Object.keys(spec).find((key) => key !== 'bootstrap')
     if (other !== undefined)
       throw new Error(`spec.${other} of the chart ${name} is for the Helm controller of k3s: remove it`)

@@ -10,7 +10,7 @@ interface Container {
   env?: { name: string; value?: string; valueFrom?: object }[]
 }
 
-/** The fields of the manifests of flannel and Calico that are changed. */
+/** The fields that are edited in the flannel and Calico manifests. */
 interface NetworkObject {
   kind: string
   data?: Record<string, string>
@@ -23,8 +23,9 @@ function setEnv(container: Container, ...added: NonNullable<Container['env']>): 
 }
 
 /**
- * The objects of a manifest, with the network of the pods. Both plugins must use the address of the node, not of the default route.
- * @param vxlanMode of Calico; empty: that of the manifest
+ * Parses a flannel or Calico manifest and sets the pod subnet. Also makes the plugin use the node's address instead of
+ * the address of the default route.
+ * @param vxlanMode Calico's VXLAN mode; an empty string keeps the mode in the manifest
  */
 export const kubeadmNetworkObjects = pure((text: string, subnet: string, vxlanMode: string = '') => {
   const objects = text
@@ -52,16 +53,16 @@ export const kubeadmNetworkObjects = pure((text: string, subnet: string, vxlanMo
   return objects
 })
 
-/** The manifest in `airgap_dir` if it is there, by the name of the file in its URL; otherwise that URL. */
+/** Returns the path of the manifest in `airgap_dir` if a file with the URL's base name exists there, otherwise the URL. */
 export const kubeadmDefaultManifest = pure((url: string, airgapDir: Text, inventoryDir: string) => {
   const file = airgapDir && join(kubeControllerPath(airgapDir, inventoryDir), basename(url))
   return file && existsSync(file) ? file : url
 })
 
 /**
- * The files of the network `bridge` for a node.
- * @param lines of each node: name, network of its pods, addresses
- * @param versions the answer of the plugin to the command VERSION
+ * Returns a node's route list and CNI configuration for the `bridge` network.
+ * @param lines one line per node: name, pod subnet and addresses, separated by `|`
+ * @param versions the bridge plugin's response to the CNI VERSION command
  */
 export const kubeadmBridgeFiles = pure(
   (lines: readonly string[], name: string, subnet: string, versions: string) => {

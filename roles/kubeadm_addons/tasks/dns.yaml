@@ -1,11 +1,11 @@
-# A node is Ready as soon as it has a file of CNI. Only a running pod shows that the network works.
+# A node is Ready as soon as it has a CNI configuration file. Only a running pod proves that the network works.
 - name: Wait until CoreDNS runs
   script: dns.sh <%= kubeadm_kubectl_argv.map(quote).join(' ') %>
   delegate_to: <%= kubeadm_api_host %>
   run_once: true
   changed_when: false
   failed_when: false
-  # `failed_when` does not cover an `until` that stays false.
+  # Exit at the timeout, because `failed_when` does not suppress the failure when the retries run out.
   until: kubeadm_dns.rc === 0 || (kubeadm_dns.attempts ?? 1) > kubeadm_timeout / 2
   retries: <%= kubeadm_timeout %>
   delay: 2

@@ -1,4 +1,4 @@
-# Also runs before any host is changed.
+# This file also runs as a check before any host is changed.
 - name: Download the manifest of the pod network
   uri: { url: <%= kubeadm_manifest_source %>, return_content: true, timeout: 60 }
   delegate_to: localhost

@@ -1,4 +1,4 @@
-# Before a new cluster is created: a chart may be its pod network.
+# Checks for Helm before a new cluster is created, because a chart may provide the pod network.
 - name: Look for Helm
   inspect: { script: 'PATH=$PATH:/usr/local/bin; command -v "$1" || true', argv: [<%= kubeadm_helm %>] }
   register: kubeadm_helm_found

@@ -1,4 +1,4 @@
-# After nodes have joined or left.
+# Updates the pod network after nodes have joined or left.
 - include_role: { name: kubeadm_cluster, tasks_from: query }
 
 - include_tasks: bridge.yaml

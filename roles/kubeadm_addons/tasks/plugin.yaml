@@ -1,7 +1,7 @@
 - include_tasks: fetch.yaml
   when: vars.kubeadm_network_download === undefined
 
-# Calico reads the mode only when it creates its pool, and another value would restart it.
+# Keep the current mode: Calico reads it only when it creates its IP pool, and a new value would only restart Calico.
 - name: Read the mode of a running Calico
   command:
     argv: <%= [...kubeadm_kubectl_argv, 'get', 'daemonset', 'calico-node', '--namespace=kube-system', '--ignore-not-found', '-o', kubeadm_columns] %>

@@ -1,5 +1,6 @@
 #!/bin/sh
-# Keeps copies of the files and the ConfigMaps that later steps replace. adopt.sh CONFIGURATION
+# Backs up the files and ConfigMaps that later steps replace.
+# Usage: adopt.sh CONFIGURATION
 kept=/var/lib/tsplay-kubeadm/before-adoption
 umask 077
 if [ ! -d $kept ]; then
@@ -17,7 +18,7 @@ if [ ! -d $kept ]; then
 fi
 keep_manifests
 
-# Joins and upgrades read the ConfigMap, which may lack the endpoint and the edits of the manifests.
+# Update the kubeadm-config ConfigMap: joins and upgrades read it, and it may lack the endpoint and the manifest edits.
 [ -n "$1" ] || exit 0
 printf '%s' "$1" >/etc/kubernetes/tsplay/init.yaml
 phase upload-config kubeadm

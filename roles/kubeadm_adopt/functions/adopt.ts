@@ -9,7 +9,7 @@ import type { ClusterReading, NodeReading } from '../lib/types.js'
 
 type Facts = HostFacts & { firewall?: { nftables: string } }
 
-/** The argument `candidates` of the module kubeadm_adoption. */
+/** Builds the `candidates` argument of the kubeadm_adoption module. */
 export const kubeadmCandidates = pure(
   (input: {
     ansible_play_hosts: Hosts
@@ -37,7 +37,7 @@ export const kubeadmCandidates = pure(
       }),
 )
 
-/** The configuration for the ConfigMap kubeadm-config; empty if the plan uploads it, after it has changed the servers. */
+/** Returns the contents of the kubeadm-config ConfigMap; empty if the plan uploads it later, after changing the servers. */
 export const kubeadmAdoptedConfig = pure(
   ({
     kubeadm_settings: node,
@@ -49,7 +49,7 @@ export const kubeadmAdoptedConfig = pure(
     state.cluster === undefined ? '' : yamlOf(...initDocuments({ ...node, release: state.api_release! })),
 )
 
-/** The settings that the objects in a snapshot depend on, as a backup records them. */
+/** Returns the settings that the objects in an etcd snapshot depend on, in the format of the backup manifest. */
 export const kubeadmDataSettings = pure(({ cluster: { networking, apiServer } }: ClusterReading) => ({
   kubeadm_pod_subnet: networking.podSubnet ?? '',
   kubeadm_service_subnet: networking.serviceSubnet,

@@ -7,15 +7,15 @@ import { maskSecrets } from './secrets.js'
 import type { ClusterReading, NodeReading } from './types.js'
 import { fixedVariables, kubeletVariables, serverVariables } from './variables.js'
 
-/** A node that tsplay has not configured, and its inventory. */
+/** A node that tsplay has not configured, with its actual settings and its inventory settings. */
 export interface Candidate {
   readonly host: string
   readonly reading: NodeReading
   readonly wanted: NodeSettings
-  /** Further variables of the inventory. */
+  /** Whether the inventory allows ordinary pods on the node. */
   readonly schedulable: boolean
   readonly vip: boolean
-  /** The run would add rules to an active nftables, which close the ports of the node to other hosts. */
+  /** Whether the run would add rules to an active nftables firewall, which would close the node's ports to other hosts. */
   readonly closes_ports: boolean
 }
 
@@ -23,12 +23,12 @@ export interface AdoptionRequest {
   readonly mode: 'cluster' | 'upgrade' | 'scale'
   readonly candidates: readonly Candidate[]
   readonly cluster: ClusterReading
-  /** Whether tsplay has configured a server: its record then guards the pod network and the virtual address. */
+  /** Whether tsplay has configured a server. If so, that server's recorded state protects the pod network and `api_vip`. */
   readonly is_managed: boolean
   readonly discard: boolean
 }
 
-/** The variables that the inventory must get. `settings` can be discarded. */
+/** Returns the variables that the inventory lacks. `fixed` ones are required; the user may discard those in `settings`. */
 export function missingVariables(candidate: Candidate, request: AdoptionRequest) {
   const { reading } = candidate
   const wanted = maskSecrets(candidate.wanted)
@@ -39,7 +39,7 @@ export function missingVariables(candidate: Candidate, request: AdoptionRequest)
   }
   // Joining an agent changes no other node.
   if (request.mode === 'scale') return { fixed, settings: {} }
-  // The kubelet keeps the settings of its ConfigMap.
+  // The kubelet still gets the settings in its ConfigMap, so the inventory need not repeat them.
   const kept = { ...wanted, kubelet: combine(request.cluster.kubelet, wanted.kubelet) as Settings }
   const schedulable = request.cluster.nodes.find(({ name }) => name === found.name)?.schedulable
   const ofServer = {
@@ -51,7 +51,7 @@ export function missingVariables(candidate: Candidate, request: AdoptionRequest)
     ...without(kubeletVariables(found), kubeletVariables(kept)),
     ...(candidate.closes_ports && request.mode === 'cluster' ? { manage_firewall: false } : {}),
   }
-  // The variable of a host replaces that of its group, so these are given whole.
+  // A host variable replaces the group variable instead of merging with it, so report these with their complete values.
   const { kubeadm_patches: patches } = serverVariables(wanted)
   const lacking = serverVariables(found).kubeadm_patches.filter(
     (each) => !patches.some((patch) => isSame(patch, each)),
@@ -71,7 +71,7 @@ export function missingVariables(candidate: Candidate, request: AdoptionRequest)
   }
 }
 
-/** Changes that the other playbook makes, and that a user who adopts a node does not expect of this one. */
+/** Lists unexpected changes: an upgrade during cluster.yaml, or new kubelet settings during upgrade.yaml. */
 export function surprises({ reading, wanted }: Candidate, { mode }: AdoptionRequest): string[] {
   const { settings: found, api_release: api } = reading
   const other = [found.release, api].find((release) => release !== null && release !== wanted.release)
@@ -90,7 +90,7 @@ export function surprises({ reading, wanted }: Candidate, { mode }: AdoptionRequ
     : []
 }
 
-/** The parts of the record whose settings the server already has. The plan applies the others. */
+/** Returns the keys of the node state whose settings the server already has. The plan applies the rest. */
 function matchingParts({ reading, wanted }: Candidate): (keyof NodeState)[] {
   const [found, next] = [reading.settings, maskSecrets(wanted)].map(serverVariables) as [Variables, Variables]
   type Variables = ReturnType<typeof serverVariables>
@@ -118,7 +118,7 @@ function matchingParts({ reading, wanted }: Candidate): (keyof NodeState)[] {
   return Object.entries(parts).flatMap(([part, isMatching]) => (isMatching ? (part as keyof NodeState) : []))
 }
 
-/** The first record of an adopted node. It lacks `kubelet`, so the kubelet restarts once, with the files of tsplay. */
+/** Returns the initial state of an adopted node. It omits `kubelet`, so that the kubelet restarts once with tsplay's files. */
 export function adoptedState(candidate: Candidate): Partial<NodeState> {
   const { reading, wanted } = candidate
   const state = wantedState(wanted)

@@ -3,7 +3,7 @@ import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { flagsOf, type Texts } from 'tsplay/roles/kubeadm_cluster/lib/node-files.js'
 import type { ClusterNode, ClusterReading, KubeletReading } from './types.js'
 
-/** The fields of Kubernetes objects that are read. */
+/** The fields that this file reads from Kubernetes objects. */
 interface Item {
   readonly kind: string
   readonly metadata: {
@@ -51,7 +51,7 @@ function nodeOf(
   return {
     name,
     server: serverRole in labels || api !== undefined,
-    // A cloud may list more, but the kubelet takes one address of each family.
+    // A cloud provider may list more addresses, but the kubelet accepts only one per IP family.
     addresses: internal.filter(
       (each, at) => internal.findIndex((other) => other.includes(':') === each.includes(':')) === at,
     ),
@@ -62,7 +62,7 @@ function nodeOf(
   }
 }
 
-/** Scaling and restarting do not change the specification of the pods. */
+/** Returns `edited` if a manager other than kubeadm has changed the pod spec. Scaling and restarting do not change it. */
 function addonState(item: Item | undefined): ClusterReading['addons']['dns'] {
   if (item === undefined) return 'absent'
   const isEdited = item.metadata.managedFields?.some(
@@ -71,7 +71,7 @@ function addonState(item: Item | undefined): ClusterReading['addons']['dns'] {
   return isEdited ? 'edited' : 'unchanged'
 }
 
-/** The settings of a cluster in the answers of kubectl and kubeadm; null without the ConfigMap kubeadm-config. */
+/** Parses the cluster settings from the output of kubectl and kubeadm. Returns null if kubeadm-config is missing. */
 export function readCluster(texts: Texts): ClusterReading | null {
   const objects = itemsOf(texts.objects)
   const find = (kind: string, name: string) =>

@@ -10,7 +10,7 @@ import { manifestSettings } from './manifests.js'
 import { maskSecrets } from './secrets.js'
 import type { ClusterReading } from './types.js'
 
-/** The ClusterConfiguration of the ConfigMap, with the endpoint that the node uses if it has none. */
+/** Returns the ClusterConfiguration from the ConfigMap. A missing `controlPlaneEndpoint` defaults to the node's endpoint. */
 export function clusterDocument(
   { cluster, addons }: ClusterReading,
   node: Found,
@@ -29,7 +29,7 @@ export function clusterDocument(
   ) as ClusterDocument & Settings
 }
 
-/** The configuration that gives kubeadm's unedited manifests for a server. */
+/** Returns the configuration from which kubeadm generates the unedited manifests of a server. */
 export const generatorConfig = (reading: ClusterReading, node: Found): string =>
   yamlOf(
     {
@@ -46,7 +46,7 @@ function canonical(name: string): string {
   return address ? writeAddress(address) : name
 }
 
-/** The names in the certificate of the API server that kubeadm would not put into a new one. */
+/** Returns the SANs of the API server's certificate that kubeadm would omit from a new certificate. */
 function addedNames(pem: string | undefined, cluster: ClusterDocument, node: Found): string[] {
   const { serviceSubnet, dnsDomain } = cluster.networking
   const usual = [
@@ -68,7 +68,7 @@ const sections = {
 
 export const components = Object.keys(sections)
 
-/** The ClusterConfiguration and the patches that give the manifests of a server. */
+/** Returns the ClusterConfiguration and the patches that reproduce the manifests of a server. */
 export function controlPlaneSettings(texts: Texts, generated: Texts, reading: ClusterReading, node: Found) {
   const stored = clusterDocument(reading, node)
   const certSANs = [

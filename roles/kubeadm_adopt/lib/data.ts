@@ -3,7 +3,7 @@ import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 export const isMapping = (value: unknown): value is Settings =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** A number equals its text, because inventories give flags as both. */
+/** Compares two values deeply. A number equals its string form, because inventories write flag values either way. */
 export function isSame(a: unknown, b: unknown): boolean {
   if (Array.isArray(a) && Array.isArray(b))
     return a.length === b.length && a.every((each, at) => isSame(each, b[at]))
@@ -11,10 +11,10 @@ export function isSame(a: unknown, b: unknown): boolean {
   return typeof (a ?? '') !== 'object' && typeof (b ?? '') !== 'object' && String(a ?? '') === String(b ?? '')
 }
 
-/** Lists to which the other side may add items. */
+/** The keys of lists that `without` compares as sets: the base may have extra items. */
 const sets = ['certSANs', 'extraVolumes', 'extraEnvs', 'kubeadm_patches']
 
-/** The parts of `settings` that `base` lacks, or has with another value. */
+/** Returns the parts of `settings` that are missing or different in `base`. */
 export function without(settings: Settings, base: unknown): Settings {
   const others = isMapping(base) ? base : {}
   const kept = Object.entries(settings).flatMap(([key, value]) => {
@@ -52,7 +52,7 @@ function listPatch(items: readonly Settings[], base: readonly Settings[], key: s
   ]
 }
 
-/** The strategic merge patch that turns `base` into `pod`. */
+/** Returns the strategic merge patch that turns `base` into `pod`. */
 export function mergePatch(pod: Settings, base: Settings): Settings {
   const changes = Object.keys({ ...pod, ...base }).flatMap((key) => {
     const [value, old] = [pod[key], base[key]]

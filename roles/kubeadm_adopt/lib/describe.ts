@@ -7,11 +7,11 @@ import { dropSecrets } from './secrets.js'
 import type { ClusterNode, ClusterReading, KubeletReading, NodeReading } from './types.js'
 import { fixedVariables, kubeletVariables, serverVariables } from './variables.js'
 
-/** A cluster, as one of its servers sees it. */
+/** The settings of a cluster, read on one of its servers. */
 export interface DescribeRequest {
   readonly cluster: ClusterReading
   readonly server: NodeReading
-  /** The fixed settings in the record of tsplay, if it has configured the server. */
+  /** The immutable settings from the server's recorded state; null if tsplay has not configured the server. */
   readonly recorded: Settings | null
   readonly nftables: boolean
 }
@@ -23,7 +23,10 @@ const defaults = {
   ...{ container_runtime: 'containerd', cgroup_driver: 'systemd' },
 }
 
-/** A running kubelet reports all its defaults. Where it agrees with that of the server, the files of the server tell what was set. */
+/**
+ * Estimates the configured settings of a running kubelet, whose report also includes all defaults.
+ * If a value equals that of the server's kubelet, it is taken from the server's files, or dropped if they do not set it.
+ */
 function kubeletOf(node: KubeletReading, server: KubeletReading, files: Settings): KubeletReading {
   const entries = Object.entries({ ...files, ...node.config }).flatMap(([key, value]) => {
     const own = isSame(node.config[key], server.config[key])
@@ -36,7 +39,7 @@ function kubeletOf(node: KubeletReading, server: KubeletReading, files: Settings
   return { flags: node.flags, config: Object.fromEntries(entries) }
 }
 
-/** The settings in the ConfigMap, which every new node gets. */
+/** Returns the kubelet settings from the ConfigMap, which apply to every new node. */
 const sharedKubelet = (cluster: ClusterReading) =>
   kubeletSettings({ flags: {}, config: cluster.kubelet }, cluster)
 
@@ -65,7 +68,7 @@ function nodeVariables(node: ClusterNode, { cluster, server }: DescribeRequest):
   return without(variables, { ...defaults, kubeadm_advertise_address: node.addresses[0] })
 }
 
-/** The patches without the address or the name of the server. */
+/** Returns the patches that all servers can share: those that do not contain this server's address or name. */
 const sharedPatches = ({ settings }: NodeReading) =>
   serverVariables(settings).kubeadm_patches.filter(
     ({ type, patch }) =>
@@ -112,7 +115,7 @@ function notesOf({ cluster, server, recorded, nftables }: DescribeRequest, relea
   ].filter((note) => typeof note === 'string' && note !== '') as string[]
 }
 
-/** The value of `kube_description`. */
+/** Builds the value of `kube_description`. */
 export function describeCluster(request: DescribeRequest) {
   const { cluster, server, recorded } = request
   const { settings } = server
@@ -131,7 +134,7 @@ export function describeCluster(request: DescribeRequest) {
     ...{ name: node.name, address: node.addresses[0] ?? node.name, server: node.server },
     variables: nodeVariables(node, request),
   }))
-  // An empty network differs from the default.
+  // Always write the pod subnet, because an empty value differs from the default.
   const shared = {
     ...without(variables, defaults),
     kubeadm_pod_subnet: settings.cluster.networking.podSubnet,

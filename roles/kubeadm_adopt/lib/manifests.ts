@@ -8,7 +8,7 @@ import { isEmpty, isSame, mergePatch, omit } from './data.js'
 export const argumentMapping = (given: unknown): Flags =>
   flagsOf(argumentList(given).map(({ name, value }) => `--${name}=${value}`))
 
-/** kubeadm sets these by the members that the server found when it joined. */
+/** The etcd flags that kubeadm derives from the member list when a server joins. */
 const ofJoin = ['initial-cluster', 'initial-cluster-state']
 
 interface Manifests {
@@ -21,7 +21,7 @@ interface Manifests {
   readonly node: Found
 }
 
-/** A flag with the address or the name of the server becomes a patch, because all servers share extraArgs. */
+/** Compares the flags. A flag with the server's address or name becomes a patch, because all servers share extraArgs. */
 function flagEdits({ target, actual, generated, section, node }: Manifests, ignored: readonly string[]) {
   const [flags, usual] = [omit(podFlags(actual), ignored), omit(podFlags(generated), ignored)]
   const listed = argumentMapping(section.extraArgs)
@@ -45,7 +45,7 @@ function flagEdits({ target, actual, generated, section, node }: Manifests, igno
   }
 }
 
-/** The mounts of host paths that kubeadm does not add by itself. etcd has no extraVolumes. */
+/** Returns the hostPath mounts that kubeadm does not add by default. etcd does not support extraVolumes. */
 function extraVolumes({ target, actual: { spec }, generated, section }: Manifests) {
   const listed = ((section.extraVolumes ?? []) as { name: string }[]).map(({ name }) => name)
   const mounts = target === 'etcd' ? [] : (spec.containers[0].volumeMounts ?? [])
@@ -60,7 +60,7 @@ function extraVolumes({ target, actual: { spec }, generated, section }: Manifest
   })
 }
 
-/** The pod without the flags and the image of its main container, and without some volumes. */
+/** Returns the pod without the command, arguments and image of its main container, and without the given volumes. */
 function remainder(pod: StaticPod, volumes: readonly string[]): Settings {
   const [main, ...others] = pod.spec.containers
   const kept = <T extends { name: string }>(list: readonly T[] = []) =>
@@ -73,11 +73,11 @@ function remainder(pod: StaticPod, volumes: readonly string[]): Settings {
   return { ...omit({ ...pod }, ['status']), spec }
 }
 
-/** kubeadm derives the address of the probes from --bind-address. A component that listens on all addresses answers at any. */
+/** Removes the probe hosts, which kubeadm derives from --bind-address. Any host works if a component binds all addresses. */
 const withoutProbeHosts = (pod: Settings): Settings =>
   JSON.parse(JSON.stringify(pod, (key, value) => (key === 'httpGet' ? omit(value, ['host']) : value)))
 
-/** The volume with the data of etcd, if it holds nothing else. `etcd.local.dataDir` expresses it. */
+/** Returns the volumes mounted exactly at etcd's data directory. `etcd.local.dataDir` already covers them. */
 function dataVolumes(pod: StaticPod): string[] {
   const mounts = pod.spec.containers[0].volumeMounts ?? []
   const dir = lastOf(podFlags(pod), 'data-dir')
@@ -92,7 +92,7 @@ function etcdImage(image: string, usual: string): Settings {
   }
 }
 
-/** The settings with which kubeadm writes a manifest like the actual one, and the edits that no setting gives. */
+/** Returns the settings and patches that reproduce the actual manifest, and the edits that they cannot express (`losses`). */
 export function manifestSettings(given: Manifests): {
   section: Settings
   patches: Patch[]
@@ -108,7 +108,7 @@ export function manifestSettings(given: Manifests): {
   const data = dataVolumes(actual).length > 0 ? [actual, generated].flatMap(dataVolumes) : []
   const flags = flagEdits(given, [...ofJoin, ...(data.length > 0 ? ['data-dir'] : [])])
   const volumes = extraVolumes(given)
-  // kubeadm mounts the directories of CAs that the host has now.
+  // Ignore volumes that only the generated manifest has: kubeadm mounts whichever CA directories exist on the host.
   const unused = (generated.spec.volumes ?? []).filter(
     ({ name }) => !actual.spec.volumes?.some((volume) => volume.name === name),
   )

@@ -14,14 +14,14 @@ import { argumentMapping } from './manifests.js'
 import { fixedFlags, obstaclesOf } from './obstacles.js'
 import type { ClusterReading, KubeletReading, NodeReading } from './types.js'
 
-/** Flags that have variables of their own, or that kubeadm and tsplay set. */
+/** The kubelet flags that have dedicated variables, or that kubeadm and tsplay set. */
 const ownFlags = [
   ...Object.keys(fixedFlags),
   ...['config-dir', 'pod-infra-container-image', 'container-runtime-endpoint', 'cgroup-driver'],
   ...['node-ip', 'hostname-override'],
 ]
 
-/** The settings of a kubelet that kubeadm does not give it by itself. */
+/** Returns the settings of a kubelet that differ from kubeadm's defaults. */
 export function kubeletSettings({ flags, config }: KubeletReading, { cluster, defaults }: ClusterReading) {
   const { serviceSubnet, dnsDomain } = cluster.networking
   const derived = { clusterDomain: dnsDomain, clusterDNS: [cidrHost(serviceSubnet.split(',')[0], 10)] }
@@ -57,7 +57,10 @@ function serverNotes(texts: Texts, cluster: Settings): string[] {
       ]
 }
 
-/** The effective settings of a node. @param generated the manifests that kubeadm writes for the ConfigMap */
+/**
+ * Returns the effective settings of a node.
+ * @param generated the manifests that kubeadm generates from the ConfigMap
+ */
 export function readNode(texts: Texts, node: Found, reading: ClusterReading, generated: Texts): NodeReading {
   const isValid = node.errors.length === 0
   const kubelet = isValid

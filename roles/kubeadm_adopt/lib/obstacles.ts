@@ -12,7 +12,7 @@ import { runtimeOf } from 'tsplay/roles/kubeadm_cluster/lib/runtimes.js'
 import { components } from './control-plane.js'
 import type { ClusterReading } from './types.js'
 
-/** The flags of the kubelet whose values the roles depend on. */
+/** The kubelet flags that must have these values for the roles to work. */
 export const fixedFlags: Readonly<Record<string, string>> = {
   'bootstrap-kubeconfig': '/etc/kubernetes/bootstrap-kubelet.conf',
   kubeconfig: '/etc/kubernetes/kubelet.conf',
@@ -59,7 +59,7 @@ function serverObstacles(texts: Texts, node: Found, { cluster }: ClusterReading)
   ]
 }
 
-/** Why tsplay cannot operate a node. */
+/** Returns the reasons why tsplay cannot manage a node. */
 export function obstaclesOf(texts: Texts, node: Found, reading: ClusterReading): string[] {
   if (node.errors.length > 0) return [...node.errors]
   const release = node.api_release ?? node.release

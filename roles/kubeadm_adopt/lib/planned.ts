@@ -14,13 +14,13 @@ const leaves = (node: EffectiveSettings) =>
     ...kubeletVariables(node),
   })
 
-/** The settings that an adoption changes, for the plan of check mode. */
+/** Returns the settings that adoption would change, for the plan that check mode prints. */
 export function plannedChanges(
   { reading, wanted: given }: Candidate,
   { cluster }: AdoptionRequest,
 ): Setting[] {
   const [found, wanted] = [reading.settings, maskSecrets(given)]
-  // Of the many settings of a kubelet, only those count that the node or the inventory sets.
+  // Of the many kubelet settings, report only those that the node or the inventory sets explicitly.
   const names = new Set([found, wanted].flatMap(leaves).map(([name]) => name))
   const changes = leafChanges(
     leaves({ ...found, kubelet: reading.kubelet }),

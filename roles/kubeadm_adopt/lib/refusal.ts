@@ -3,12 +3,12 @@ import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { type AdoptionRequest, type Candidate, missingVariables, surprises } from './adoption.js'
 import { isEmpty, isSame, omit } from './data.js'
 
-/** The variables of one host, which others must not inherit. */
+/** The host-specific variables, which must never become group variables. */
 export const hostVariables = ['kubeadm_hostname', 'cluster_node_ip', 'kubeadm_advertise_address']
 const ofServers = ['kubeadm_patches', 'kubeadm_kubelet_config', 'kubeadm_kubelet_args', 'kubeadm_schedulable']
 const ofInstallation = ['kubeadm_install', 'kubeadm_bin_dir', 'container_runtime', 'cgroup_driver']
 
-/** The lines of an inventory: the variables of the cluster once, and the others for their hosts. */
+/** Formats the missing variables as inventory YAML: shared ones under `vars`, the rest under `hosts`. */
 function inventoryLines(missing: readonly { host: string; variables: Settings }[]): string {
   const isShared = (name: string): boolean =>
     [...ofServers, ...ofInstallation].includes(name)
@@ -37,7 +37,7 @@ function roleProblem({ reading: { settings }, wanted }: Candidate): string[] {
     : [`it is ${settings.server ? 'a server' : 'an agent'}: move it to that group`]
 }
 
-/** Why the run must not change these nodes; null if it may. */
+/** Returns an error message if the nodes cannot be adopted, otherwise null. */
 export function refusalOf(request: AdoptionRequest): string | null {
   const { candidates, discard, mode } = request
   const sentences = (of: (candidate: Candidate) => readonly string[]): string[] =>

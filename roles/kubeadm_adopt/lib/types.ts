@@ -12,39 +12,39 @@ export interface ClusterNode {
   readonly server: boolean
   readonly addresses: readonly string[]
   readonly release: string
-  /** It lacks the taint of servers. */
+  /** True if the node lacks the control-plane taint. */
   readonly schedulable: boolean
-  /** The address that its API server advertises. */
+  /** The address that the node's API server advertises. */
   readonly advertise: Text
-  /** Its running kubelet, with all defaults; null if it was not asked, or has not answered. */
+  /** The settings of the running kubelet, including defaults; null if it was not queried or did not respond. */
   readonly kubelet: KubeletReading | null
 }
 
-/** The result of the module kubeadm_cluster_settings. */
+/** The result of the kubeadm_cluster_settings module. */
 export interface ClusterReading {
   /** The contents of the ConfigMaps. */
   readonly cluster: ClusterDocument & Settings
   readonly kubelet: Settings
   readonly proxy: Settings
-  /** The settings that kubeadm gives the kubelet and kube-proxy by itself. */
+  /** kubeadm's default settings for the kubelet and kube-proxy. */
   readonly defaults: { readonly kubelet: Settings; readonly proxy: Settings }
-  /** `edited`: another program than kubeadm has changed its pods. */
+  /** The state of CoreDNS and kube-proxy. `edited` means that a program other than kubeadm changed the pod spec. */
   readonly addons: Readonly<Record<'dns' | 'proxy', 'absent' | 'edited' | 'unchanged'>>
   readonly nodes: readonly ClusterNode[]
 }
 
-/** The settings that a node has, or that the inventory gives it. */
+/** The settings of a node, either read from the node or derived from the inventory. */
 export type EffectiveSettings = Omit<NodeSettings, 'ignoredChecks' | 'timeout' | 'labels' | 'taints'>
 
-/** The result of the module kubeadm_node_settings. */
+/** The result of the kubeadm_node_settings module. */
 export interface NodeReading {
   readonly settings: EffectiveSettings
-  /** The whole KubeletConfiguration in its files. */
+  /** The complete KubeletConfiguration from the node's files. */
   readonly kubelet: Settings
   readonly api_release: Text
   /** Settings that no variable can express. */
   readonly losses: readonly string[]
-  /** Reasons why tsplay cannot operate the node. */
+  /** The reasons why tsplay cannot manage the node. */
   readonly obstacles: readonly string[]
   readonly notes: readonly string[]
 }

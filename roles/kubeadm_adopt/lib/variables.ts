@@ -6,7 +6,7 @@ import { argumentMapping } from './manifests.js'
 import { encryptionFlag } from './node.js'
 import type { EffectiveSettings } from './types.js'
 
-/** The variables that cannot change while a node is adopted, whatever the user accepts. */
+/** Returns the variables that adoption can never change, even with `discard_settings`. */
 export function fixedVariables(node: EffectiveSettings): Settings {
   const { controlPlaneEndpoint, networking, etcd } = node.cluster
   const [, host, port] = /^\[?(.*?)\]?:(\d+)$/.exec(controlPlaneEndpoint) ?? []
@@ -54,7 +54,7 @@ function component(section: unknown, ignored: readonly string[] = []): Settings 
   }
 }
 
-/** `kubeadm_cluster_config` in one form, without the defaults of kubeadm. */
+/** Returns the normalized `kubeadm_cluster_config`, without kubeadm's defaults. */
 function clusterConfig({ cluster, encrypts }: EffectiveSettings): Settings {
   const reserved = ['apiVersion', 'kind', 'kubernetesVersion', 'controlPlaneEndpoint', 'networking']
   const own = omit({ ...cluster }, [...reserved, 'imageRepository', 'certificatesDir'])
@@ -68,7 +68,7 @@ function clusterConfig({ cluster, encrypts }: EffectiveSettings): Settings {
   return without(normal, clusterDefaults)
 }
 
-/** The variables of the control plane and the addons. */
+/** Returns the inventory variables for the control plane and the addons. */
 export const serverVariables = (node: EffectiveSettings) => ({
   kubeadm_image_repository: node.cluster.imageRepository,
   kubeadm_cluster_config: clusterConfig(node),

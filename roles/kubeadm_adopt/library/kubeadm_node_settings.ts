@@ -27,7 +27,7 @@ set -- "$bin/kubeadm"
 for file; do [ -e "$file" ] || echo "$file"; done | emit missing`,
 )
 
-// A dry run of kubeadm writes only below the directory in its variable.
+// A kubeadm dry run writes only under KUBEADM_INIT_DRYRUN_DIR, so this script does not change the host.
 const generator = shellScript(
   'kubeadm-generate-manifests',
   'probe',

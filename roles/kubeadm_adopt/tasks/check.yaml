@@ -1,4 +1,4 @@
-# For the nodes that tsplay has not configured, after tasks/query.yaml of kubeadm_cluster. Sets kubeadm_adoption.
+# Checks the nodes that tsplay has not configured, and sets kubeadm_adoption. Run tasks/query.yaml of kubeadm_cluster first.
 - name: Check that a server answers
   assert:
     that: kubeadm_answering.length > 0

@@ -1,13 +1,13 @@
 #!/bin/sh
-# Saves a backup in a directory of the server. A snapshot alone is useless: it lacks the CAs and the key of the Secrets.
-# save.sh DIRECTORY NODE MANIFEST
+# Saves an etcd snapshot and /etc/kubernetes on the server. A restore also needs the CAs and the encryption key for Secrets.
+# Usage: save.sh DIRECTORY NODE MANIFEST
 : "${etcd_dir:?}"
 umask 077
 pki=/etc/kubernetes/pki/etcd
 rm -rf -- "$1.part"
 mkdir -p "$1.part"
 cd "$1.part" || exit
-# flag COMPONENT NAME
+# flag COMPONENT NAME: prints the value of a flag in the component's manifest.
 flag() {
   tr -d "\"'" <"/etc/kubernetes/manifests/$1.yaml" | sed -n "s/^ *- --$2=\([^ ]*\).*/\1/p" | tail -n 1
 }

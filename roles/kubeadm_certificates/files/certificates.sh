@@ -1,5 +1,5 @@
 #!/bin/sh
-# Prints each certificate after a line "== PATH", without any key.
+# Prints each certificate after a line "== PATH". Private keys are never printed.
 for file in /etc/kubernetes/pki/*.crt /etc/kubernetes/pki/etcd/*.crt /var/lib/kubelet/pki/kubelet-client-current.pem; do
   [ -f "$file" ] || continue
   echo "== $file"

@@ -3,7 +3,7 @@ import { certificateExpiry, firstToExpire } from 'tsplay/roles/kube_cluster/lib/
 import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
 import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** The table of certificates, those that expire within `minDays`, and the hosts with an expired one. */
+/** Returns the expiry table, the certificates that expire within `minDays`, and the hosts that have an expired certificate. */
 export const kubeadmExpiry = pure(
   (
     hosts: Hosts,

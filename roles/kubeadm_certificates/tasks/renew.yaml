@@ -1,7 +1,7 @@
 - meta: end_host
   when: kubeadm_has_expired !== kubeadm_renews_expired
 
-# With expired certificates, etcd cannot be asked, and has already lost this member.
+# Skip the quorum check if certificates have expired: etcd cannot be queried, and has already lost this member.
 - include_role: { name: kubeadm_cluster, tasks_from: quorum }
   when: "!kubeadm_has_expired"
 

@@ -4,7 +4,7 @@ import { foundNode } from '../lib/found.js'
 import { nodeFilesScript, readTexts } from '../lib/node-files.js'
 import type { KubeadmFacts } from '../lib/types.js'
 
-/** `facts.kubeadm`: what tsplay has recorded on the host, and what the host really has. Only root can read it. */
+/** Gathers `facts.kubeadm`: the state that tsplay recorded on the host, and the host's actual state. Requires root. */
 export const kubeadm = defineFacts({
   script: `say kubeadm_missing
 for program in curl iptables crictl; do has "$program" || echo "$program"; done

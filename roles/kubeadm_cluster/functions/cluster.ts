@@ -10,7 +10,7 @@ const withArguments = (component: Component = {}, own: Settings = {}): Component
   extraArgs: [...argumentList(own), ...argumentList(component.extraArgs)],
 })
 
-/** The ClusterConfiguration. It always has an endpoint: without one, kubeadm cannot add servers. */
+/** Builds the ClusterConfiguration. It always sets `controlPlaneEndpoint`, which kubeadm needs to add servers. */
 export const kubeadmClusterDocument = pure(
   (input: {
     kubeadm_cluster_config: Partial<ClusterDocument> & { scheduler?: Component }
@@ -59,7 +59,7 @@ export const kubeadmNetworks = pure(
 
 const podPorts: Readonly<Record<string, Port[]>> = { flannel: ['8472/udp'], calico: ['4789/udp'] }
 
-/** https://kubernetes.io/docs/reference/networking/ports-and-protocols/ */
+/** Returns the ports of a node. See https://kubernetes.io/docs/reference/networking/ports-and-protocols/ */
 export const kubeadmPorts = pure(
   (input: {
     kube_is_server: boolean

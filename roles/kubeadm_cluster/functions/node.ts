@@ -13,7 +13,7 @@ export const kubeadmEtcdDir = pure(etcdDirOf)
 
 export const kubeadmSocket = pure((runtime: string) => sockets[runtime] ?? '')
 
-/** The runtime of a node that another tool has made, else containerd. */
+/** Returns the existing runtime of a node that another tool has set up, otherwise containerd. */
 export const kubeadmDefaultRuntime = pure(
   ({ kube_own_facts: facts }: { kube_own_facts: Partial<HostFacts> | null }) => {
     const { found, state } = facts?.kubeadm ?? {}
@@ -22,7 +22,7 @@ export const kubeadmDefaultRuntime = pure(
   },
 )
 
-/** The address of the inventory if the host has it, else that of its default route. Never the virtual address. */
+/** Returns the inventory address if it is on an interface of the host, otherwise the default route's. Never `api_vip`. */
 export const kubeadmDefaultAddress = pure(
   (input: {
     facts: HostFacts
@@ -41,7 +41,7 @@ export const kubeadmDefaultAddress = pure(
   },
 )
 
-/** The flags of the kubelet, and the settings that the shared roles know as flags. */
+/** Returns the kubelet's flags. `failCgroupV1` is converted to a flag, because the shared roles check only flags. */
 export const kubeadmKubeletFlags = pure(
   (input: { kubeadm_kubelet_args: Settings; kubeadm_kubelet_config: Settings }) => [
     ...(input.kubeadm_kubelet_config.failCgroupV1 === false ? ['fail-cgroupv1=false'] : []),
@@ -49,14 +49,14 @@ export const kubeadmKubeletFlags = pure(
   ],
 )
 
-/** Only what the host lacks: another package may provide it, such as curl-minimal. */
+/** Returns packages only for missing programs, because another package, such as curl-minimal, may already provide one. */
 export const kubeadmHostPackages = pure(
   ({ facts, kubeadm_install: install }: { facts: HostFacts; kubeadm_install: string }) => {
-    // A node that another tool has made has the plugins that its pod network needs.
+    // A node that another tool has set up already has the plugins for its pod network.
     if (facts.kubeadm.foreign || facts.kubeadm.state.adopted)
       return facts.kubeadm.missing.filter((name) => name === 'curl')
     const cni = ['suse', 'arch'].includes(facts.os.family) ? 'cni-plugins' : 'containernetworking-plugins'
-    // The rpm of the kubelet requires kubernetes-cni, and Enterprise Linux 10 has no other.
+    // The kubelet RPM depends on kubernetes-cni, and Enterprise Linux 10 has no other CNI package.
     const comesWithKubelet = install === 'packages' && facts.os.family === 'redhat'
     const packages: Readonly<Record<string, string>> = {
       curl: 'curl',

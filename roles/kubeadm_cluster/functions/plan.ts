@@ -17,7 +17,7 @@ export const kubeadmEtcdProblem = pure(etcdProblem)
 
 type Answer = { readonly answered?: boolean }
 
-/** The results of the servers that answered, in the order of the inventory. */
+/** Returns the results of the servers that responded, in inventory order. */
 export const kubeadmAnswers = pure(
   (input: {
     kubeadm_servers: Hosts
@@ -30,7 +30,7 @@ export const kubeadmAnswers = pure(
     ].filter(({ answered }) => answered === true),
 )
 
-/** The argument `hosts` of the module kubeadm_plan. */
+/** Builds the `hosts` argument of the kubeadm_plan module. */
 export const kubeadmPlannedHosts = pure(
   (input: {
     kubeadm_nodes: Hosts
@@ -61,12 +61,12 @@ export const kubeadmPlannedHosts = pure(
       }),
 )
 
-/** Parts of the wanted state, for the module kubeadm_step. */
+/** Picks the space-separated `keys` from the wanted state, for the kubeadm_step module. */
 export const kubeadmParts = pure((state: NodeState, keys: string) =>
   Object.fromEntries(keys.split(' ').map((key) => [key, state[key as keyof NodeState]])),
 )
 
-/** The order in which runtimes restart: servers one at a time, then agents in batches. */
+/** Returns the hosts and batch sizes for restarting runtimes: servers one at a time, then agents in batches. */
 export const kubeadmRuntimeTurns = pure((outdated: Hosts, servers: Hosts, atOnce: string | number) => {
   const first = servers.filter((host) => outdated.includes(host))
   return { hosts: [...new Set([...first, ...outdated])], batches: [...first.map(() => 1), atOnce] }

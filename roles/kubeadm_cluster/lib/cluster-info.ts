@@ -1,14 +1,14 @@
 import type { KnownNode, ServerAnswer } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import { isMemberOf, type Member, votes } from './members.js'
 
-/** The answer of a server. */
+/** The cluster state that one server reports. */
 export interface ClusterInfo extends ServerAnswer {
   readonly members: readonly Member[]
-  /** SHA-256 of the certificate of its CA. */
+  /** The SHA-256 of the server's CA certificate. */
   readonly ca: string
 }
 
-/** For `kubectl get nodes -o jsonpath=`: a line for each node. The label of servers is empty, so all labels are read. */
+/** A kubectl JSONPath that prints one line per node. It prints all labels, because the control-plane label has no value. */
 export const nodeColumns = [
   '{range .items[*]}{.metadata.name}',
   '{.spec.unschedulable}',
@@ -18,7 +18,7 @@ export const nodeColumns = [
   '{.metadata.labels}{"\\n"}{end}',
 ].join('{"\\t"}')
 
-/** Combines nodes and members. Only etcd says who votes: a node stays Ready while its member is down. */
+/** Merges the nodes and the etcd members. Voter status comes from etcd, because a node stays Ready while its member is down. */
 export function combineAnswers(lines: readonly string[], members: readonly Member[]): ServerAnswer {
   const nodes = lines
     .map((line) => line.split('\t'))

@@ -5,7 +5,7 @@ import type { Argument, ClusterDocument, NodeSettings } from './types.js'
 export const apiVersion = 'kubeadm.k8s.io/v1beta4'
 const patches = { directory: '/etc/kubernetes/tsplay/patches' }
 
-/** The address that a server advertises. Without it, etcd would advertise that of the default route. */
+/** Returns the address that a server advertises. If it were unset, etcd would advertise the address of the default route. */
 export const addressOf = ({ advertise, addresses }: Pick<NodeSettings, 'advertise' | 'addresses'>): string =>
   advertise ?? addresses.split(',')[0]!.trim()
 
@@ -13,7 +13,7 @@ export const defaultEtcdDir = '/var/lib/etcd'
 export const etcdDirOf = ({ etcd }: Pick<ClusterDocument, 'etcd'>): string =>
   etcd?.local?.dataDir ?? defaultEtcdDir
 
-/** v1beta4 takes a list of texts. A mapping is shorter, and its lists repeat a flag. */
+/** Converts flags to v1beta4's list of names and string values. Also accepts a mapping, in which a list repeats the flag. */
 export function argumentList(given: unknown): Argument[] {
   const pairs = Array.isArray(given)
     ? given.map(({ name, value }) => [name, value] as const)
@@ -36,7 +36,7 @@ const registration = (node: NodeSettings): Settings => ({
   patches,
 })
 
-/** The plan looks for data of etcd itself; kubeadm would refuse the lost+found of a disk. */
+/** Returns the preflight errors to ignore. kubeadm would reject lost+found in etcd's directory, so the plan checks it instead. */
 export const ignoredChecks = ({ ignoredChecks: own, cluster }: NodeSettings): string =>
   own.includes('all') ? 'all' : [`DirAvailable-${etcdDirOf(cluster).replaceAll('/', '-')}`, ...own].join(',')
 
@@ -51,7 +51,7 @@ const localEndpoint = (node: NodeSettings): Settings => ({
   localAPIEndpoint: { advertiseAddress: addressOf(node), bindPort: node.port },
 })
 
-/** The drop-in of the kubelet. kubeadm never rewrites it, so each node can have its own settings. */
+/** Builds the kubelet's configuration drop-in. kubeadm never rewrites it, so each node can have its own settings. */
 export const kubeletDocument = ({ kubelet, driver }: NodeSettings): Settings => ({
   apiVersion: 'kubelet.config.k8s.io/v1beta1',
   kind: 'KubeletConfiguration',
@@ -59,7 +59,7 @@ export const kubeletDocument = ({ kubelet, driver }: NodeSettings): Settings => 
   cgroupDriver: driver,
 })
 
-/** The documents for `kubeadm init` and its phases. */
+/** Builds the documents for `kubeadm init` and its phases. */
 export const initDocuments = (node: NodeSettings): unknown[] => [
   {
     apiVersion,
@@ -90,11 +90,11 @@ export function upgradeDocument(node: NodeSettings): Settings {
 export const yamlOf = (...documents: readonly unknown[]): string =>
   documents.map((document) => `${toYaml(document)}\n`).join('---\n')
 
-/** Quoted for systemd, which expands `%` and `$`. */
+/** Quotes a word for a systemd unit, and escapes `%` and `$`, which systemd would expand. */
 const unitWord = (word: string): string =>
   /^[\w./=:,-]+$/.test(word) ? word : JSON.stringify(word).replace(/[%$]/g, '$&$&')
 
-/** The files that the kubelet reads at its start, in the order of the fact `kubelet_files`. */
+/** Returns the kubelet's unit and configuration drop-ins, in the order in which the `kubelet_files` fact hashes them. */
 export function kubeletFiles(node: NodeSettings): { dest: string; content: string }[] {
   const flags = argumentList({
     'node-ip': node.addresses,

@@ -5,25 +5,25 @@ import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { defaultEtcdDir } from './documents.js'
 import { dataOf, type Flags, flagsOf, kubeletCommand, lastOf, type Texts } from './node-files.js'
 
-/** A node that tsplay has not configured, as its files describe it. It has no secret. */
+/** A node that tsplay has not configured, parsed from its files. Contains no secrets. */
 export interface Found {
   readonly name: string
   readonly server: boolean
-  /** The API address of its kubeconfig, as HOST:PORT. */
+  /** The API server address in the node's kubeconfig, as HOST:PORT. */
   readonly endpoint: string
-  /** The directory of the kubelet. */
+  /** The directory of the kubelet binary. */
   readonly bin: string
   readonly socket: string
   readonly release: Text
-  /** Null on agents. */
+  /** The version of the API server; null on agents. */
   readonly api_release: Text
   readonly advertise: Text
   readonly port: number | null
-  /** The data of its member of etcd on the host; null without a member. */
+  /** The etcd data directory on the host; null if the node is not an etcd member. */
   readonly etcd_dir: Text
-  /** Whether its API server uses an etcd on other hosts, or outside Kubernetes; null on agents. */
+  /** Whether the API server uses an etcd on other hosts or outside Kubernetes; null on agents. */
   readonly external_etcd: boolean | null
-  /** The files that are not valid. */
+  /** The error messages for files that could not be parsed. */
   readonly errors: readonly string[]
 }
 
@@ -55,7 +55,7 @@ export const podFlags = ({
   },
 }: StaticPod): Flags => flagsOf([...(main.command ?? []), ...(main.args ?? [])].map(String))
 
-/** The path on the host for a path in the pod. */
+/** Maps a path inside the pod to its path on the host. */
 export function hostPathOf({ spec }: StaticPod, path: string): string {
   const mount = (spec.containers[0].volumeMounts ?? [])
     .filter(({ mountPath }) => !posix.relative(mountPath, path).startsWith('..'))
@@ -66,7 +66,7 @@ export function hostPathOf({ spec }: StaticPod, path: string): string {
 
 export const kubeletFlags = (texts: Texts): Flags => flagsOf(kubeletCommand(texts))
 
-/** The KubeletConfiguration of the node, with the files of --config-dir. */
+/** Returns the node's KubeletConfiguration, merged with the drop-ins in --config-dir. */
 export function kubeletConfig(texts: Texts): Settings {
   const folder = lastOf(kubeletFlags(texts), 'config-dir')?.replace(/\/?$/, '/')
   const dropIns = Object.keys(texts).filter(
@@ -83,7 +83,7 @@ export const socketOf = (flags: Flags, config: Settings): string =>
 const certifiedName = (pem: string | undefined): string | undefined =>
   pem ? /^CN=system:node:(.+)$/m.exec(new X509Certificate(pem).subject)?.[1] : undefined
 
-/** A broken file must not end the gathering of facts: status.yaml and reset.yaml need them. */
+/** Parses a node's files. Collects errors instead of throwing, because status.yaml and reset.yaml still need the facts. */
 export function foundNode(texts: Texts): Found {
   const errors: string[] = []
   const attempt = <T>(read: () => T): T | undefined => {

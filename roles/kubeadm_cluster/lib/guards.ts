@@ -6,7 +6,7 @@ import { differs, type Plan, type PlannedHost, type PlanRequest } from './plan.j
 
 const joiners = (plan: Plan): string[] => [...plan.join_servers, ...plan.join_agents]
 
-/** A second cluster with another CA must never appear beside the first. */
+/** Checks the plan for the cluster as a whole. Above all, it must never create a second cluster with a different CA. */
 function clusterProblems({ hosts, servers, mode }: PlanRequest, plan: Plan): string[] {
   const unseen = servers.filter((name) => !hosts.some(({ host }) => host === name)).join(', ')
   if (plan.init.length > 0) {
@@ -40,7 +40,7 @@ function clusterProblems({ hosts, servers, mode }: PlanRequest, plan: Plan): str
 function fixedProblems({ host, facts, wanted }: PlannedHost): string[] {
   if (facts.state.joined === undefined) return []
   const recorded = JSON.parse(facts.state.fixed!)
-  // Earlier records have no advertised address.
+  // State recorded by earlier versions lacks the advertised address, so default to the node's address.
   const old = {
     kubeadm_advertise_address: recorded.cluster_node_ip?.split(',')[0].trim(),
     ...recorded,
@@ -75,7 +75,7 @@ function identityProblems(own: PlannedHost, plan: Plan): string[] {
     : []
 }
 
-/** kubeadm rewrites the manifests from its configuration, and drops every edit. */
+/** Checks for manual edits, which kubeadm would drop when it rewrites the manifests, and for upgrades that change settings. */
 function driftProblems(host: PlannedHost, { force }: PlanRequest, plan: Plan): string[] {
   const isUpgraded = plan.upgrade.includes(host.host)
   if (isUpgraded && differs(host, 'control_plane', 'cluster'))
@@ -127,7 +127,7 @@ function serverProblems({ hosts }: PlanRequest): string[] {
     )
 }
 
-/** Why a plan must not run. */
+/** Returns the reasons why a plan must not run. */
 export const planProblems = (request: PlanRequest, plan: Plan): string[] => [
   ...clusterProblems(request, plan),
   ...serverProblems(request),
@@ -139,13 +139,13 @@ export const planProblems = (request: PlanRequest, plan: Plan): string[] => [
   ...releaseProblems(request, plan),
 ]
 
-/** Why the members cannot change to the etcd among these images; null if they can. */
+/** Returns an error message if the members cannot move to the etcd version in `images`, otherwise null. */
 export function etcdProblem(members: readonly Member[], images: readonly string[]): string | null {
   const next = images.map((image) => /\/etcd:v?(\d+\.\d+\.\d+)/.exec(image)?.[1]).find(Boolean)
   if (next === undefined)
     return 'the version of the new etcd is unknown: give etcd.local.imageTag a tag such as 3.6.5-0'
   for (const { name, version } of members) {
-    // The quorum check stops the run at a member that does not answer.
+    // Skip a member that does not respond: the quorum check will stop the run.
     if (version === null) continue
     if (versionCompare(`${minorOfEtcd(next)}.0`, `${minorOfEtcd(version)}.0`) < 0)
       return `${name} runs etcd ${version}, whose data ${next} cannot read: correct etcd.local.imageTag`

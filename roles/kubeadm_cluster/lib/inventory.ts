@@ -20,7 +20,7 @@ export interface HostVariables {
   readonly nvidia_runtime?: boolean
 }
 
-/** Fields that the roles must know, with the variables that set them. */
+/** The fields that the roles manage and users must not set, each with the advice for the error message. */
 const reserved = {
   kubeadm_cluster_config: {
     kubernetesVersion: 'use kubeadm_version',
@@ -100,6 +100,6 @@ const ofK3s = new RegExp(
   ].join('|')})$`,
 )
 
-/** Settings that only k3s has. */
+/** Returns the variable names that apply only to k3s. */
 export const k3sOnlyVariables = (names: readonly string[]): string[] =>
   [...new Set(names)].filter((name) => ofK3s.test(name)).sort()

@@ -1,26 +1,26 @@
 import type { ProbeHost } from 'tsplay'
 import { outputText, shellScript } from 'tsplay/kit'
 
-/** A member of etcd. */
+/** An etcd member. */
 export interface Member {
-  /** In decimal: as a number it would be rounded. */
+  /** The ID as a decimal string, because a JavaScript number would lose precision. */
   readonly id: string
-  /** The name of its node; empty until it has started. */
+  /** The node name; empty until the member has started. */
   readonly name: string
   readonly address: string
   readonly learner: boolean
-  /** It has answered a read that needs the quorum. */
+  /** Whether the member answered a read that requires a quorum. */
   readonly healthy: boolean
   readonly version: string | null
 }
 
-/** A host, as far as it identifies a member. */
+/** The properties of a host that identify its etcd member. */
 export interface Identity {
   readonly name: string
   readonly addresses: readonly string[]
 }
 
-/** `etcd URL` asks the gateway of etcd, which writes IDs as texts. */
+/** A shell function: `etcd URL` calls etcd's JSON gateway, which encodes IDs as strings. */
 export const etcdFunction = `etcd() {
   pki=/etc/kubernetes/pki/etcd
   curl -sS --noproxy '*' --connect-timeout 3 --max-time 10 --cacert "$pki/ca.crt" --cert "$pki/healthcheck-client.crt" \\
@@ -65,13 +65,13 @@ function parseList(text: string): readonly RawMember[] {
 
 export interface MemberList {
   readonly members: readonly Member[]
-  /** Why the members are unknown. */
+  /** The reason why the members could not be listed, or null. */
   readonly error: string | null
-  /** No etcd runs on this server. */
+  /** True if no etcd process runs on this server. */
   readonly stopped: boolean
 }
 
-/** Asks the etcd of a server for its members, and each member for its health. */
+/** Lists the members through the server's local etcd, and checks the health of each. */
 export async function readMembers(host: ProbeHost): Promise<MemberList> {
   const said = outputText((await host.query(listing({}))).stdout)
   const raw = parseList(said)
@@ -104,7 +104,7 @@ export const isMemberOf = (member: Member, { name, addresses }: Identity): boole
 
 export const votes = ({ healthy, learner }: Member): boolean => healthy && !learner
 
-/** Why etcd cannot spare the member of a host. Without an answer, it cannot. */
+/** Returns the reason why it is unsafe to stop a host's etcd member, if any. An unknown member list is unsafe too. */
 export function spareProblem({ members, error }: MemberList, host: Identity): string | undefined {
   if (error !== null) return error
   const down = members.filter((member) => !isMemberOf(member, host) && !votes(member))

@@ -1,12 +1,12 @@
 import { fromYaml, splitShellWords } from 'tsplay/kit'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** `emit KEY` prints its input as one line, and `show FILE` a file. */
+/** Shell functions: `emit KEY` prints the key and its stdin in base64 on one line; `show FILE` does the same for a file. */
 export const emitFunctions = `emit() { printf '%s ' "$1"; base64 | tr -d '\\n'; echo; }
 show() { shown=$1; if [ -f "$1" ] && [ -r "$1" ]; then emit "$shown" <"$1"; fi; }
 `
 
-/** Prints the files that decide how a node runs, without any key. */
+/** A script that prints the configuration files of a node. It prints no private keys. */
 export const nodeFilesScript = `${emitFunctions}unit=$(systemctl show kubelet -p ExecStart -p Environment -p EnvironmentFiles -p DropInPaths 2>/dev/null)
 printf '%s\\n' "$unit" | emit unit
 named=$(printf '%s\\n' "$unit" | sed -n 's/^EnvironmentFiles=\\([^ ]*\\).*/\\1/p; s/^DropInPaths=//p')
@@ -21,7 +21,7 @@ kubelet=$(printf '%s\\n' "$unit" | sed -n 's/^ExecStart={ path=\\([^ ]*\\).*/\\1
 [ -z "$kubelet" ] || "$kubelet" --version 2>/dev/null | emit release
 `
 
-/** Texts by their paths, or by the keys of `emit`. */
+/** File contents and command output, keyed by the path or by the key passed to `emit`. */
 export type Texts = Readonly<Record<string, string | undefined>>
 
 export const readTexts = (lines: readonly string[]): Texts =>
@@ -32,7 +32,7 @@ export const readTexts = (lines: readonly string[]): Texts =>
     }),
   )
 
-/** Flags without their dashes. A repeated one has a list. */
+/** Flag values, keyed by the name without dashes. A repeated flag has a list of values. */
 export type Flags = Readonly<Record<string, string | readonly string[]>>
 
 export function flagsOf(words: readonly string[]): Flags {
@@ -48,7 +48,7 @@ export function flagsOf(words: readonly string[]): Flags {
 
 export const lastOf = (flags: Flags, name: string): string | undefined => [flags[name]].flat().at(-1)
 
-/** The values of a property of the kubelet's unit. */
+/** Returns the values of a property of the kubelet's systemd unit. */
 export const unitProperty = (texts: Texts, name: string): string[] =>
   (texts.unit ?? '')
     .split('\n')
@@ -64,7 +64,7 @@ function assignments(file = ''): string[][] {
   ])
 }
 
-/** The command of the kubelet, as systemd expands it from the unit, its drop-ins and its environment files. */
+/** Returns the kubelet's command line as systemd expands it from the unit, its drop-ins and its environment files. */
 export function kubeletCommand(texts: Texts): string[] {
   const environment: Texts = Object.fromEntries([
     ...unitProperty(texts, 'Environment').flatMap((line) =>
@@ -80,12 +80,12 @@ export function kubeletCommand(texts: Texts): string[] {
   )
 }
 
-/** The data of a YAML file; undefined if the node lacks it. */
+/** Parses a YAML file of the node. Returns undefined if the file is missing. */
 export function dataOf<T = Settings>(texts: Texts, path: string): T | undefined {
   try {
     return texts[path] === undefined ? undefined : ((fromYaml(texts[path]) ?? {}) as T)
   } catch {
-    // The error of the parser could quote a secret.
+    // Discard the parser's error, which could quote a secret.
     throw new Error(`${path} is not valid YAML`)
   }
 }

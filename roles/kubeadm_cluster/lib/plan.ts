@@ -3,7 +3,7 @@ import type { ClusterInfo } from './cluster-info.js'
 import { isMemberOf } from './members.js'
 import type { KubeadmFacts, NodeState } from './types.js'
 
-/** A host of this run. */
+/** A host in this run, with its facts and its wanted state. */
 export interface PlannedHost {
   readonly host: string
   readonly server: boolean
@@ -20,29 +20,29 @@ export interface PlanRequest {
   readonly hosts: readonly PlannedHost[]
   /** All servers of the inventory. */
   readonly servers: readonly string[]
-  /** The hosts that may join; null: all. */
+  /** The hosts that may join; null allows all hosts. */
   readonly joinable: readonly string[] | null
   readonly answers: readonly (ClusterInfo & { readonly host: string })[]
   readonly etcd: boolean
   readonly atOnce: string | number
-  /** Discard edits of the manifests. */
+  /** Whether to discard manual edits to the manifests. */
   readonly force: boolean
 }
 
-/** The hosts of each step, in order. */
+/** The hosts for each step, in execution order. */
 export interface Plan {
   readonly init: readonly string[]
-  /** A server whose API answers after `init`, and the answer that it has given. */
+  /** A server whose API is available after `init`. `answer` is its report of the cluster, if it gave one. */
   readonly api_host: string
   readonly answer: ClusterInfo | null
-  /** Whether nothing of the upgrade has happened yet, so that a snapshot is due. */
+  /** Whether to take an etcd snapshot first. True only if the upgrade or etcd change has not started yet. */
   readonly saves: boolean
   readonly upgrade: readonly string[]
   /** The server that runs `kubeadm upgrade apply`. */
   readonly applies: string | null
   readonly configure: readonly string[]
   readonly changes_etcd: boolean
-  /** The servers that record the upload of the ConfigMaps; the first one does it. */
+  /** The servers that record the ConfigMap upload in their state. Only the first one uploads. */
   readonly upload: readonly string[]
   readonly restarts_proxy: boolean
   readonly server_kubelets: readonly string[]
@@ -54,11 +54,11 @@ export interface Plan {
 
 const names = (hosts: readonly PlannedHost[]): string[] => hosts.map(({ host }) => host)
 
-/** Whether the record of a host differs from the inventory in one of these parts. */
+/** Returns whether a host's recorded state differs from its wanted state in any of the keys. */
 export const differs = ({ facts, wanted }: PlannedHost, ...keys: readonly (keyof NodeState)[]): boolean =>
   keys.some((key) => facts.state[key] !== wanted[key])
 
-/** The server that creates the cluster: the one that has begun to, or the first one if no server has anything. */
+/** Returns the server that creates the cluster: the one with an interrupted init, or the first if all servers are unused. */
 function creator({ hosts, answers, etcd }: PlanRequest): PlannedHost | undefined {
   const servers = hosts.filter(({ server }) => server)
   const used = servers.filter(
@@ -70,7 +70,7 @@ function creator({ hosts, answers, etcd }: PlanRequest): PlannedHost | undefined
   return isAlone && only!.facts.state.begun === 'init' ? only : undefined
 }
 
-/** A file does not prove a join: a server whose member was removed must join again. */
+/** Returns whether a host has joined. The state file is not enough: a server whose etcd member was removed must rejoin. */
 function hasJoined(host: PlannedHost, answer: ClusterInfo | null, etcd: boolean): boolean {
   if (host.facts.state.joined === undefined) return false
   return !host.server || !etcd || answer === null || answer.members.some((member) => isMemberOf(member, host))
@@ -98,7 +98,7 @@ export function planCluster(request: PlanRequest): Plan {
       !members.includes(host) &&
       (joinable?.includes(host.host) ?? true),
   )
-  // A broken server is repaired before a working one is touched.
+  // Sort broken servers first, so that they are repaired before a working server is changed.
   const works = ({ host }: PlannedHost) => Number(answers.some((each) => each.host === host))
   const servers = members.filter(({ server }) => server).sort((a, b) => works(a) - works(b))
   const upgrade = mode === 'scale' ? [] : servers.filter((host) => differs(host, 'api_release'))

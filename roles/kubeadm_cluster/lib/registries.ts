@@ -11,7 +11,7 @@ interface Tls {
   readonly insecure_skip_verify?: boolean
 }
 
-/** The variable `registries_config_yaml`: https://docs.k3s.io/installation/private-registry */
+/** The value of `registries_config_yaml`. See https://docs.k3s.io/installation/private-registry */
 export interface RegistrySettings {
   readonly mirrors?: ByHost<{ readonly endpoint?: readonly string[]; readonly rewrite?: unknown }>
   readonly configs?: ByHost<{ readonly auth?: Login; readonly tls?: Tls }>
@@ -21,7 +21,7 @@ const hostsDir = '/etc/containerd/certs.d'
 const certificatesDir = '/etc/kubernetes/tsplay/registries.d'
 const header = '# Written by tsplay.'
 
-/** Settings that containerd cannot follow. */
+/** Returns an error message for each setting that is invalid or that containerd does not support. */
 export function registryProblems(settings: RegistrySettings): string[] {
   const { mirrors, configs, ...others } = settings
   return [
@@ -38,7 +38,7 @@ export function registryProblems(settings: RegistrySettings): string[] {
   ]
 }
 
-/** A file of `registry_files` is found by its name, so that one inventory fits both distributions. */
+/** Returns the TLS lines of a hosts.toml. Matches `registry_files` by base name, so one inventory works for k3s and kubeadm. */
 function tlsLines(tls: Tls, copied: readonly string[]): string[] {
   const path = (file: string) =>
     JSON.stringify(copied.includes(basename(file)) ? `${certificatesDir}/${basename(file)}` : file)
@@ -50,7 +50,7 @@ function tlsLines(tls: Tls, copied: readonly string[]): string[] {
   ]
 }
 
-/** A hosts.toml for each registry. containerd tries the mirrors in order, and then the registry itself. */
+/** Renders a hosts.toml for each registry. containerd tries the mirrors in order, and then the registry itself. */
 export function hostsFiles({ mirrors, configs }: RegistrySettings, copied: readonly string[]) {
   const tlsOf = (host: string) => tlsLines((configs?.[host] ?? configs?.['*'])?.tls ?? {}, copied)
   const mirrorLines = (endpoint: string) => {
@@ -65,7 +65,7 @@ export function hostsFiles({ mirrors, configs }: RegistrySettings, copied: reado
   }
   return Object.keys({ ...mirrors, ...configs }).map((host) => {
     const endpoints = (mirrors?.[host] ?? mirrors?.['*'])?.endpoint ?? []
-    // containerd 1.6 needs the table `host`, even if it is empty.
+    // containerd 1.6 requires the `host` table, even if it is empty.
     const lines = [header, ...tlsOf(host), '[host]', ...endpoints.flatMap(mirrorLines)]
     return {
       dest: `${hostsDir}/${host === '*' ? '_default' : host}/hosts.toml`,
@@ -81,7 +81,7 @@ const loginFields = {
   identity_token: 'identitytoken',
 }
 
-/** The part of the settings that belongs in config.toml. */
+/** Returns the registry settings that belong in containerd's config.toml. */
 export function containerdRegistries({ mirrors, configs }: RegistrySettings): Registries {
   const logins = Object.entries(configs ?? {}).flatMap(([host, config]) => {
     const fields = Object.entries(loginFields).flatMap(([given, name]) =>

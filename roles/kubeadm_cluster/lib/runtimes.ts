@@ -7,6 +7,6 @@ export const sockets: Readonly<Record<string, string>> = {
 
 const pathOf = (socket: string): string => socket.replace(/^(unix:\/\/)?(\/var(?=\/run\/))?/, '')
 
-/** The runtime that listens on a socket; undefined for any other socket. */
+/** Returns the runtime that listens on a socket, or undefined for an unknown socket. */
 export const runtimeOf = (socket: string): string | undefined =>
   Object.keys(sockets).find((name) => pathOf(sockets[name]!) === pathOf(socket))

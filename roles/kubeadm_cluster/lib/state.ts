@@ -2,7 +2,7 @@ import { sha256 } from 'tsplay/kit'
 import { addressOf, etcdDirOf, kubeletFiles } from './documents.js'
 import type { NodeSettings, NodeState } from './types.js'
 
-/** The order of keys in an inventory must not restart a server. */
+/** A JSON replacer that sorts keys, so that reordering keys in the inventory does not restart a server. */
 const sorted = (_key: string, value: unknown): unknown =>
   value?.constructor === Object
     ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
@@ -10,7 +10,7 @@ const sorted = (_key: string, value: unknown): unknown =>
 
 const digest = (...parts: readonly unknown[]): string => sha256(JSON.stringify(parts, sorted)).slice(0, 16)
 
-/** What cannot change once a node has joined, by the names of the variables. */
+/** Returns the settings that cannot change after a node has joined, keyed by variable name. */
 export function fixedSettings(node: NodeSettings): Record<string, string> {
   const { networking, controlPlaneEndpoint, etcd } = node.cluster
   const ofCluster = {
@@ -34,7 +34,7 @@ export function fixedSettings(node: NodeSettings): Record<string, string> {
   }
 }
 
-/** The record of a node that has all settings of the inventory. */
+/** Returns the state that a node records once all inventory settings are applied. */
 export function wantedState(node: NodeSettings): NodeState {
   const { cluster, files, proxy } = node
   const patchesOf = (target: RegExp) => node.patches.filter((patch) => target.test(patch.target))

@@ -1,4 +1,4 @@
-/** The shell functions that the scripts of the module kubeadm_step can call. */
+/** The shell functions available to the scripts that the kubeadm_step module runs. */
 export const stepFunctions = `# record KEYS LINES: deletes these keys from the state of the host, and adds the lines.
 record() {
   (
