@@ -1,13 +1,13 @@
 import type { Installed, Settings, SystemFacts, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Found } from './found.js'
 
-/** The lines of /etc/kubernetes/tsplay/state, by their first words. A step records its part after it has succeeded. */
+/** The contents of /etc/kubernetes/tsplay/state, one "KEY VALUE" per line. Each step records its keys after it succeeds. */
 export interface NodeState {
   readonly role: string
-  /** The step that has begun and not ended: init, join, upgrade or restore. */
+  /** The step that has started but not finished: init, join, upgrade or restore. */
   readonly begun?: string
   readonly joined?: string
-  /** Another tool has made the node: its runtime and its CNI plugins are left alone. */
+  /** Set if another tool created the node. tsplay then does not manage its runtime and CNI plugins. */
   readonly adopted?: string
   readonly etcd_dir: string
   /** The settings that cannot change, as JSON. */
@@ -16,7 +16,7 @@ export interface NodeState {
   readonly release: string
   readonly api_release: string
   readonly driver: string
-  /** Digests of settings. `mounted` covers what a component reads only at its start; `cluster` and `proxy` are in ConfigMaps. */
+  /** Hashes of settings. `mounted` covers files that components read only at startup; `cluster` and `proxy` cover ConfigMaps. */
   readonly kubelet: string
   readonly kubelet_patches: string
   readonly control_plane: string
@@ -28,27 +28,27 @@ export interface NodeState {
 
 export interface KubeadmFacts extends Installed {
   readonly unit: Text
-  /** Static pods keep their ports while the kubelet is stopped. */
+  /** Whether the node may be using its ports. Static pods keep them open even while the kubelet is stopped. */
   readonly holds_ports: boolean
   readonly state: Partial<NodeState>
-  /** The host is a node that tsplay has not configured; `found` describes it. */
+  /** True if the host is a node that tsplay has not configured. `found` then describes it. */
   readonly foreign: boolean
   readonly found: Found | null
-  /** The directory of etcd that the node uses; null on a host that is no node. */
+  /** The node's etcd data directory; null if the host is not a node. */
   readonly etcd_dir: Text
-  /** The host has data of etcd. */
+  /** Whether the host has etcd data. */
   readonly has_data: boolean
-  /** A step of an earlier run still runs. */
+  /** Whether a step of an earlier run is still running. */
   readonly busy: boolean
-  /** SHA-256 of the certificate of the CA, and of the files of the kubelet. */
+  /** The SHA-256 hashes of the CA certificate and of the kubelet's drop-ins. */
   readonly ca: Text
   readonly kubelet_files: Text
-  /** Manifests of the control plane that differ from what kubeadm wrote. */
+  /** The control plane manifests that were edited after kubeadm wrote them. */
   readonly edited: readonly string[]
   /** The files in /opt/tsplay-kubeadm, as RELEASE/NAME. */
   readonly staged: readonly string[]
   readonly missing: readonly string[]
-  /** The release of the installed containerd. */
+  /** The installed containerd version. */
   readonly containerd: Text
 }
 
@@ -71,7 +71,7 @@ export interface Component {
   readonly certSANs?: readonly string[]
 }
 
-/** A ClusterConfiguration without its release. */
+/** A ClusterConfiguration without `kubernetesVersion`. */
 export interface ClusterDocument {
   readonly controlPlaneEndpoint: string
   readonly imageRepository: string
@@ -91,12 +91,12 @@ export interface Patch {
   readonly patch: unknown
 }
 
-/** The variable `kubeadm_settings`. */
+/** The value of the `kubeadm_settings` variable. */
 export interface NodeSettings {
   readonly server: boolean
   readonly name: string
   readonly addresses: string
-  /** The address of its API server and its etcd; null: the first of `addresses`. */
+  /** The address that the API server and etcd advertise. If null, the first of `addresses` is used. */
   readonly advertise: Text
   readonly port: number
   readonly release: string

@@ -28,7 +28,10 @@ const deleteNode = shellScript(
   `${kubectlFunction}${retryFunction}retry kube delete node "$node" --ignore-not-found --timeout=60s`,
 )
 
-/** Removes the member of a host, and returns whether it had one. A request that timed out may have had its effect: only the list tells. */
+/**
+ * Removes the etcd member of a host, and returns whether it had one.
+ * Success is judged by the member list, because a request that timed out may still have taken effect.
+ */
 async function leaveEtcd(host: ProbeHost, node: Identity, timeout: number): Promise<boolean> {
   let reason = ''
   let found = false
@@ -52,7 +55,7 @@ async function leave(host: ProbeHost, given: z.output<typeof args>, node: Identi
   const { code, stdout, stderr } = await host.run(
     deleteNode({ kubectl: kubectlLine(given.kubectl), node: node.name }),
   )
-  // Without its member, a server must not start again.
+  // Once the member is removed, report the server as gone even if deleting its node failed: it must not start again.
   if (code !== 0 && !hadMember) throw new ModuleFailure(outputText(stderr).split('\n').at(-1)!)
   return hadMember || stdout.length > 0 ? 'gone' : 'absent'
 }

@@ -26,7 +26,7 @@ const args = z.strictObject({
 
 type Args = z.output<typeof args> & { readonly program?: Buffer | string }
 
-// The output goes to a file: a closed connection must not end kubeadm with SIGPIPE.
+// Redirect the output to a file, so that a closed connection cannot kill kubeadm with SIGPIPE.
 const script = shellScript(
   'kubeadm-step',
   'apply',
@@ -54,7 +54,7 @@ sed -nE 's/^[[:space:]]*\\[WARNING ([^]]*)\\]/\\1/p; s/^W[0-9]{4} [^]]*\\] //p' 
 exit "$code"`,
 )
 
-/** Warnings of every upgrade, and of every cluster whose API address has its own port. */
+/** Matches harmless warnings: kubeadm prints one in every upgrade, and one whenever the API endpoint has its own port. */
 const expected = /^Using temporary directory|port specified in controlPlaneEndpoint/
 
 const linesOf = (values: Args['after']): string =>

@@ -1,4 +1,4 @@
-# Before any host is contacted.
+# Validates the inventory before any host is contacted.
 - name: Check the settings of kubeadm
   assert:
     that: kubeadm_problems.length === 0

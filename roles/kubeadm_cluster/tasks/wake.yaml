@@ -1,4 +1,4 @@
-# Brings the cluster to rest, so that its state can be read.
+# Waits for unfinished steps, starts stopped kubelets, and then reads the cluster state.
 - name: Wait for the step of an earlier run
   command: { argv: [flock, -w, '<%= kubeadm_timeout * 10 %>', /run/tsplay-kubeadm/lock, 'true'] }
   check_mode: false
@@ -9,7 +9,7 @@
   setup: { gather_subset: ['!all', '!min', kubeadm] }
   when: facts.kubeadm.busy
 
-# Also after an unfinished join: the quorum may need the member of that server.
+# Start it after an unfinished join too, because the quorum may depend on that server's etcd member.
 - name: Start a stopped kubelet
   service: { name: kubelet, state: started, enabled: true }
   when: kubeadm_was_started && !facts.kubeadm.foreign && (vars.kubeadm_selected ?? ansible_play_hosts_all).includes(inventory_hostname)

@@ -3,7 +3,7 @@ import type { Hosts, Removal, Settings, Text } from 'tsplay/roles/kube_cluster/l
 import type { HostFacts } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
 import { containerdProblem, containerdWarning } from '../lib/containerd.js'
 
-/** The result of the step `check`. */
+/** Returns the problems and warnings of a host, for the distribution's `check` step. */
 export const kubeadmHostCheck = pure(
   (input: {
     facts: HostFacts
@@ -27,7 +27,7 @@ export const kubeadmHostCheck = pure(
     const { container_runtime: runtime, kubeadm_release: release } = input
     const containerd = runtime === 'containerd' && release !== null && facts.kubeadm.containerd
     const tooOld = containerd ? containerdProblem(containerd, release) : false
-    // It runs, and kubeadm_adopt compares its settings with the inventory.
+    // Skip the other checks: the node is already running, and kubeadm_adopt compares its settings with the inventory.
     if (facts.kubeadm.foreign) return { problems: tooOld ? [tooOld] : [], warnings: [] }
     const allowsSwap =
       facts.kubeadm.state.adopted !== undefined ||
@@ -81,7 +81,7 @@ export const kubeadmHostCheck = pure(
   },
 )
 
-/** The leaving server that this node reaches the API through; null if there is none. */
+/** Returns the name of the server being removed if it is this node's API endpoint, otherwise null. */
 export const kubeadmLeavingEndpoint = pure(
   ({ facts, kube_removal: removal }: { facts: HostFacts; kube_removal: Removal }) => {
     const { found, state } = facts.kubeadm

@@ -3,7 +3,7 @@ import type { Hosts, HostVars, Settings, TaskResult } from 'tsplay/roles/kube_cl
 import type { ClusterInfo } from 'tsplay/roles/kubeadm_cluster/lib/cluster-info.js'
 import type { HostFacts, NodeState } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
 
-/** The result of the step `status`. */
+/** Returns the status lines of a host, for the distribution's `status` step. */
 export const kubeadmStatusText = pure(
   (input: { facts: HostFacts & { firewall: Settings }; kubeadm_certificate_files: TaskResult }) => {
     const { kubeadm, firewall } = input.facts
@@ -16,7 +16,7 @@ export const kubeadmStatusText = pure(
   },
 )
 
-/** The result of the step `members`. */
+/** Returns the etcd membership and the problems of the servers, for the distribution's `members` step. */
 export const kubeadmStatusMembers = pure(
   (input: {
     kubeadm_answers: readonly ClusterInfo[]

@@ -1,7 +1,7 @@
 import { versionCompare } from 'tsplay/kit'
 import { minorOf } from 'tsplay/roles/kube_cluster/lib/releases.js'
 
-/** The first release of each line of containerd that supports a minor release of Kubernetes, from containerd's RELEASES.md. */
+/** The minimum version in each containerd series, by Kubernetes minor version. Source: containerd's RELEASES.md. */
 const supported: Readonly<Record<number, readonly string[]>> = {
   32: ['1.6.36', '1.7.24', '2.0.1'],
   33: ['1.6.36', '1.7.24', '2.0.4'],
@@ -12,7 +12,7 @@ const supported: Readonly<Record<number, readonly string[]>> = {
 
 const lineOf = (version: string): string => version.replace(/\d+$/, '')
 
-/** The kubelet needs a call of the CRI that containerd 1 lacks, from v1.38 on. */
+/** Rejects containerd 1.x for Kubernetes v1.38 and later, whose kubelet needs a CRI call that 1.x lacks. */
 export const containerdProblem = (version: string, release: string): string | false =>
   minorOf(release) >= 38 &&
   version.startsWith('1.') &&

@@ -8,7 +8,7 @@
   ignore_unreachable: true
   register: kube_cluster_info
 
-# Servers that --limit leaves out are not down.
+# Servers that --limit excludes may still be running, so query them too.
 - name: Read the nodes from a server outside this run
   kubeadm_cluster_info: *query
   delegate_to: <%= item %>

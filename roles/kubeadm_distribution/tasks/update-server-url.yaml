@@ -1,4 +1,4 @@
-# A node of kubeadm knows one address of the API, and keeps it.
+# The API endpoint of a kubeadm node cannot change, so this step only checks that the endpoint's server is not being removed.
 - name: Gather the facts of kubeadm
   setup: { gather_subset: ['!all', '!min', kubeadm] }
 

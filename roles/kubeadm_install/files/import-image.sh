@@ -1,6 +1,6 @@
 #!/bin/sh
-# Imports an archive into the container runtime, and replaces it with an empty file that records this.
-# import-image.sh RUNTIME DIRECTORY ARCHIVE RECORD
+# Imports an image archive into the container runtime, and replaces the archive with an empty marker file.
+# Usage: import-image.sh RUNTIME DIRECTORY ARCHIVE MARKER
 set -e
 cd "$2"
 case $1 in

@@ -1,5 +1,6 @@
 #!/bin/sh
-# Network plugins install themselves in /opt/cni/bin, and expect the standard plugins there. portmap comes last: it marks the end.
+# Links the standard CNI plugins into /opt/cni/bin, where network plugins install themselves and expect to find them.
+# portmap is linked last, because the role checks for it to decide whether this script has completed.
 set -e
 for folder in /usr/lib/cni /usr/libexec/cni; do
   [ -x "$folder/portmap" ] || continue

@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'tsplay/kit'
 import { kubeControllerPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** The directory of the release on the controller; null without `airgap_dir`. */
+/** Returns the directory of the release on the controller, or null if `airgap_dir` is not set. */
 export const kubeadmAirgapDir = pure(
   (input: { airgap_dir?: Text; inventory_dir?: Text; kubeadm_release: string }) =>
     input.airgap_dir
@@ -23,7 +23,10 @@ function program(dir: string, name: string) {
   return { name, src, sha256 }
 }
 
-/** The binaries and image archives for a host. `record` names an archive with its size and time, so a changed one is imported again. */
+/**
+ * Lists the binaries and image archives for a host.
+ * `record` is the name of a marker file. It includes the archive's size and mtime, so a changed archive is imported again.
+ */
 export function kubeadmAirgapFiles(input: {
   kubeadm_airgap_dir: Text
   facts: { arch: string }

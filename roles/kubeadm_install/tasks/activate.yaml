@@ -1,4 +1,4 @@
-# Gives the programs in kubeadm_activated the release of the inventory.
+# Switches the programs in kubeadm_activated to the release that the inventory sets.
 - name: Link the binaries
   file: { path: '<%= kubeadm_bin_dir %>/<%= item %>', src: '<%= kubeadm_release_dir %>/<%= item %>', state: link, force: true }
   loop: <%= kubeadm_activated %>

@@ -1,5 +1,5 @@
-# For prepare.yaml: nothing here depends on another host.
-# Later runs trust a host with a recorded role, so data of another etcd must be found first.
+# Tasks for the prepare.yaml playbook. None of them depends on another host.
+# Check for leftover etcd data first, because later runs skip that check once the host has a recorded role.
 - include_role: { name: kubeadm_distribution, tasks_from: check }
 
 - name: Report problems
@@ -8,7 +8,7 @@
     fail_msg: <%= kube_check.problems.join('; ') %>
     quiet: true
 
-# On a node, new settings need a restart in its turn.
+# Skip existing nodes, because new settings would need a rolling restart there.
 - name: Prepare a new host
   when: "!facts.kubeadm.holds_ports"
   block:
@@ -16,6 +16,6 @@
 
     - include_role: { name: container_runtime }
 
-# cluster.yaml adopts such a node first.
+# Skip nodes that tsplay has not configured: cluster.yaml must adopt them first.
 - import_tasks: main.yaml
   when: "!facts.kubeadm.foreign"

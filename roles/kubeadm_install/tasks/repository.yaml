@@ -1,4 +1,4 @@
-# apt refuses a repository that two files list with different keys.
+# apt rejects a repository that two files list with different keys.
 - name: Look for the apt repository in other files
   inspect:
     script: grep -hs '^[^#]' /etc/apt/sources.list $(ls /etc/apt/sources.list.d/*.list /etc/apt/sources.list.d/*.sources 2>/dev/null | grep -v /tsplay-kubernetes) | grep -cF -e "$1"; exit 0
@@ -19,7 +19,7 @@
   environment: <%= kubeadm_download_environment %>
   when: facts.package_manager === 'apt' && kubeadm_other_sources.stdout === '0'
 
-# Not after a change of the repository alone: a run may have ended between both tasks.
+# Update even if the repository is unchanged, because an earlier run may have been interrupted between these two tasks.
 - name: Update the package index
   apt: { update_cache: true, cache_valid_time: 0, lock_timeout: 600 }
   when: facts.package_manager === 'apt' && facts.kubeadm.installed !== kubeadm_release

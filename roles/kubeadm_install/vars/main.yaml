@@ -1,4 +1,4 @@
-# Each release has its own directory. A node switches to it in its turn.
+# Each release has its own directory. A node switches to the new one during the rolling upgrade.
 kubeadm_release_dir: /opt/tsplay-kubeadm/<%= kubeadm_release %>
 # An adopted node keeps its own programs until its release changes.
 kubeadm_keeps_programs: <%= kubeadm_state.adopted !== undefined && [kubeadm_state.release, kubeadm_state.api_release].every(each => each === kubeadm_release) %>

@@ -12,7 +12,8 @@ const agentsOf = (groups: Groups): Hosts => groups.kube_node ?? groups['kube-nod
 const nodesOf = (groups: Groups): Hosts => [...new Set([...serversOf(groups), ...agentsOf(groups)])]
 
 /**
- * The hosts to translate: none if the inventory has a group of servers. Without either, the pattern of that group, which is an error.
+ * Returns the hosts of a kubespray inventory, or none if the inventory already has tsplay's server group.
+ * Otherwise returns the name of that missing group, which fails as a host pattern.
  * `server_group` must come from the inventory, not from the defaults of a role.
  */
 export const kubeadmKubesprayHosts = pure(
@@ -37,7 +38,7 @@ export const kubeadmKubesprayGroups = pure(({ groups }: { groups: Groups }) =>
   })),
 )
 
-/** Variables of connections, of the run, and of tsplay's roles. */
+/** Matches connection variables, special variables and tsplay's own variables, which are never reported as unused. */
 const others = new RegExp(
   `^(${[
     '(ansible|inventory|playbook|role|tsplay|k3s|firewall|preflight|node_prep|container_runtime|cgroup_driver|api)(_.*)?',
@@ -47,7 +48,7 @@ const others = new RegExp(
   ].join('|')})$`,
 )
 
-/** The arguments of add_host for each node, the settings that are refused, and those that have no effect. */
+/** Translates a kubespray inventory. Returns the add_host arguments for each node, the problems, and the warnings. */
 export const kubeadmFromKubespray = pure(
   ({ groups, hostvars }: { groups: Groups; hostvars: HostVars<Settings> }) => {
     const used = new Set<string>()
@@ -59,13 +60,13 @@ export const kubeadmFromKubespray = pure(
       }
     const nodes = nodesOf(groups)
     const hosts = nodes.map((name) => {
-      // A variable of tsplay in the inventory wins.
+      // A tsplay variable in the inventory takes precedence over the translated value.
       const added = Object.entries(translate(name, reader(name))).filter(
         ([key]) =>
           key === 'distribution' ||
           [key, key.replace(/^cluster_/, 'k3s_')].every((each) => hostvars[name]![each] === undefined),
       )
-      // Until v2.26, kubespray's sample has a mapping that turns patches off.
+      // Up to v2.26, kubespray's sample inventory sets kubeadm_patches to a mapping that disables patches.
       const hasList = Array.isArray(hostvars[name]!.kubeadm_patches ?? [])
       return { name, ...Object.fromEntries(added), ...(hasList ? {} : { kubeadm_patches: [] }) }
     })

@@ -3,13 +3,13 @@ import { fromYaml } from 'tsplay/kit'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { isOn, present, type Read } from './read.js'
 
-/** Without bodies, the log can hold no secret. */
+/** The default audit rules. They log no request bodies, so the log cannot contain secrets. */
 const defaultRules = [
   { level: 'None', nonResourceURLs: ['/healthz*', '/livez*', '/readyz*', '/version'] },
   { level: 'Metadata', omitStages: ['RequestReceived'] },
 ]
 
-/** The flags, volumes and files of the API server for `kubernetes_audit`. */
+/** Returns the API server's flags, volumes and files for `kubernetes_audit`. */
 export function audit(read: Read): { args: Settings; volumes: Settings[]; files?: Settings } {
   if (!isOn(read('kubernetes_audit', false))) return { args: {}, volumes: [] }
   const path = read('audit_log_path', '/var/log/audit/kube-apiserver-audit.log')
@@ -47,11 +47,11 @@ export function audit(read: Read): { args: Settings; volumes: Settings[]; files?
 
 export const usesCilium = (read: Read): boolean => read<string>('kube_network_plugin', 'calico') === 'cilium'
 
-/** Older releases of kubespray call it `strict`. */
+/** Returns whether Cilium replaces kube-proxy. Older kubespray releases use the value `strict` instead of true. */
 export const ciliumReplacesProxy = (read: Read): boolean =>
   usesCilium(read) && /^(true|strict)$/i.test(String(read('cilium_kube_proxy_replacement', false)))
 
-/** Cilium takes the network of each node from Kubernetes. Without kube-proxy, its chart looks up the address of the API. */
+/** Returns the Cilium chart. Pod subnets come from Kubernetes; without kube-proxy, the chart detects the API address. */
 export const ciliumChart = (read: Read): Settings => ({
   name: 'cilium',
   repo: 'https://helm.cilium.io',
@@ -64,7 +64,7 @@ export const ciliumChart = (read: Read): Settings => ({
   },
 })
 
-/** The address that kube-vip would give the API. */
+/** Returns the virtual IP that kube-vip would assign to the API, if it is enabled. */
 export const virtualAddress = (read: Read): string | undefined =>
   isOn(read('kube_vip_enabled', false)) && isOn(read('kube_vip_controlplane_enabled', false))
     ? read('kube_vip_address', undefined)

@@ -3,7 +3,7 @@ import { usesCilium, virtualAddress } from './features.js'
 import { isOn, type Read } from './read.js'
 import { networks } from './translate.js'
 
-/** Settings whose other values would give a different cluster than the inventory describes: the supported value, and the remedy. */
+/** Settings with only one supported value, as [value, remedy]. Ignoring another value would create the wrong cluster. */
 const restricted: Readonly<Record<string, readonly [string | boolean, string]>> = {
   ipv6_stack: [false, 'set kubeadm_pod_subnet and kubeadm_service_subnet instead'],
   enable_dual_stack_networks: [false, 'set kubeadm_pod_subnet and kubeadm_service_subnet instead'],
@@ -13,7 +13,7 @@ const restricted: Readonly<Record<string, readonly [string | boolean, string]>> 
   dns_mode: ['coredns', 'remove it'],
 }
 
-/** A variable of tsplay replaces the translated one, and with it these features. */
+/** Finds kubespray features that would be lost because a tsplay variable overrides the translated value. */
 function conflicts(read: Read): (string | false)[] {
   const has = (name: string) => read<unknown>(name, undefined) !== undefined
   const charts = read<readonly Settings[] | undefined>('cluster_charts', read('k3s_charts', undefined))
@@ -30,7 +30,7 @@ function conflicts(read: Read): (string | false)[] {
   ]
 }
 
-/** The settings of a host that tsplay cannot follow. */
+/** Returns an error message for each setting of a host that tsplay does not support. */
 export function refusals(read: Read): string[] {
   const plugin = read('kube_network_plugin', 'calico')
   return [
@@ -52,7 +52,7 @@ export function refusals(read: Read): string[] {
   ].filter((problem) => problem !== false)
 }
 
-/** Settings that are followed in another way than kubespray does. */
+/** Returns a warning for each setting that tsplay implements differently from kubespray. */
 export function differences(read: Read): string[] {
   const etcd = read<string>('etcd_deployment_type', 'host')
   const address = virtualAddress(read)

@@ -33,11 +33,11 @@ function component(
   }
 }
 
-/** The variables of tsplay for a host. The fallbacks are the defaults of kubespray. */
+/** Translates the kubespray variables of a host to tsplay variables. The fallback values are kubespray's defaults. */
 export function translate(host: string, read: Read): Settings {
   const given = read<{ address?: string; port?: number } | undefined>('loadbalancer_apiserver', undefined)
   const address = virtualAddress(read)
-  // HAProxy needs another port than the API server.
+  // Ignore the configured port with a virtual IP, because HAProxy cannot share a port with the API server.
   const balancer: typeof given = address === undefined ? given : { address }
   const audited = audit(read)
   const etcdDir = read<string>('etcd_data_dir', '/var/lib/etcd')

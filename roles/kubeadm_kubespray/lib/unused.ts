@@ -1,14 +1,14 @@
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { isOn } from './read.js'
 
-/** The switches that kubespray's sample inventories of v2.23 to v2.31 turn off, besides those that `isSwitch` knows. */
+/** The flags that are false in kubespray's sample inventories (v2.23 to v2.31), beyond those that `isSwitch` matches. */
 const turnedOff =
   `no_proxy_exclude_workers kube_webhook_token_auth kube_webhook_token_auth_url_skip_tls_verify ntp_manage_config
   unsafe_show_logs allow_unsupported_distribution_setup docker_container_storage_setup docker_dns_servers_strict docker_iptables_enabled
   kube_network_plugin_multus nodelocaldns_bind_metrics_host_ip volume_cross_zone_attachment auto_renew_certificates
   remove_anonymous_access cilium_l2announcements`.split(/\s+/)
 
-/** Their other values, as text. */
+/** The values in the sample inventories. They are compared as strings. */
 const defaults: Settings = {
   ...Object.fromEntries(turnedOff.map((name) => [name, false])),
   loadbalancer_apiserver_port: 6443,
@@ -49,15 +49,15 @@ const defaults: Settings = {
 }
 
 /**
- * Never read: the sample computes these from others, and one of them writes a file. The rest belongs to network plugins that are
- * refused.
+ * Variables that are never evaluated. The sample inventory derives some from other variables, and evaluating one of them
+ * writes a file. The rest belong to unsupported network plugins.
  */
 const skipped =
   /^(kubeadm_certificate_key|credentials_dir|kube_apiserver_ip|metallb_speaker_enabled|skydns_server.*|(kube_ovn|macvlan)_.*|enable_nat_default_gateway)$/
 
 const isSwitch = (name: string): boolean => /^(enable|deploy)_|_enabled$/.test(name)
 
-/** Splits the variables that have no effect into features that are on and changed settings. Only switches and known names are evaluated. */
+/** Splits unused variables into enabled features and changed settings. Evaluates only switches and names in `defaults`. */
 export function unusedVariables(names: readonly string[], variables: Settings) {
   const textOf = (name: string) => {
     try {
@@ -65,7 +65,7 @@ export function unusedVariables(names: readonly string[], variables: Settings) {
         .trim()
         .replace(/^\[\]$/, '')
     } catch {
-      // It needs a default of kubespray's roles, so the inventory has set it.
+      // The value refers to a default of kubespray's roles, so treat it as changed by the user.
       return undefined
     }
   }

@@ -1,4 +1,4 @@
-# kubespray creates k8s_cluster during its run, and group_vars/k8s_cluster depends on it.
+# kubespray creates the k8s_cluster group at run time. Add it here too, so that group_vars/k8s_cluster applies.
 - name: Put the hosts into the groups of tsplay
   add_host: { name: <%= item.name %>, groups: <%= item.groups %> }
   loop: <%= kubeadmKubesprayGroups({ groups }) %>

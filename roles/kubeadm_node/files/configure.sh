@@ -1,11 +1,12 @@
 #!/bin/sh
-# Rewrites the manifests of a running server, one component at a time. configure.sh [etcd] [mounted]
+# Rewrites the manifests of a running server, one component at a time.
+# Usage: configure.sh [etcd] [mounted]
 changed=" $* "
 cd /etc/kubernetes || exit
 [ ! -e tsplay/manifests/etcd.yaml ] || cmp -s tsplay/manifests/etcd.yaml manifests/etcd.yaml || changed="$changed etcd "
 forget_manifests
 
-# The kubelet restarts a pod only for other data, not for other comments or another layout.
+# Hashes the parsed manifest, because the kubelet does not restart a pod if only comments or formatting change.
 content_of() {
   kubectl patch --local --type merge --patch '{}' --output json --filename "manifests/$1.yaml" 2>&1 | cksum
 }
@@ -24,7 +25,7 @@ rewrite() {
   esac
 }
 
-# A component must not wait for its image while it is down.
+# Pull the images first, so that no component is down while its image downloads.
 phase preflight --ignore-preflight-errors=all
 case $changed in
   *' etcd '*)

@@ -1,6 +1,6 @@
 #!/bin/sh
-# init.sh IGNORED_CHECKS encrypt|plain
-# A second attempt keeps the CAs and the data of the first: somebody may have used that cluster.
+# Usage: init.sh IGNORED_CHECKS encrypt|plain
+# A retry keeps the CAs and the data of the first attempt, because that cluster may already have been used.
 systemctl daemon-reload
 systemctl enable kubelet
 cd /etc/kubernetes || exit
@@ -21,13 +21,13 @@ END
 fi
 
 for attempt in 1 2 3; do
-  # A failed attempt may have had other settings, and its components keep their ports.
+  # A failed attempt may have left files with different settings, and components that still occupy their ports.
   rm -f ./*.conf pki/apiserver.crt pki/apiserver.key
   if [ -z "$(components)" ]; then ignored=$1; else ignored=all; fi
   if { said=$(kubeadm init --config tsplay/init.yaml --skip-token-print --skip-phases=show-join-command \
     "--ignore-preflight-errors=$ignored" 2>&1 >&3); } 3>&1; then break; fi
   printf '%s\n' "$said" >&2
-  # A load balancer may close its connections when the API becomes ready, and kubeadm does not repeat every request.
+  # Retry connection errors: a load balancer may drop connections when the API becomes ready, and kubeadm does not always retry.
   printf '%s\n' "$said" | grep -qE '^error.*(EOF|connection reset by peer|connection lost)$' || exit 1
   [ "$attempt" -lt 3 ] || exit 1
 done

@@ -1,5 +1,5 @@
 #!/bin/sh
-# join.sh IGNORED_CHECKS
+# Usage: join.sh IGNORED_CHECKS
 systemctl daemon-reload
 systemctl enable kubelet
 kubeadm join --config /etc/kubernetes/tsplay/join.yaml "--ignore-preflight-errors=$1"

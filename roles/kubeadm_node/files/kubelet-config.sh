@@ -1,5 +1,6 @@
 #!/bin/sh
-# Other phases migrate the files of the kubelet, such as its flags for v1.35. A server has run them with its control plane.
+# Agents need all upgrade phases, because other phases also migrate kubelet files, such as the flags for v1.35.
+# A server has already run those phases when it upgraded its control plane.
 if [ -z "$(components)" ]; then
   upgrade node
 else

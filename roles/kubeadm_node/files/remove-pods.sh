@@ -1,5 +1,6 @@
 #!/bin/sh
-# Removes the pods that a drain leaves: with another cgroup driver, their containers could not restart. remove-pods.sh RUNTIME
+# Removes the pods that remain after a drain, because their containers could not restart with a different cgroup driver.
+# Usage: remove-pods.sh RUNTIME
 systemctl stop kubelet
 case $1 in
   containerd)

@@ -3,8 +3,8 @@ systemctl daemon-reload
 systemctl restart kubelet
 [ -n "$(components)" ] || exit 0
 
-# A kubelet of another release may give static pods other IDs, and replaces them a while after its start. Until then, the old ones
-# look healthy, and the next server would restart too early.
+# A new kubelet version may assign new IDs to the static pods, and then replaces them some time after it starts.
+# Wait for the new pods: the old ones still report healthy, so the next server would restart too early.
 is_current() {
   [ -n "$1" ] && grep -qF -e "$ids" "/proc/$1/cgroup"
 }

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Prints the keys that all servers share, as a tar archive in base64.
+# Prints the keys that all servers share, as a base64-encoded tar archive.
 cd /etc/kubernetes/pki || exit 1
 set -- ca.crt ca.key sa.key sa.pub front-proxy-ca.crt front-proxy-ca.key
 ls "$@" >/dev/null || exit 1

@@ -1,11 +1,11 @@
 #!/bin/sh
-# upgrade.sh apply RELEASE --yes | node
-# After an interruption, the only API server may still restart.
+# Usage: upgrade.sh apply RELEASE --yes | node
+# After an interrupted run, the only API server may still be restarting.
 wait_until 'the API is ready' kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=10s get --raw /readyz
 forget_manifests
 upgrade "$@"
 wait_for_components
 wait_for_leader
 keep_manifests
-# kubeadm's copies of a running etcd are large, and not consistent.
+# Delete kubeadm's etcd backups: they are large, and inconsistent because etcd was running during the copy.
 rm -rf /etc/kubernetes/tmp/kubeadm-backup-etcd-*

@@ -1,5 +1,5 @@
 #!/bin/sh
-# upload.sh [coredns] [kube-proxy] [restart]
+# Usage: upload.sh [coredns] [kube-proxy] [restart]
 phase upload-config kubeadm
 for word; do
   if [ "$word" = restart ]; then kube rollout restart --namespace kube-system daemonset/kube-proxy; else phase addon "$word"; fi

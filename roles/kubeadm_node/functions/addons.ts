@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
 
-/** The arguments of upload.sh. kube-proxy reads its settings only at its start. */
+/** Returns the arguments for upload.sh. kube-proxy needs `restart` because it reads its settings only at startup. */
 export const kubeadmAddons = pure(
   (input: {
     kubeadm_cluster_config: { dns?: { disabled?: boolean }; proxy?: { disabled?: boolean } }

@@ -12,7 +12,7 @@ import type { NodeSettings } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
 
 type Input = { kubeadm_settings: NodeSettings }
 
-/** The files that only kubeadm reads. It applies patches in the order of their names. */
+/** Returns kubeadm's configuration files and patches. The patches are numbered, because kubeadm applies them in name order. */
 export const kubeadmConfigFiles = pure(({ kubeadm_settings: node }: Input) =>
   [
     ...(node.server ? [['init.yaml', yamlOf(...initDocuments(node))]] : []),
@@ -36,12 +36,12 @@ export const kubeadmKubeletFiles = pure(({ kubeadm_settings: node }: Input) => k
 
 export const kubeadmIgnoredChecks = pure(({ kubeadm_settings: node }: Input) => ignoredChecks(node))
 
-/** All documents of a node, for `kubeadm config validate`. */
+/** Renders the init and kubelet documents of a node, for `kubeadm config validate`. */
 export const kubeadmAllDocuments = pure(({ kubeadm_settings: node }: Input) =>
   yamlOf(...initDocuments(node), kubeletDocument(node)),
 )
 
-/** The kubeconfig with which a new kubelet asks for its certificate. */
+/** Renders the bootstrap kubeconfig that a new kubelet uses to request its certificate. */
 export const kubeadmBootstrapConfig = pure((server: string, ca: string, token: string) =>
   yamlOf({
     apiVersion: 'v1',

@@ -9,8 +9,8 @@ import {
 } from 'tsplay/roles/kubeadm_cluster/lib/registries.js'
 
 /**
- * The environment file of the runtime: the proxy variables, of which those with the prefix CONTAINERD_ take precedence.
- * NO_PROXY has no other nodes: the runtime does not connect to them, and a new node would restart it everywhere.
+ * Renders the runtime's environment file with the proxy variables. Variables prefixed with CONTAINERD_ take precedence.
+ * NO_PROXY omits the other nodes: the runtime does not connect to them, and adding a node would restart every runtime.
  */
 export const kubeadmRuntimeEnvironment = pure(
   (input: {

@@ -3,7 +3,7 @@ import { minorOf } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { HostFacts, NodeState } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
 
-/** Whether a node is drained before its kubelet restarts. */
+/** Returns whether to drain a node before its kubelet restarts. */
 export const kubeadmDrains = pure(
   (input: {
     kubeadm_wanted: NodeState
@@ -22,8 +22,8 @@ export const kubeadmDrains = pure(
 )
 
 /**
- * The record of a node that has joined. kubeadm takes the settings of a server from the cluster. If those may differ from the inventory,
- * they are not recorded, and cluster.yaml applies them.
+ * Returns the state to record after a node has joined. kubeadm configures a new server from the cluster's ConfigMaps.
+ * If those may differ from the inventory, their hashes are left unset, so that cluster.yaml applies the settings later.
  */
 export const kubeadmJoinedState = pure(
   (input: {

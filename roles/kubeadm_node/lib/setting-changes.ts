@@ -3,7 +3,7 @@ import { fromYaml } from 'tsplay/kit'
 import { type Leaf, leafChanges, leavesOf } from 'tsplay/roles/kube_plan/lib/changes.js'
 import type { Setting } from 'tsplay/roles/kube_plan/lib/plan.js'
 
-/** The release has its own line in the plan, and the InitConfiguration counts only for a new node. */
+/** Ignored keys; the plan shows the release separately. InitConfiguration is skipped too, as it only affects new nodes. */
 const ignored = /^(apiVersion|kind|kubernetesVersion)$/
 const prefixes: Readonly<Record<string, string>> = {
   ClusterConfiguration: '',
@@ -30,7 +30,7 @@ function pairsOf(path: string, text: string): Leaf[] {
 const leavesIn = (files: ReadonlyMap<string, string>): Leaf[] =>
   [...files].flatMap(([path, text]) => pairsOf(path, text))
 
-/** The settings that differ between the files of a host and those of the inventory, with secrets masked. */
+/** Returns the settings that differ between the host's current files and the wanted files, with secrets masked. */
 export const settingChanges = (
   present: ReadonlyMap<string, string>,
   wanted: ReadonlyMap<string, string>,

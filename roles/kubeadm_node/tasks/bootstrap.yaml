@@ -1,4 +1,4 @@
-# Gives this host a token that expires, in /run/tsplay-kubeadm/bootstrap.conf.
+# Writes a kubeconfig with a short-lived bootstrap token to /run/tsplay-kubeadm/bootstrap.conf.
 - name: Create a token
   command: { argv: ['<%= hostvars[kubeadm_api_host].kubeadm_paths.bin %>/kubeadm', token, create, '--ttl=<%= kubeadm_timeout * 3 %>s'] }
   delegate_to: <%= kubeadm_api_host %>

@@ -1,7 +1,7 @@
 - include_role: { name: kubeadm_cluster, tasks_from: quorum }
   vars: { kubeadm_quorum_host: <%= kubeadm_api_host %> }
 
-# An unfinished join, or a former host with this name or address, may have left a member. It must go before its data does.
+# An unfinished join, or a former host with this name or address, may have left an etcd member. Remove it before its data.
 - name: Remove a former member and node of this host
   kubeadm_leave:
     nodes: [{ name: <%= kubeadm_node_name %>, addresses: "<%= kubeadm_node_ip.split(',') %>", server: <%= kube_is_server %> }]

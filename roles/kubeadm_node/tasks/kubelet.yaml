@@ -16,7 +16,7 @@
     - include_role: { name: cgroup_driver }
       vars: { cgroup_driver_rolls: true, kube_drained_before: true }
 
-    # It forgets the removed pods only at its start.
+    # The runtime keeps track of the removed pods until it restarts.
     - name: Restart the container runtime
       service: { name: <%= container_runtime %>, state: restarted }
 

@@ -1,4 +1,4 @@
-# Only kubeadm reads these files, so they change no running node.
+# Only kubeadm reads these files, so writing them does not affect a running node.
 - name: Validate the configuration
   command:
     argv: [sh, -c, 'file=$(mktemp) && cat >"$file" && "$0" config validate --config "$file"; code=$?; rm -f "$file"; exit "$code"', '<%= kubeadm_paths.bin %>/kubeadm']
@@ -19,6 +19,6 @@
 - import_tasks: write.yaml
   vars: { kubeadm_written: <%= kubeadm_config_files %>, kubeadm_pruned: /etc/kubernetes/tsplay/patches }
 
-# The runtime of an adopted node is left alone.
+# tsplay does not manage the runtime of an adopted node.
 - include_tasks: runtime.yaml
   when: "!kubeadm_state.adopted"

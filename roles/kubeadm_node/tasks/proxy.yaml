@@ -1,4 +1,5 @@
-# Only the runtime gets the proxy: kubeadm would copy it into the control plane. Without a proxy, the file stays, and is empty.
+# Set the proxy only for the runtime, because kubeadm would copy it into the control plane pods.
+# If the proxy is removed, the environment file is emptied but not deleted.
 - name: Create the directory of the runtime's drop-in
   file: { path: '/etc/systemd/system/<%= container_runtime %>.service.d', state: directory, mode: '0755' }
 
@@ -11,7 +12,7 @@
 - name: Reload systemd
   systemd: { daemon_reload: true }
 
-# A URL may hold a password.
+# A proxy URL may contain a password.
 - name: Write the proxy of the runtime
   copy: { content: <%= kubeadm_runtime_environment %>, dest: /etc/kubernetes/tsplay/runtime.env, mode: '0600' }
   no_log: true

@@ -1,4 +1,4 @@
-# Only the boot of a run that was interrupted in the last twelve hours counts.
+# Skip a host that an interrupted run has rebooted within the last twelve hours.
 - name: Check whether an interrupted run has rebooted the host
   inspect:
     script: 'cmp -s "$1" /proc/sys/kernel/random/boot_id && find "$1" -mmin -720; exit 0'
@@ -9,7 +9,7 @@
   when: vars.kube_patch?.due ?? (kubeadm_rebooted.stdout === '' && facts.uptime_s >= Number(vars.min_uptime ?? 0))
   vars:
     cluster_node_action: reboot
-    # In patch.yaml, only if the updates need it.
+    # patch.yaml reboots the host only if the updates require it.
     kubeadm_reboots: <%= vars.kube_patch_reboot?.stdout !== '' %>
   block:
     - include_role: { name: kube_node, tasks_from: before }

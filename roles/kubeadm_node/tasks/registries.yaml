@@ -1,4 +1,4 @@
-# containerd reads these files at each pull.
+# containerd reads these files on every pull, so it needs no restart.
 - name: Check that no file of a registry is overwritten
   assert:
     that: kubeadm_foreign_files.length === 0

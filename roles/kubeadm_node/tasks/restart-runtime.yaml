@@ -1,11 +1,11 @@
-# Containers keep running, so the node is not drained.
+# Containers keep running while the runtime restarts, so the node is not drained.
 - name: Plan the restart
   kube_plan_step: { action: restart, note: <%= container_runtime %> }
   when: ansible_check_mode
 
 - include_role: { name: cgroup_driver }
 
-# containerd also runs if its CRI plugin refuses the settings.
+# containerd starts even if its CRI plugin rejects the settings.
 - name: Check that containerd serves the kubelet
   inspect: { script: "ctr plugins list | grep -E '(\\.cri\\.| cri ).* error'; exit 0" }
   when: container_runtime === 'containerd'

@@ -1,4 +1,4 @@
-# Configures the runtime of a new host. A node only joins the group kubeadm_outdated_runtimes: its runtime restarts in its turn.
+# Configures the runtime of a new host. An existing node is added to kubeadm_outdated_runtimes for a later rolling restart.
 - name: Ask kubeadm for its pause image
   command:
     argv: ['<%= kubeadm_paths.bin %>/kubeadm', config, images, list, '--kubernetes-version=<%= kubeadm_release %>', '--image-repository=<%= kubeadm_image_repository %>']
@@ -22,7 +22,7 @@
 - include_role: { name: cgroup_driver }
   when: "!kubeadm_state.joined"
 
-# Another cgroup driver comes with the restart of the kubelet.
+# A change of the cgroup driver is applied later, when the kubelet restarts.
 - name: Plan the restart of the runtime
   when: kubeadm_state.joined !== undefined && !kubeadm_changes_driver && container_runtime !== 'docker'
   block:

@@ -4,10 +4,10 @@ kubeadm_mounted_files: <%= kubeadmMountedFiles({ kubeadm_settings }) %>
 kubeadm_upgrades: <%= facts.kubeadm.installed !== kubeadm_release %>
 kubeadm_changes_driver: <%= kubeadm_state.driver !== kube_cgroup_driver %>
 kubeadm_drains: <%= kubeadmDrains({ kubeadm_wanted, kubeadm_state, cluster_upgrade_drain, kubeadm_hosts }) %>
-# The server that drains this node: another one, because the API server of this one may restart.
+# The server that drains this node. Prefer another server, because the local API server may restart.
 kubeadm_other_server: <%= kubeadm_answering.find(host => host !== inventory_hostname) ?? kubeadm_api_host %>
 
-# What a node has once it has joined. A server gets the settings in the ConfigMaps, which may be older than the inventory.
+# The state to record after a join. A new server gets its settings from the ConfigMaps, which may be older than the inventory.
 kubeadm_joined_state: >-
   <%= kubeadmJoinedState({ kubeadm_wanted, kubeadm_plan: vars.kubeadm_plan, hostvars }) %>
 
@@ -19,6 +19,6 @@ kubeadm_runtime_environment: >-
     kubeadm_download_environment, extra_service_envs: vars.extra_service_envs, api_endpoint, kubeadm_node_ip, kube_networks
   }) %>
 kubeadm_registry_files: "<%= container_runtime === 'containerd' ? kubeadmRegistryFiles(kubeadm_registries, vars.registry_files ?? []) : [] %>"
-# For the role cgroup_driver.
+# Inputs for the cgroup_driver role.
 cgroup_registries: <%= kubeadmContainerdRegistries(kubeadm_registries) %>
 cgroup_runtime_files: [/etc/kubernetes/tsplay/runtime.env]

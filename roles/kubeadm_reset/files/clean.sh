@@ -1,13 +1,14 @@
 #!/bin/sh
-# Makes a node a prepared host again. Unlike `kubeadm reset`, it does not touch the members of etcd. clean.sh SOCKET
+# Resets a node to a prepared host. Unlike `kubeadm reset`, it does not change the etcd membership.
+# Usage: clean.sh SOCKET
 if systemctl cat kubelet >/dev/null 2>&1; then systemctl disable --now kubelet; fi
 
-# Any other etcd on this host is not part of the node. The record outlasts the keys, in case this step is interrupted.
+# Remove etcd only if it belongs to this node. Record that now, because a retry would find the CA key already deleted.
 [ ! -e /etc/kubernetes/pki/etcd/ca.key ] || record stacked 'stacked yes'
 etcd='' data=''
 if grep -q '^stacked ' /etc/kubernetes/tsplay/state; then etcd=etcd data=${etcd_dir:?}; fi
 
-# /proc/mounts writes a space as \040, and printf %b needs \0040.
+# /proc/mounts escapes a space as \040, but printf %b expects \0040.
 mounts_below() {
   parent=$(readlink -f "$1") || return 0
   sed 's/\\/\\0/g' /proc/mounts | while read -r _ point _; do
@@ -16,7 +17,7 @@ mounts_below() {
   done | LC_ALL=C sort -r
 }
 
-# The data of volumes belongs to their owners: nothing is deleted while one is mounted.
+# Unmount the volumes first. To protect their data, delete nothing while any volume is still mounted.
 mounts_below /var/lib/kubelet | while IFS= read -r point; do
   timeout -s KILL 15 umount "$point" || timeout -s KILL 15 umount -l "$point" || true
 done
@@ -26,7 +27,7 @@ if [ -n "$mounted" ]; then
   exit 1
 fi
 
-# With a kubeconfig, kubeadm would wait for the API.
+# Delete the kubeconfigs first, or kubeadm would wait for the API.
 rm -f /etc/kubernetes/*.conf /etc/kubernetes/manifests/*.yaml
 if command -v kubeadm >/dev/null; then kubeadm reset phase cleanup-node "--cri-socket=$1"; fi
 systemctl stop kubepods.slice 2>/dev/null || true
@@ -37,7 +38,7 @@ done
 
 forget_manifests
 rm -f /etc/cni/net.d/10-tsplay.conflist
-# The directory of etcd may have other data too.
+# The etcd directory may contain other data, so delete only the member and tsplay's files.
 [ -z "$data" ] || rm -rf --one-file-system "$data/member" "$data"/tsplay-*
 for folder in /var/lib/kubelet /etc/kubernetes/pki; do
   [ ! -d "$folder" ] || find "$folder/" -xdev -mindepth 1 ! -name lost+found -delete

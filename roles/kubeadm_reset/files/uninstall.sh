@@ -1,5 +1,6 @@
 #!/bin/sh
-# Removes what is left after clean.sh. uninstall.sh BIN_DIR
+# Removes the programs, network settings and files that remain after clean.sh.
+# Usage: uninstall.sh BIN_DIR
 [ ! -e /etc/systemd/system/tsplay-pod-routes.service ] || systemctl disable --now tsplay-pod-routes
 ip route flush proto 201 || true
 for link in /sys/class/net/*; do
@@ -8,7 +9,7 @@ for link in /sys/class/net/*; do
   esac
 done
 
-# All other rules are restored as they were, with their counters.
+# Remove the iptables rules of Kubernetes and the pod network. All other rules and their counters are preserved.
 chains='KUBE-|CNI-|FLANNEL-|cali-|CILIUM_|OLD_CILIUM_'
 ours="^:($chains)|-[Ajg] ($chains)|--comment \"?(flannel|cali:|tsplay-pods)"
 for family in iptables ip6tables; do
@@ -17,7 +18,7 @@ done
 for family in ip ip6; do nft delete table "$family" kube-proxy 2>/dev/null || true; done
 ipset list -n 2>/dev/null | grep -E '^(KUBE-|cali)' | while read -r set; do ipset destroy "$set"; done
 
-# This namespace of containerd belongs to Kubernetes alone.
+# Only Kubernetes uses containerd's k8s.io namespace, so all its images can be removed.
 if [ -S /run/containerd/containerd.sock ]; then
   ctr --namespace k8s.io images list --quiet | xargs -r ctr --namespace k8s.io images remove --sync
 fi
@@ -42,7 +43,8 @@ rmdir /var/lib/etcd /var/lib/kubelet /var/log/pods /var/log/containers /opt/cni/
 systemctl daemon-reload
 systemctl reset-failed kubelet 2>/dev/null || true
 
-# What node_prep and cgroup_driver have recorded. A file that somebody has changed since stays, and so does forwarding for other bridges.
+# Revert the changes that node_prep and cgroup_driver recorded. Keep files that were edited since, and keep forwarding
+# enabled if the host has other bridges.
 is_as_left() {
   [ "$(sha256sum <"$1" | cut -d ' ' -f 1)" = "$2" ]
 }
@@ -59,7 +61,7 @@ while read -r kind name value; do
   esac
 done </etc/kubernetes/tsplay/host
 
-# Last: until here, the record tells the next run that this host is to be reset.
+# Delete the state last, so that the next run can finish an interrupted reset.
 find /etc/kubernetes/ -xdev -mindepth 1 -delete
 rmdir /etc/kubernetes 2>/dev/null || true
 rm -rf /run/tsplay-kubeadm

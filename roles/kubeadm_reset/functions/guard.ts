@@ -3,7 +3,7 @@ import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.
 import type { ClusterInfo } from 'tsplay/roles/kubeadm_cluster/lib/cluster-info.js'
 import type { HostFacts } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
 
-/** Why the hosts of this run must not be wiped while other servers remain. A member counts even without its node. */
+/** Returns an error message if the remaining cluster may still have these hosts as nodes or etcd members, otherwise null. */
 export const kubeadmResetProblem = pure(
   (input: {
     kubeadm_remaining: { results?: readonly (Partial<ClusterInfo> & { answered?: boolean })[] }

@@ -2,7 +2,7 @@
   kubeadm_step:
     src: clean.sh
     argv: [<%= kubeadm_found?.socket ?? kubeadm_runtime_wanted %>]
-    # The step deletes the files that tell these of a node that tsplay has not configured.
+    # Record these values first. If tsplay has not configured the node, they come from files that this step deletes.
     before: { role: <%= facts.kubeadm.role %>, etcd_dir: <%= kubeadm_etcd_dir %> }
     after: { begun: null, joined: null, stacked: null, etcd_dir: null }
     installation: <%= kubeadm_installation %>

@@ -1,4 +1,4 @@
-# With --limit, a part of the cluster may remain. A server that is only wiped stays a member of its etcd, and counts as failed.
+# With --limit, part of the cluster may remain. A server that is wiped but not removed stays in etcd as a failed member.
 - name: Ask the remaining servers for their nodes and members
   kubeadm_cluster_info: { kubectl: <%= kubeadm_kubectl %>, etcd: <%= kubeadm_has_etcd %> }
   delegate_to: <%= item %>

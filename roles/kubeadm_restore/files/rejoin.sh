@@ -1,5 +1,6 @@
 #!/bin/sh
-# rejoin.sh CA
+# Makes the kubelet request a new certificate from the restored cluster.
+# Usage: rejoin.sh CA
 cd /etc/kubernetes || exit
 printf '%s\n' "$1" >pki/ca.crt
 mv /run/tsplay-kubeadm/bootstrap.conf bootstrap-kubelet.conf

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The former data and keys stay in tsplay-before-restore-TIME of the directory of etcd.
+# Replaces the etcd data and the keys. The old ones are kept in tsplay-before-restore-TIME in the etcd directory.
 cd "${etcd_dir:?}" || exit
 aside=tsplay-before-restore-$(date -u +%Y%m%dT%H%M%SZ)
 test -d tsplay-restored/member
@@ -9,7 +9,7 @@ cp -a /etc/kubernetes/pki "$aside/"
 mv tsplay-restored/member member
 rmdir tsplay-restored
 
-# Only the shared keys come from the backup. Certificates name their server, so they are created again. Other files are the user's.
+# Restore only the shared keys. Certificates are specific to a server, so they are regenerated. The user's files are kept.
 cd /etc/kubernetes || exit
 for name in ca sa front-proxy-ca front-proxy-client apiserver apiserver-etcd-client apiserver-kubelet-client \
   etcd/ca etcd/server etcd/peer etcd/healthcheck-client; do
@@ -28,6 +28,6 @@ wait_for_components
 
 wait_until 'the kubelet has its certificate' test -e /var/lib/kubelet/pki/kubelet-client-current.pem
 phase kubelet-finalize all
-# cluster-info has the address of the API, which may have changed.
+# Update cluster-info, because the API address may have changed since the backup.
 phase bootstrap-token --skip-token-print
 keep_manifests

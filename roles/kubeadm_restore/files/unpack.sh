@@ -1,12 +1,13 @@
 #!/bin/sh
-# unpack.sh POD
+# Restores the snapshot into a new etcd data directory, using a static pod.
+# Usage: unpack.sh POD
 manifest=/etc/kubernetes/manifests/tsplay-restore.yaml
 : "${etcd_dir:?}"
 trap 'rm -f "$manifest" "$etcd_dir/tsplay-snapshot"' EXIT
 tar -tf "$etcd_dir/tsplay-keys.tar" ./pki/ca.key ./pki/sa.key ./pki/etcd/ca.key
 rm -rf "$etcd_dir/tsplay-restored" /var/log/pods/kube-system_tsplay-restore-*
 
-# With the same manifest, the kubelet would take an earlier attempt for this one.
+# Make the manifest unique, or the kubelet would treat the pod of an earlier attempt as this one.
 printf '%s\n' "$1" | sed "s/ATTEMPT/at-$(date +%s)/" >/etc/kubernetes/tsplay/restore.yaml
 mv /etc/kubernetes/tsplay/restore.yaml "$manifest"
 logged() {

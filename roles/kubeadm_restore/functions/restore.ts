@@ -5,7 +5,7 @@ import type { Hosts, HostVars, Settings, TaskResult } from 'tsplay/roles/kube_cl
 import { addressOf, etcdDirOf, yamlOf } from 'tsplay/roles/kubeadm_cluster/lib/documents.js'
 import type { HostFacts, NodeSettings, NodeState } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
 
-/** The objects in a snapshot depend on these. */
+/** The settings that must match the backup, because the objects in the snapshot depend on them. */
 const ofData = [
   'kubeadm_pod_subnet',
   'kubeadm_service_subnet',
@@ -15,7 +15,7 @@ const ofData = [
   'etcd',
 ]
 
-/** Why a backup cannot be restored on this host. */
+/** Returns the reasons why a backup cannot be restored on this host. */
 export const kubeadmRestoreProblems = pure(
   (input: {
     kubeadm_restore_manifest: { format?: number; version: string; settings: Settings }
@@ -66,8 +66,8 @@ export const kubeadmRestoredMembers = pure(
 )
 
 /**
- * A static pod that turns the snapshot into the data of this member. It works with every runtime, and without an API. The revision
- * moves forward, so that no client keeps a cache of the former data.
+ * Renders a static pod that restores the snapshot into this member's data directory. A static pod works with every runtime
+ * and needs no API server. The revision is bumped, so that clients discard their caches of the old data.
  */
 export const kubeadmRestorePod = pure(
   (input: {
@@ -77,7 +77,7 @@ export const kubeadmRestorePod = pure(
   }) => {
     const { kubeadm_settings: node } = input
     const image = input.kubeadm_images.stdout_lines!.find((each) => each.includes('/etcd:'))!
-    // The images of etcd 3.5 have no etcdutl.
+    // The etcd 3.5 images do not include etcdutl.
     const program =
       versionCompare(/:v?(\d+\.\d+\.\d+)[^/]*$/.exec(image)?.[1] ?? '3.6.0', '3.6.0') < 0
         ? 'etcdctl'

@@ -1,4 +1,4 @@
-# Before any host is contacted.
+# Validates the options and the backup before any host is contacted.
 - name: Check the options of the restore
   assert:
     that: vars.backup !== undefined && ['snapshot', 'from', 'lost', 'delete_stale'].every(name => vars[name] === undefined) && kubeadm_has_etcd

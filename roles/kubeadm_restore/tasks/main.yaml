@@ -8,7 +8,7 @@
     fail_msg: <%= kubeadm_restore_problems.join('; ') %>. Nothing was changed
     quiet: true
 
-# A snapshot that etcd cannot read is found here, while the cluster still runs.
+# Unpack first, so that an unreadable snapshot fails the run while the cluster is still up.
 - name: Unpack the snapshot
   when: kube_is_server
   block:

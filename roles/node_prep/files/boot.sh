@@ -1,11 +1,12 @@
 #!/bin/sh
-# The words that make a Raspberry Pi's kernel count the memory of groups, in the one line that it is started with.
-# boot.sh look|set ROOT FILE...; the first FILE that is there counts. ROOT is where their system is, '' for this one.
-# Says the file, and "stays" or "changes". Exits with 3 where there is none.
+# Adds the parameters that enable the memory cgroup to the kernel command line of a Raspberry Pi.
+# Usage: boot.sh look|set ROOT FILE...
+# Uses the first FILE that exists under ROOT ('' for the running system). `look` only reports; `set` also edits the file.
+# Prints the path and "stays" or "changes". Exits with 3 if no FILE exists.
 doing=$1 root=$2
 shift 2
 
-# What Debian leaves in the old place.
+# Detects the placeholder file that Debian leaves at the old path.
 is_moved() {
   grep -q 'has moved to' "$1" && ! grep -q 'root=' "$1"
 }
@@ -53,7 +54,7 @@ if [ "$(edited)" = "$(cat "$file")" ]; then
 fi
 echo "$file changes"
 [ "$doing" = set ] || exit 0
-# The folder may be a file system without owners: there and then the file is written beside and put in place.
+# Write a temporary file next to the target, then rename it. The file system may not support ownership, so cp -p may fail.
 temp=$file.tsplay
 trap 'rm -f -- "$temp"' EXIT
 edited >"$temp" || exit 1

@@ -1,11 +1,11 @@
 #!/bin/sh
-# What of a host's kernel and system speaks for or against k3s; a fact a line.
-# probe.sh MODULES FILES KEY=VALUE...; MODULES and FILES are words with spaces
+# Checks the kernel modules, sysctls, files and services of a host, and prints one finding per line.
+# Usage: probe.sh MODULES FILES KEY=VALUE... (MODULES and FILES are space-separated lists)
 PATH=$PATH:/usr/sbin:/sbin
 modules=$1 files=$2 told=
 shift 2
 
-# A feature that is built in has no module, and none has to be loaded.
+# Succeeds if a kernel feature is available. A built-in feature has no module to load.
 works() {
   case $1 in
     overlay) grep -qw overlay /proc/filesystems ;;
@@ -21,7 +21,7 @@ for module in $modules; do
     *) works "$module" || ! grep -qs "/$module\.ko" /lib/modules/*/modules.dep || echo "elsewhere $module" ;;
   esac
 done
-# With forwarding, an interface keeps the routes of router advertisements only if accept_ra is 2, so that is set first.
+# With forwarding on, an interface keeps routes from router advertisements only if accept_ra is 2, so report that key first.
 case " $* " in
   *' net.ipv6.conf.all.forwarding=1 '*)
     for folder in /proc/sys/net/ipv6/conf/*; do
@@ -43,7 +43,7 @@ for pair; do
       *) break ;;
     esac
   done
-  # In a key, a slash is a dot in the name of an interface.
+  # In a sysctl key, a slash represents a dot in an interface name.
   case ${pair%%=*} in net.*/*) path=$(echo "${pair%%=*}" | tr ./ /.) ;; esac
   now=
   { IFS= read -r now <"/proc/sys/$path"; } 2>/dev/null
@@ -55,7 +55,7 @@ for pair; do
   done
   [ "$now" = "${pair#*=}" ] || echo "sysctl ${pair%%=*} $now"
 done
-# Files of the role, by their first line; what stands there without it is somebody's own.
+# Identify the role's files by their first line. A file without that header belongs to the user.
 for file in $files; do
   first=
   [ ! -f "$file" ] || read -r first <"$file"
@@ -64,13 +64,13 @@ done
 # shellcheck disable=SC2046 # its words are wanted: iptables v1.8.9 (nf_tables)
 set -- $(iptables --version 2>/dev/null)
 case ${2-} in v[0-9]*) echo "iptables ${2%%[!v0-9.]*}" ;; esac
-# Of those that are not there, systemd need not be asked.
+# Skip the systemctl call if none of the units is installed.
 there=
 for folder in /etc/systemd/system /run/systemd/system /usr/lib/systemd/system /lib/systemd/system; do
   for unit in "$folder/NetworkManager.service" "$folder"/nm-cloud-setup.*; do [ ! -e "$unit" ] || there=yes; done
 done
 if [ -n "$there" ] && command -v systemctl >/dev/null 2>&1; then
-  # One question for all of them: systemd tells the properties in this order.
+  # Query all units in one call. The loop relies on systemd printing Id before the other properties.
   systemctl show -p Id,ActiveState,UnitFileState NetworkManager.service nm-cloud-setup.service nm-cloud-setup.timer 2>/dev/null |
     while IFS='=' read -r key value; do
       case $key=$value in

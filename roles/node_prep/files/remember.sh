@@ -1,8 +1,9 @@
 #!/bin/sh
-# Keeps what a host was before a setting of it is changed, for the day k3s leaves it: remember.sh FILE LINE...
-# A LINE is "sysctl KEY VALUE", "unit NAME", "boot PATH" or "file PATH SUM"; what is kept of the same thing already is the older,
-# and stays. Of a file it is the sum of what it was or will be made to; the old one stands beside it as PATH.before-tsplay. "made
-# PATH SUM" is kept where there was none. Where somebody has changed it since the last time, only they know what it is to be.
+# Records the original settings of a host before they are changed, so that a reset can restore them.
+# Usage: remember.sh FILE LINE...
+# A LINE is "sysctl KEY VALUE", "unit NAME", "boot PATH" or "file PATH SUM". An existing sysctl or unit entry is kept.
+# SUM is the checksum of the content that tsplay writes. The original file is saved as PATH.before-tsplay; if there was
+# none, the entry becomes "made PATH SUM". A file that the user has edited since is marked "changed", and is not restored.
 file=$1
 shift
 umask 077
@@ -10,7 +11,7 @@ mkdir -p "${file%/*}" || exit 1
 new=$(mktemp "$file.XXXXXX") || exit 1
 trap 'rm -f -- "$new"' EXIT
 if [ -f "$file" ]; then cat "$file" >"$new" || exit 1; fi
-# Or as it was before: a run may have been cut before it wrote.
+# Succeeds if the file is missing, has the checksum, or still equals the original (a run was interrupted before writing it).
 is_as_left() { # PATH SUM
   [ ! -e "$1" ] || [ "$(sha256sum <"$1" | cut -d ' ' -f 1)" = "$2" ] || cmp -s "$1" "$1.before-tsplay"
 }

@@ -5,7 +5,7 @@ import { modulesPackage } from '../lib/modules-package.js'
 
 export const kubeModulesPackage = pure(modulesPackage)
 
-/** Settings of the kernel. accept_ra comes before IPv6 forwarding, which would delete the advertised routes. */
+/** Returns the wanted sysctls. accept_ra is set before IPv6 forwarding, which would otherwise delete the advertised routes. */
 export const kubeKernelSettings = pure(
   (input: {
     node_prep_modules: readonly string[]
@@ -33,7 +33,7 @@ export const kubeKernelSettings = pure(
   },
 )
 
-/** Required packages that a default installation lacks: https://docs.k3s.io/installation/requirements */
+/** Returns the required packages that a default installation lacks. See https://docs.k3s.io/installation/requirements */
 export const kubeHostPackages = pure(
   (input: {
     node_prep_is_pi: boolean
@@ -58,8 +58,8 @@ export const kubeHostPackages = pure(
 )
 
 /**
- * Files that may hold the kernel's command line on a Raspberry Pi; the first that exists counts. On Debian 12 and later,
- * /boot/cmdline.txt only says that it has moved.
+ * Returns the candidate paths of a Raspberry Pi's kernel command line; the first that exists is used.
+ * On Debian 12 and later, /boot/cmdline.txt contains only a note that the file has moved.
  */
 export const kubeBootFiles = pure(
   ({

@@ -1,7 +1,7 @@
 import { versionCompare } from 'tsplay/kit'
 import type { SystemFacts } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** The package with the kernel modules that a default installation lacks; null if it has them all. */
+/** Returns the package with the kernel modules that a default installation lacks, or null if none is needed. */
 export function modulesPackage(
   { family, id, version, major }: SystemFacts['os'],
   isPi: boolean,

@@ -1,4 +1,4 @@
-# It deletes the routes of pods: https://docs.k3s.io/installation/requirements
+# nm-cloud-setup deletes pod routes. See https://docs.k3s.io/installation/requirements
 - name: Record that nm-cloud-setup was enabled
   script: >-
     remember.sh <%= quote(kube_paths.host_record) %>

@@ -3,13 +3,13 @@
   when: kube_installed.role === null
   register: node_prep_cloud_init
 
-# It may still update packages. The run goes on after the limit: cloud-init itself may have started it.
+# cloud-init may still be updating packages. Continue after the timeout, because cloud-init may have started this run.
 - name: Wait for cloud-init
   wait_for: { path: /run/cloud-init/result.json, timeout: 600 }
   failed_when: false
   when: node_prep_cloud_init.stdout === 'running' && !ansible_check_mode
 
-# Packages first: some contain kernel modules.
+# Install packages first, because some contain kernel modules.
 - include_tasks: packages.yaml
   when: node_prep_all_packages.length > 0
 
@@ -37,7 +37,7 @@
 - include_tasks: reboot.yaml
   when: node_prep_needs_reboot
 
-# Checked in the running kernel, since the firmware may add words of its own.
+# Check the running kernel, because the firmware may add its own parameters.
 - name: Check memory accounting on the Raspberry Pi
   assert:
     that: node_prep_counts_memory

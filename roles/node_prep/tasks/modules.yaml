@@ -1,4 +1,4 @@
-# The package of the modules belongs to the newest kernel, which came with it.
+# The modules package may have pulled in a newer kernel. If only that kernel has the modules, reboot into it.
 - include_tasks: new-kernel.yaml
   when: node_prep_installs_modules && node_prep_absent.some(name => node_prep_in_other_kernel.includes(name))
 

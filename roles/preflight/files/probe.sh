@@ -1,12 +1,15 @@
 #!/bin/sh
-# Reads what the facts do not contain, before anything is changed. Prints a finding on each line.
-# probe.sh DATA_DIR SECONDS PORTS PEERS ENDPOINT NAME MODULE BIN_DIR
-#   PORTS: must be free, as 6443/tcp   PEERS: must be reachable within SECONDS, as 10.0.0.11/6443
-#   ENDPOINT: must accept connections, or empty   NAME: must resolve, or empty   MODULE: the kernel module of flannel, or empty
-#   BIN_DIR: must be writable, or empty
+# Runs the read-only checks that the facts do not cover, and prints one finding per line.
+# Usage: probe.sh DATA_DIR SECONDS PORTS PEERS ENDPOINT NAME MODULE BIN_DIR
+#   PORTS     ports that must be free, such as 6443/tcp
+#   PEERS     addresses that must be reachable within SECONDS, such as 10.0.0.11/6443
+#   ENDPOINT  an address that must accept connections, or empty
+#   NAME      a host name that must resolve, or empty
+#   MODULE    the kernel module of the pod network, or empty
+#   BIN_DIR   a directory that must be writable, or empty
 data=$1 seconds=$2 ports=$3 peers=$4 endpoint=$5 name=$6 module=$7 bin=${8-}
 
-# From the kernel's own tables, so that no program is needed; ports on the loopback count, too.
+# Lists the listening ports, including those on loopback. Reads /proc/net, so that no extra program is needed.
 listening() {
   for table in /proc/net/tcp /proc/net/tcp6 /proc/net/udp /proc/net/udp6; do
     [ -r "$table" ] || continue
@@ -17,7 +20,7 @@ listening() {
   done
 }
 
-owner() { # PROTOCOL PORT: the program, where ss is there to tell
+owner() { # PROTOCOL PORT: prints the program that uses the port, if ss is installed
   case $1 in tcp) kind=-t ;; *) kind=-u ;; esac
   ss -Hlnp "$kind" "sport = :$2" 2>/dev/null | sed -n 's/.*users:(("\([^"]*\)".*/\1/p' | head -n 1
 }
@@ -28,12 +31,12 @@ for port in $ports; do
     *" $(printf '%04X' "${port%/*}")/${port#*/} "*) program=$(owner "${port#*/}" "${port%/*}") ;;
     *) continue ;;
   esac
-  # The UDP sockets of flannel's tunnels belong to the kernel, and stay open while k3s is stopped.
+  # The UDP sockets of flannel's tunnels belong to the kernel and stay open while k3s is stopped, so they are no conflict.
   if [ "${port#*/}" = udp ] && [ -z "$program" ] && grep -q '^ *flannel[.-]' /proc/net/dev; then continue; fi
   echo "port $port $program"
 done
 
-# A refused connection has reached the host: nothing listens there yet. No answer means a packet filter, or no host.
+# A refused connection means that the host is reachable but nothing listens yet. A timeout means a firewall or a missing host.
 reach() { # ADDRESS PORT
   if command -v bash >/dev/null 2>&1; then
     # shellcheck disable=SC2016 # for bash to expand
@@ -67,7 +70,7 @@ if [ -n "$name" ] && command -v getent >/dev/null 2>&1; then
   getent ahosts "$name" >/dev/null || echo "unresolved $name"
 fi
 
-# The file system of the data: that of the deepest directory that exists.
+# Check the free space at the data directory, or at its closest existing parent.
 folder=$data
 while [ ! -d "$folder" ]; do folder=$(dirname "$folder"); done
 df -P -k "$folder" | sed -n '2s/^.* \([0-9][0-9]*\)  *[0-9][0-9]*% .*$/\1/p' | while read -r free; do
@@ -80,7 +83,7 @@ if [ -n "$bin" ]; then
   [ -w "$folder" ] || echo "readonly $bin"
 fi
 
-# Missing: neither built in nor loaded nor loadable.
+# Reports a kernel feature as missing if it is not built in, loaded or loadable.
 feature() { # MODULE FILE
   [ -e "$2" ] || grep -qw "$1" /proc/filesystems || modprobe -n -q "$1" 2>/dev/null || {
     [ -d "/lib/modules/$(uname -r)" ] && ! grep -qw "$1" "/lib/modules/$(uname -r)/modules.builtin" 2>/dev/null && echo "missing $1"
@@ -90,12 +93,12 @@ feature overlay /sys/module/overlay
 feature br_netfilter /proc/sys/net/bridge
 [ -z "$module" ] || feature "$module" "/sys/module/$module"
 
-# Data, certificates and pods of a cluster whose k3s is gone, and other kinds of Kubernetes. Not listed: what an interrupted
-# installation leaves, and custom CAs in server/tls.
+# Look for data, certificates and pods left by an uninstalled k3s or by another Kubernetes distribution.
+# Files from an interrupted installation and custom CAs in server/tls are not reported.
 for place in "$data" /var/lib/rancher/k3s; do
   for left in server/db/etcd server/db/state.db server/token server/cred server/tls/client-admin.crt \
     agent/kubelet.kubeconfig agent/client-kubelet.crt; do
-    # A reset leaves the mount point of a disk, without content.
+    # Ignore an empty mount point, which a reset leaves behind.
     if grep -qF " $place/$left " /proc/mounts && [ -z "$(find "$place/$left" -type f)" ]; then continue; fi
     [ ! -e "$place/$left" ] || echo "left $place/$left"
   done

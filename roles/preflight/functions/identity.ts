@@ -2,13 +2,13 @@ import { pure } from 'tsplay'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { type HostIdentity, medianClock, twinsOf } from '../lib/host.js'
 
-/** The names that systemd-detect-virt and the runtimes give to containers. */
+/** The container types that systemd-detect-virt and the container runtimes report. */
 const containers = /^(systemd-nspawn|lxc.*|openvz|docker|podman|oci|rkt|wsl|proot|pouch|container-other)$/
-/** The values of boards whose maker has set none. */
+/** The placeholder UUIDs of boards whose vendor did not set one. */
 const placeholders =
   /^([0-]+|[f-]+|03000200-0400-0500-0006-000700080009|00020003-0004-0005-0006-000700080009)$/
 
-/** The UUID that identifies a machine, or null. A container sees that of its host. */
+/** Returns the machine's UUID. Returns null for a placeholder, and in a container, which sees the UUID of its host. */
 export const kubeProductUuid = pure(
   ({ firmware, virtualization }: { firmware?: { product_uuid?: string }; virtualization?: string }) => {
     const id = firmware?.product_uuid?.toLowerCase()
@@ -16,7 +16,7 @@ export const kubeProductUuid = pure(
   },
 )
 
-/** Compares all hosts once: the twins of each, and the clock of most. */
+/** Compares all hosts in one pass. Returns each host's duplicates (`twins`) and the median clock offset. */
 export const kubeComparedHosts = pure(
   (input: { preflight_hosts: Hosts; hostvars: HostVars<{ preflight_identity: HostIdentity }> }) => {
     const all = input.preflight_hosts.map((host) => input.hostvars[host]!.preflight_identity)

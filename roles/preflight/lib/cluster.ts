@@ -2,14 +2,14 @@ import { zoneWarnings } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 
 export interface ClusterPlan {
   readonly etcd: boolean
-  /** How many servers store etcd's data. */
+  /** The number of servers that run etcd. */
   readonly voters: number
   readonly is_new: boolean
-  /** The zone of each of these servers. */
+  /** The zone of each etcd server. */
   readonly zones: readonly (string | null)[]
 }
 
-/** Problems of the cluster that the inventory describes. */
+/** Returns the cluster-wide problems: a new cluster must not have an even number of etcd members. */
 export function clusterProblems(cluster: ClusterPlan): readonly string[] {
   const { voters } = cluster
   return cluster.is_new && hasEvenQuorum(cluster)
@@ -17,7 +17,7 @@ export function clusterProblems(cluster: ClusterPlan): readonly string[] {
     : []
 }
 
-/** Warnings about the cluster. */
+/** Returns warnings about the number of etcd members and their distribution across zones. */
 export function clusterWarnings(cluster: ClusterPlan): readonly string[] {
   const even = !cluster.is_new && hasEvenQuorum(cluster) ? [evenQuorum(cluster.voters)] : []
   return [...even, ...zoneWarnings(cluster.zones)]

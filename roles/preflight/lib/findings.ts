@@ -1,12 +1,12 @@
-/** The context in which the findings of a host are judged. */
+/** The host state that decides whether a finding is a problem. */
 export interface FindingContext {
   readonly distribution: string
-  /** The service is about to start, so it holds its ports itself. */
+  /** True if the service is starting, and may therefore be using its own ports. */
   readonly starting: boolean
-  /** The distribution is installed: the data is its own. */
+  /** True if the distribution is installed, so that existing data is not a leftover. */
   readonly installed: boolean
   readonly disk_mb: number
-  /** node_prep installs a package with more kernel modules. */
+  /** True if node_prep will install a package with extra kernel modules. */
   readonly installsModules: boolean
 }
 
@@ -14,14 +14,14 @@ const dockerRepository =
   "container_runtime_repository: { name: docker, url: 'https://download.docker.com/linux/rhel/$releasever/$basearch/stable', " +
   "key: 'https://download.docker.com/linux/rhel/gpg' }"
 
-/** The settings for the default packages that Enterprise Linux lacks. */
+/** The advice for each default package that Enterprise Linux lacks. */
 const packageRemedies: Readonly<Record<string, string>> = {
   containerd: `set containerd_packages: [containerd.io] and ${dockerRepository}`,
   'docker.io': `set docker_packages: [docker-ce] and ${dockerRepository}`,
   'containernetworking-plugins': 'set kubeadm_install: packages, or unpack the CNI plugins into /opt/cni/bin',
 }
 
-/** The problems in the output of `probe.sh`: a kind and its values on each line. */
+/** Converts the output of `probe.sh` to problems. Each line has the kind of finding, followed by its values. */
 export function findingProblems(lines: readonly string[], context: FindingContext): readonly string[] {
   return lines.flatMap((line) => {
     const [kind = '', first = '', second = ''] = line.split(' ')

@@ -27,10 +27,10 @@ export interface HostIdentity {
   readonly host: string
   readonly node_name: string
   readonly machine_id: string | null
-  /** Of the interface of the default route. */
+  /** The MAC address of the default route's interface. */
   readonly mac: string | null
   readonly product_uuid: string | null
-  /** How far its clock is ahead of the controller's, in milliseconds. */
+  /** The offset of the host's clock from the controller's, in milliseconds; positive if the host is ahead. */
   readonly clock_ms: number
 }
 
@@ -44,7 +44,7 @@ export interface HostLimits {
 export function identityProblems(
   own: HostIdentity,
   all: readonly HostIdentity[],
-  /** Names of nodes whose hosts this run does not see. */
+  /** The names of existing nodes whose hosts are not in this run. */
   taken: readonly string[],
   { clock_skew_ms }: Pick<HostLimits, 'clock_skew_ms'>,
   usualClockMs = medianClock(all),
@@ -96,10 +96,10 @@ const isNodeName = (name: string): boolean =>
 export const medianClock = (hosts: readonly HostIdentity[]): number =>
   hosts.map(({ clock_ms }) => clock_ms).sort((a, b) => a - b)[Math.floor((hosts.length - 1) / 2)] ?? 0
 
-/** A message names no more hosts with the same value. */
+/** The maximum number of duplicate hosts to report for one value. */
 const maxTwins = 10
 
-/** For each host, the others that have one of its unique values. */
+/** Maps each host to the other hosts that share its node name, machine ID, MAC address or UUID. */
 export function twinsOf(hosts: readonly HostIdentity[]): Readonly<Record<string, readonly HostIdentity[]>> {
   const keysOf = (own: HostIdentity): string[] =>
     (['node_name', 'machine_id', 'mac', 'product_uuid'] as const).flatMap((field) =>
@@ -116,7 +116,7 @@ export function twinsOf(hosts: readonly HostIdentity[]): Readonly<Record<string,
   return Object.fromEntries(hosts.map((own) => [own.host, twins(own)]))
 }
 
-/** Checks the requirements of a node for the machine. */
+/** Checks that the machine meets the system requirements of a node. */
 export function systemProblems(
   facts: PreflightFacts,
   { memory_mb, swap }: HostLimits,
@@ -153,11 +153,11 @@ export function systemProblems(
   ]
 }
 
-/** Without these, kubelet exits at its start. */
+/** Returns the cgroup controllers that the kubelet needs to start. */
 const requiredControllers = (version: number | null): readonly string[] =>
   version === 2 ? ['cpu', 'cpuset', 'memory'] : ['memory']
 
-/** Kernels turn only the memory controller off by default. */
+/** Returns advice for a missing cgroup controller. Only the memory controller is ever disabled by default. */
 function controllerRemedy(name: string, cmdline: string): string {
   if (name === 'memory') return 'boot with cgroup_enable=memory'
   return new RegExp(`cgroup_disable=(\\S*,)?${name}\\b`).test(cmdline)

@@ -3,7 +3,7 @@ import { cidrContains, cidrCount, cidrsOverlap, ipVersion, isCidr } from 'tsplay
 export interface ClusterNetworks {
   readonly cluster: readonly string[]
   readonly service: readonly string[]
-  /** `kube-controller-manager-arg` */
+  /** The flags of the controller manager (`kube-controller-manager-arg`). */
   readonly managerArgs: readonly string[]
 }
 
@@ -12,7 +12,7 @@ interface Network {
   readonly cidr: string
 }
 
-/** Whether the networks of pods and services are valid, apart from each other and from the host, and large enough. */
+/** Checks that the pod and service networks are valid, large enough, and overlap neither each other nor a host address. */
 export function networkProblems(
   { cluster, service, managerArgs }: ClusterNetworks,
   addresses: readonly string[],
@@ -46,7 +46,7 @@ export function networkProblems(
   ]
 }
 
-/** Each node gets a network of its own out of cluster-cidr. */
+/** Checks that cluster-cidr can be split into one subnet per node. */
 function sizeProblems(
   cidrs: readonly string[],
   managerArgs: readonly string[],
@@ -90,7 +90,7 @@ const familiesOf = (values: readonly string[]): string[] => [
   ...new Set(values.map((value) => (value.includes(':') ? 'IPv6' : 'IPv4'))),
 ]
 
-/** A node starts only if services and the node have the address families of the pods. Without `nodeIps`, it finds them itself. */
+/** Checks that the services and the node have the same IP families as the pods. Skips the node if `nodeIps` is empty. */
 export function familyProblems({ cluster, service }: ClusterNetworks, nodeIps: readonly string[]): string[] {
   const pods = familiesOf(cluster)
   const services = familiesOf(service).join(' and ')

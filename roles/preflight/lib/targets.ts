@@ -1,6 +1,6 @@
 import { type NodePorts, singlePorts } from 'tsplay/roles/kube_cluster/lib/ports.js'
 
-/** A node that a new one connects to. */
+/** Another node that a new node connects to. */
 export interface Peer {
   readonly address: string
   readonly ports: Pick<NodePorts, 'server' | 'etcd' | 'agent'>
@@ -8,14 +8,14 @@ export interface Peer {
 
 /** The ports and peers to probe before a host becomes a node. */
 export interface PreflightTargets {
-  /** Ports that must be free, as `6443/tcp`. */
+  /** The ports that must be free, such as `6443/tcp`. */
   readonly ports: readonly string[]
-  /** `ADDRESS/PORT` of other nodes. Nothing may listen there yet. */
+  /** The `ADDRESS/PORT` pairs of other nodes that must be reachable. They need not be listening yet. */
   readonly peers: readonly string[]
   readonly kernelModule: string | null
 }
 
-/** A new node needs its own ports, and connects to the servers' API; servers also to etcd and to every kubelet. */
+/** Returns a new node's ports and peers. Every node connects to the API servers; a server also to etcd and every kubelet. */
 export function preflightTargets(own: NodePorts, peers: readonly Peer[]): PreflightTargets {
   return {
     ports: own.listeners.flatMap(({ port }) => singlePorts(port)),

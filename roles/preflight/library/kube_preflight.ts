@@ -94,7 +94,7 @@ export const kubePreflightModule = defineControl({
       service: cluster.service_cidrs,
       managerArgs: cluster.manager_args,
     }
-    // Nodes that work with one UUID keep working.
+    // A duplicate UUID is only a warning for an existing node, which already works with it.
     const clones = sameMachines(given.identity, given.others)
     const problems = [
       ...identityProblems(

@@ -7,11 +7,11 @@
 
 - include_role: { name: kube_distribution, tasks_from: check }
 
-# A host whose service runs is only checked by its facts, which makes a second run fast.
+# Skip the probe if the service is already running. Checking only the facts keeps repeated runs fast.
 - include_tasks: look.yaml
   when: preflight_is_new
 
-# Another runtime or cgroup driver would orphan the pods of a running node.
+# Changing the runtime or the cgroup driver would orphan the pods of a running node.
 - include_role: { name: cgroup_driver, tasks_from: refuse }
 
 - name: Check that this host can be a node

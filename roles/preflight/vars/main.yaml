@@ -1,13 +1,13 @@
-# Derived: not meant to be set. The module kube_preflight decides what is a problem.
+# Derived variables; do not set them. The kube_preflight module evaluates them and reports the problems.
 preflight_is_new: <%= kube_installed.service !== 'active' %>
-# The nodes in this run; with --limit not all of them.
+# The nodes in this run, which --limit may restrict.
 preflight_hosts: <%= kube_nodes.filter(host => ansible_play_hosts.includes(host)) %>
-# Playbooks that know more than the inventory set these: how many nodes there will be, and the names of those outside this run.
+# Playbooks can override these two: the number of nodes after the run, and the names of the nodes outside this run.
 preflight_count: <%= kube_members.length %>
 preflight_taken: []
 preflight_new_cluster: <%= kube_servers.every(host => !ansible_play_hosts.includes(host) || hostvars[host].kube_installed.role === null) %>
 
-# What other hosts are compared with.
+# The values that are compared between hosts.
 preflight_identity:
   host: <%= inventory_hostname %>
   node_name: <%= kube_node_name %>
@@ -17,7 +17,7 @@ preflight_identity:
   clock_ms: <%= facts.time.offset_ms %>
 preflight_compared: <%= kubeComparedHosts({ preflight_hosts, hostvars }) %>
 
-# Nodes that a new one connects to, without those whose firewall this run will open.
+# The nodes that a new node must reach. Hosts with an active firewall are excluded, because this run opens their ports later.
 preflight_closed: <%= vars.manage_firewall !== false && preflight_firewalls.includes('active') %>
 preflight_firewalls: <%= ['ufw', 'firewalld', 'nftables'].map(kind => facts.firewall[kind]) %>
 preflight_open_hosts: <%= preflight_hosts.filter(host => !hostvars[host].preflight_closed) %>
@@ -26,7 +26,7 @@ preflight_peers: >-
 # Agents connect only to servers.
 preflight_open_servers: <%= preflight_open_hosts.filter(host => kube_servers.includes(host)) %>
 preflight_other_hosts: "<%= kube_is_server ? preflight_open_hosts.filter(host => host !== inventory_hostname) : preflight_open_servers %>"
-# A load balancer answers once a server runs.
+# Whether to probe the load balancer. It accepts connections only once a server is running.
 preflight_balancer: <%= api_vip === null && kube_endpoint_server === null && kube_running_servers.some(host => preflight_open_servers.includes(host)) %>
 preflight_look_words:
   - <%= kube_data_dir %>
@@ -47,7 +47,7 @@ preflight_host:
   kubelet_args: <%= kube_kubelet.args %>
   node_ips: <%= [kube_kubelet.node_ip ?? cluster_node_ip ?? []].flat().flatMap(each => each.split(',')) %>
   addresses: <%= preflight_links.flatMap(link => [...link.ipv4, ...link.ipv6]) %>
-# Interfaces that are not made by containers or the pod network.
+# The host's interfaces, except those that containers or the pod network create.
 preflight_links: >-
   <%= facts.network.interfaces.filter(link => !/^(cni|flannel|veth|cali|vxlan|kube-|tunl|cilium|lxc|docker|br-)/.test(link.name)) %>
 preflight_limits:
@@ -60,7 +60,7 @@ preflight_cluster:
   release: <%= kube_release %>
   etcd: <%= kube_has_etcd %>
   voters: <%= kube_etcd_servers.length %>
-  # One host gives the warning.
+  # Pass the zones for only one host, so that the warning is printed once.
   zones: "<%= inventory_hostname === ansible_play_hosts[0] ? Object.values(kube_etcd_zones) : [] %>"
   is_new: <%= preflight_new_cluster %>
   nodes: <%= preflight_count %>

@@ -1,24 +1,24 @@
-# Derived: not meant to be set. For another distribution, all lists of hosts are empty.
+# Derived variables; do not set them. With another distribution, all host lists are empty.
 kubeadm_agent_hosts: "<%= kube_distribution === 'kubeadm' ? (groups[agent_group] ?? []).filter(host => !kubeadm_servers.includes(host)) : [] %>"
 kubeadm_hosts: <%= [...kubeadm_servers, ...kubeadm_agents] %>
 kubeadm_runs_pods: <%= kubeadm_schedulable ?? (kubeadm_agent_hosts.length === 0 || group_names.includes(agent_group)) %>
 
-# A node that tsplay has not configured (Found in lib/found.ts), or null. Playbooks use its values instead of those of the inventory.
+# The node's own settings if tsplay has not configured it (Found in lib/found.ts), or null. They override the inventory.
 kubeadm_found: <%= kube_own_facts?.kubeadm?.found ?? null %>
-# The record of this host, or the one that kubeadm_adopt gives it in this run.
+# The recorded state of this host, or the initial state that kubeadm_adopt has computed in this run.
 kubeadm_state: <%= vars.kubeadm_adoption?.states?.[inventory_hostname] ?? facts.kubeadm.state %>
 kubeadm_is_joined: <%= facts.kubeadm.foreign || facts.kubeadm.state.joined !== undefined %>
 kubeadm_bin: "<%= kubeadm_install === 'packages' ? '/usr/bin' : kubeadm_bin_dir %>"
 kubeadm_port_in_use: <%= (kubeadm_found && (kubeadm_found.port ?? hostvars[kubeadm_servers[0]].kubeadm_found?.port)) ?? kubeadm_listen_port %>
 kubeadm_etcd_dir: <%= kube_own_facts?.kubeadm?.etcd_dir ?? kubeadmEtcdDir(kubeadm_cluster_config) %>
 
-# The answer of kubeadm on a host whose release changes; otherwise empty.
+# The pause image that kubeadm lists on a host whose release changes; otherwise empty.
 kubeadm_pause_image: <%= vars.kubeadm_listed_images?.stdout_lines?.find(image => image.includes('/pause:')) ?? '' %>
-# The variables of k3s for a proxy and for registries.
+# Proxy and registry settings use the same inventory variables as with k3s.
 kubeadm_download_environment: <%= vars.extra_install_envs ?? vars.proxy_env ?? {} %>
 kubeadm_registries: "<%= (typeof vars.registries_config_yaml === 'string' ? fromYaml(vars.registries_config_yaml) : vars.registries_config_yaml) ?? {} %>"
 kubeadm_url: <%= kubeUrl({ api_endpoint, api_port }) %>
-# The addresses of this node, with a comma for dual stack.
+# The addresses of this node, comma-separated for dual stack.
 kubeadm_node_ip: <%= cluster_node_ip ?? kubeadmDefaultAddress({ facts, kube_addresses, inventory_hostname, api_vip }) %>
 
 kubeadm_cluster_document: >-
@@ -26,7 +26,7 @@ kubeadm_cluster_document: >-
     kubeadm_cluster_config, kubeadm_url, api_vip, kubeadm_pod_subnet, kubeadm_service_subnet, kubeadm_dns_domain, kubeadm_image_repository,
     kubeadm_encrypt_secrets
   }) %>
-# Everything that decides the configuration of this node: NodeSettings in lib/types.ts.
+# All settings that determine the configuration of this node (NodeSettings in lib/types.ts).
 kubeadm_settings:
   server: <%= kube_is_server %>
   name: <%= (kubeadm_hostname ?? facts.hostname).toLowerCase() %>
@@ -51,10 +51,10 @@ kubeadm_settings:
   labels: <%= kubeKubeletLabels({ kube_wanted_labels }) %>
   taints: >-
     <%= kubeWantedTaints({ k3s_node_taints: cluster_node_taints, kube_own_taints }) ?? [] %>
-# The record of this host after the run: NodeState in lib/types.ts.
+# The state that this host should have after the run (NodeState in lib/types.ts).
 kubeadm_wanted: <%= kubeadmWantedState({ kubeadm_settings }) %>
 
-# The servers that answered tasks/query.yaml, and the plan of tasks/plan.yaml.
+# The results of tasks/query.yaml and tasks/plan.yaml.
 kubeadm_answers: >-
   <%= kubeadmAnswers({ kubeadm_servers, hostvars, kubeadm_outside_info: vars.kubeadm_outside_info }) %>
 kubeadm_answering: <%= kubeadm_answers.map(answer => answer.host) %>

@@ -1,4 +1,4 @@
-# The record of kubeadm, which the shared roles read as kube_NAME: roles/kube_cluster/vars/main/record.yaml explains each value.
+# The kubeadm values of the variables that shared roles read as kube_NAME. See roles/kube_cluster/vars/main/record.yaml.
 kubeadm_servers: "<%= kube_distribution === 'kubeadm' ? groups[server_group] : [] %>"
 kubeadm_agents: <%= kubeadm_agent_hosts.filter(host => !kube_spare.includes(host)) %>
 kubeadm_nodes: <%= [...kubeadm_servers, ...kubeadm_agent_hosts] %>
@@ -12,7 +12,8 @@ kubeadm_default_endpoint: <%= kube_addresses[kubeadm_servers[0]].split(',')[0] %
 kubeadm_default_port: <%= kubeadm_listen_port %>
 kubeadm_default_name: kubernetes
 
-# Each server asks its own API server: admin.conf leads to api_endpoint. A task may be delegated to a server with another kind of installation.
+# --server selects the local API server, because admin.conf points to api_endpoint.
+# PATH lists several directories, because a task may be delegated to a server with a different installation method.
 kubeadm_kubectl: <%= kubeadm_kubectl_argv.join(' ') %>
 kubeadm_kubectl_argv:
   - env
@@ -38,7 +39,7 @@ kubeadm_cni_dirs: { bin: /opt/cni/bin, conf: /etc/cni/net.d }
 kubeadm_authorities:
   dir: /etc/kubernetes/pki
   names: "<%= ['ca', 'front-proxy-ca', ...kubeadm_has_etcd ? ['etcd/ca'] : []] %>"
-  # The controller manager refuses a file with more than one certificate.
+  # The controller manager rejects a CA file with more than one certificate.
   chains: false
   service_key: sa.key
   service_public_key: sa.pub
