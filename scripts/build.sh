@@ -1,5 +1,5 @@
 #!/bin/sh
-# Types are checked and declared by tsc; the program is bundled by esbuild. dist is replaced when all of it is there.
+# tsc checks types and emits declarations, and esbuild bundles the program. dist is replaced only after a complete build.
 set -eu
 cd "$(dirname "$0")/.."
 new=$(mktemp -d ./.dist-XXXXXX)
@@ -10,13 +10,13 @@ npx tsc -p tsconfig.build.json --outDir "$new"
 npx tsx scripts/bundle/bundle.ts "$new/runner"
 chmod +x "$new/runner/cli.cjs" "$new/runner/cli.js"
 node "$new/runner/cli.cjs" man >"$new/runner/tsplay.1"
-# The schemas that the first lines of what ships name, for editors.
+# Generate the JSON schemas for editors. The bundled playbooks and inventories reference them in their first line.
 for name in playbook:playbooks inventory:inventories; do
   mkdir -p "${name#*:}/.schemas"
   node "$new/runner/cli.cjs" schema "${name%:*}" >"$new/schema.json"
   mv "$new/schema.json" "${name#*:}/.schemas/${name%:*}.schema.json"
 done
-# Another build may do the same at this moment: a folder that is there again is no place to move this one into.
+# Retry, because a concurrent build may recreate dist. Unlike mv, rename never moves the new directory into an existing one.
 for try in 1 2 3 4 5; do
   rm -rf dist
   node -e "require('node:fs').renameSync(process.argv[1], 'dist')" "$new" 2>/dev/null && exit

@@ -1,9 +1,9 @@
 #!/bin/sh
-# npm run demo: real hosts, a cluster on them, and a second run that changes nothing.
-# --k3s FOLDER|VERSION|stand-in or --kubeadm says which. The default is the first that can be had: k3s, kubeadm, the stand-in.
+# npm run demo: starts lab hosts, installs a cluster on them, and shows that a second run changes nothing.
+# Select the distribution with --k3s FOLDER|VERSION|stand-in or --kubeadm. Default: the first available of k3s, kubeadm, stand-in.
 set -eu
 release=v1.34.8+k3s1
-# TSPLAY_DEMO_MIRROR: where releases are downloaded from, as with the variable k3s_mirror
+# TSPLAY_DEMO_MIRROR overrides the download URL for releases, like the k3s_mirror variable.
 mirror=${TSPLAY_DEMO_MIRROR:-https://github.com/k3s-io/k3s/releases/download}
 
 case $#:${1-} in

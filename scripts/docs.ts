@@ -7,7 +7,7 @@ import { modulePages } from './docs/modules.js'
 import { rolePages } from './docs/roles.js'
 import { variablesPage } from './docs/variables.js'
 
-/** Pages that are made from the code, and tables in READMEs of roles; a test holds that they are up to date. */
+/** The generated documentation pages and role README tables, by path. A test checks that they are up to date. */
 export const pages: Readonly<Record<string, () => string>> = {
   'docs/errors.md': errorsPage,
   'docs/exit-codes.md': exitCodesPage,

@@ -1,11 +1,11 @@
 #!/bin/sh
-# npm runs this after it has installed the packages of a checkout, also of the one that it makes for a git URL, which has no build yet.
-# Without the packages for development there is nothing to build with.
+# npm runs this after installing the dependencies of a checkout, including the unbuilt clone that it makes for a git URL.
+# The build is skipped if the development dependencies are not installed.
 set -eu
 cd "$(dirname "$0")/.."
 case ${npm_config_global:-}:$PWD in
   true:*/_cacache/tmp/*)
-    # npm would link the command to this folder and then delete it (github.com/npm/cli/issues/6984).
+    # npm would link the command to this directory and then delete the directory (github.com/npm/cli/issues/6984).
     echo 'npm cannot install a git URL globally if the package needs a build. Pack it first:' >&2
     # shellcheck disable=SC2016 # It is to be typed as it stands.
     echo '  npm install -g --ignore-scripts "./$(npm pack --silent GIT_URL)"' >&2

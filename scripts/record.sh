@@ -1,6 +1,6 @@
 #!/bin/sh
-# npm run record [-- --new] [FILE…]: asks ansible-core anew for what tests compare with, and writes it to test/recorded. Needs
-# Python 3.11 or newer, and for the modules a lab. --new: only what is new or has changed. FILE: only for these tests.
+# npm run record [-- --new] [FILE…]: runs ansible-core and saves its results in test/recorded as reference output for the tests.
+# Requires Python 3.11 or newer, and a lab for the module tests. --new records only new or changed cases; FILE selects the tests.
 set -eu
 cd "$(dirname "$0")/.."
 version=2.19

@@ -1,6 +1,6 @@
 #!/bin/sh
-# What a fresh clone needs before anything of it runs: npm packages, the build, and Debian packages for the tests.
-# Does nothing that is done already. Says precisely what is missing where it may not install it.
+# Prepares a fresh clone: installs the npm packages and the Debian packages for the tests, and runs the build.
+# Skips packages that are already installed, and lists any that it cannot install.
 set -eu
 cd "$(dirname "$0")/.."
 
@@ -15,7 +15,7 @@ if ! cmp -s package-lock.json node_modules/.tsplay-lock 2>/dev/null; then
   cp package-lock.json node_modules/.tsplay-lock
 fi
 
-# Shells that scripts are tested under, their linter, one for XML, and the programs that stat and the disk modules run.
+# The shells that scripts are tested under, shellcheck, xmllint, and the programs that the stat and disk modules run.
 wanted=
 for pair in shellcheck:shellcheck busybox:busybox-static dash:dash xmllint:libxml2-utils \
   file:file parted:parted mkfs.ext4:e2fsprogs mkfs.xfs:xfsprogs; do

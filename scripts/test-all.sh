@@ -1,6 +1,6 @@
 #!/bin/sh
-# Runs the checks and tests of CI, the cases and files that test/nightly.ts adds, and three kubeadm servers.
-# With TSPLAY_REAL_K3S=FOLDER, which holds two releases of k3s, it also runs the tests that need the real k3s.
+# Runs the CI checks and tests, the extra cases and files from test/nightly.ts, and the three-server kubeadm scenario.
+# If TSPLAY_REAL_K3S is set to a directory with two k3s releases, also runs the tests that need the real k3s.
 set -u
 cd "$(dirname "$0")/.." || exit
 status=0

@@ -14,7 +14,7 @@ const known = `-o UserKnownHostsFile=${lab.dir}/known_hosts`
 const key = join(lab.dir, 'id_ed25519')
 const { address } = lab.hosts.find((host) => host.name === 'server-1')!
 
-/** The command as it is installed: from the package, not from the source tree. */
+/** The command as installed from the npm package, not from the source tree. */
 const tsplay = join(dir, 'prefix', 'bin', 'tsplay')
 
 function run(...args: string[]) {
@@ -35,7 +35,7 @@ beforeAll(() => {
     if (done.status !== 0) throw new Error(`npm ${args.join(' ')}: ${done.stderr}`)
     return done.stdout
   }
-  // test/run.ts runs behind a build. Another one would take the program away from the tests that start it at this moment.
+  // test/run.ts runs after a build. Building again would remove the program while other tests are starting it.
   if (process.env.TSPLAY_BUILT !== '1') npm('run', 'build')
   const [{ filename }] = JSON.parse(npm('pack', '--json', '--ignore-scripts', '--pack-destination', dir))
   npm('install', '--global', '--ignore-scripts', '--prefix', join(dir, 'prefix'), join(dir, filename))
@@ -109,7 +109,7 @@ describe('the installed command', () => {
     expect(left.stdout.trim()).toBe('0')
   })
 
-  /** The command with a playbook that runs on after this. */
+  /** Starts the command with a playbook of the given tasks, without waiting for it to exit. */
   function start(tasks: readonly object[]) {
     const playbook = join(dir, 'started.yaml')
     writeFileSync(playbook, JSON.stringify([{ hosts: 'all', gather_facts: false, tasks }]))

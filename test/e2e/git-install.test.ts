@@ -11,7 +11,7 @@ afterAll(() => rmSync(dir, { recursive: true, force: true }))
 const run = (program: string, ...args: string[]) =>
   spawnSync(program, args, { cwd: dir, encoding: 'utf8', timeout: 600_000 })
 
-/** What is committed, as anybody gets it who has no checkout. */
+/** Tests the committed files, as a user without a checkout would get them. */
 it('is installed from a git URL as docs/install.md says', () => {
   const packed = run('npm', 'pack', '--silent', `git+file://${root}`)
   expect(packed.status, packed.stderr).toBe(0)

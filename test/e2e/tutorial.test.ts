@@ -17,7 +17,7 @@ import { ourLabDir } from '../lab/ours.js'
 
 const root = resolve(import.meta.dirname, '../..')
 const lab = openLab(ourLabDir())
-/** The hosts of the pages. */
+/** Maps the example addresses in the documentation to lab hosts. */
 const hosts = { '10.0.0.11': 'server-1', '10.0.0.21': 'agent-1', '10.0.0.22': 'agent-2' }
 const home = mkdtempSync(join(tmpdir(), 'tsplay-tutorial-'))
 const checkout = join(home, 'tsplay')
@@ -27,7 +27,7 @@ const setPath = 'export PATH="$HOME/.local/bin:$PATH"'
 const fresh = () => Promise.all(Object.values(hosts).map((name) => lab.fresh(name)))
 const addressOf = (name: string): string => lab.hosts.find((host) => host.name === name)!.address
 
-/** The `sh` blocks of each top-level section of a page, with the addresses of the lab's hosts. */
+/** Returns the `sh` blocks of each top-level section of a page, with example addresses replaced by lab addresses. */
 const blocksOf = (page: string): string[][] =>
   readFileSync(join(root, page), 'utf8')
     .split(/^# /m)
@@ -43,10 +43,10 @@ const blocksOf = (page: string): string[][] =>
 const [[install = '', ...quickStart] = []] = blocksOf('README.md')
 const [first = [], second = []] = blocksOf('docs/tutorial.md')
 
-/** Runs the blocks in one shell, which must not meet a failing command. Returns its stdout. */
+/** Runs the blocks in one shell and returns its stdout. Fails if any command fails. */
 function type(folder: string, blocks: readonly string[]): string {
   mkdirSync(join(folder, 'group_vars'), { recursive: true })
-  // Hosts of the lab have no internet: the releases are on this machine. With cgroup v1, a kubelet of v1.35 must be told to start.
+  // Lab hosts have no internet access, so use local releases. Kubelet v1.35 needs a flag to start on cgroup v1.
   const kubelet = "'kubelet-arg: [fail-cgroupv1=false]'"
   writeFileSync(
     join(folder, 'group_vars/all.yaml'),
@@ -69,14 +69,14 @@ function type(folder: string, blocks: readonly string[]): string {
   return ran.stdout
 }
 
-/** The lines of `kubectl get nodes` for Ready nodes. */
+/** Returns the lines of `kubectl get nodes` for Ready nodes. */
 const readyNodes = (output: string) => output.match(/^(server|agent)-\d +Ready +\S+ +\S+ +v1\.34\.2\+k3s1$/gm)
 
 beforeAll(async () => {
   await fresh()
   mkdirSync(join(home, '.ssh'), { mode: 0o700 })
   copyFileSync(join(lab.dir, 'id_ed25519'), join(home, '.ssh/id_ed25519'))
-  // A copy, because the commands replace node_modules/ and dist/, which other tests are using.
+  // Use a copy, because the commands replace node_modules/ and dist/, which other tests are using.
   const files = execFileSync('git', ['ls-files', '-z', '-co', '--exclude-standard'], {
     cwd: root,
     encoding: 'utf8',

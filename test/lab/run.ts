@@ -1,14 +1,14 @@
 import { spawn } from 'node:child_process'
 import { LabError } from './errors.js'
 
-/** How a command ended. `code` is 128 + n when signal n ended it, 127 when it could not be started. */
+/** The result of a command. `code` is 137 after SIGKILL, 128 after any other signal, and 127 if it could not be started. */
 export interface Ended {
   code: number
   stdout: string
   stderr: string
 }
 
-/** `cwd`; `input` for its stdin (else empty); `timeoutMs` after which it is killed (default 60 s). */
+/** Options for `run`. `input` is written to stdin (default: empty). The command is killed after `timeoutMs` (default: 60 s). */
 export interface RunOptions {
   cwd?: string
   input?: string
@@ -17,10 +17,10 @@ export interface RunOptions {
 
 const ADMIN_PATH = `${process.env.PATH ?? ''}:/usr/local/sbin:/usr/sbin:/sbin`
 
-/** The environment of what the lab starts: the sbin folders are found, messages are in English. */
+/** Returns the environment for lab commands, with the sbin directories in PATH and English messages. */
 export const commandEnv = (): NodeJS.ProcessEnv => ({ ...process.env, PATH: ADMIN_PATH, LC_ALL: 'C.UTF-8' })
 
-/** Runs a command to its end. Never rejects: a command that does not exist ends with code 127. */
+/** Runs a command to completion. Never rejects: a missing command results in exit code 127. */
 export const run = (command: string, args: string[], options: RunOptions = {}): Promise<Ended> =>
   new Promise((resolve) => {
     const child = spawn(command, args, { cwd: options.cwd, env: commandEnv(), stdio: 'pipe' })
@@ -34,13 +34,13 @@ export const run = (command: string, args: string[], options: RunOptions = {}): 
     }
     child.stdout.on('data', (chunk: Buffer) => out.push(chunk))
     child.stderr.on('data', (chunk: Buffer) => err.push(chunk))
-    child.stdin.on('error', () => {}) // a command may end without reading its input
+    child.stdin.on('error', () => {}) // a command may exit without reading its input
     child.stdin.end(options.input ?? '')
     child.on('error', (cause) => end(127, cause.message))
     child.on('close', (code, signal) => end(code ?? (signal === 'SIGKILL' ? 137 : 128), text(err)))
   })
 
-/** Runs a command that must succeed and returns its stdout; else a LabError with its last words. */
+/** Runs a command and returns its stdout. @throws LabError with the first lines of output if the command fails. */
 export const must = async (command: string, args: string[], options: RunOptions = {}): Promise<string> => {
   const { code, stdout, stderr } = await run(command, args, options)
   if (code === 0) return stdout
@@ -48,10 +48,9 @@ export const must = async (command: string, args: string[], options: RunOptions 
   throw new LabError(`${command} ${args.join(' ')} ended with ${code}: ${words}`)
 }
 
-/** Waits. */
 export const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms))
 
-/** Asks `done` every `everyMs` until it is true; false when `timeoutMs` have passed first. */
+/** Polls `done` every `everyMs` until it returns true. Returns false if `timeoutMs` elapses first. */
 export const waitFor = async (
   done: () => boolean | Promise<boolean>,
   timeoutMs: number,

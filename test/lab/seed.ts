@@ -21,7 +21,7 @@ import type { HostRecord, LabState } from './state.js'
 const LOCAL_CAS = '/usr/local/share/ca-certificates'
 const CA_BUNDLE = 'etc/ssl/certs/ca-certificates.crt'
 
-/** Writes what makes a host itself into its mounted, not yet booted file system. */
+/** Writes the host-specific files (name, keys, network) into the host's mounted file system before its first boot. */
 export const seedHost = async (
   dir: string,
   host: HostRecord,
@@ -38,7 +38,7 @@ export const seedHost = async (
     return
   }
   authorize(dir, host, 'home/debian', 1000)
-  // Written here, not by its first boot: that one would apply systemd's presets over what the image enabled.
+  // Without a machine ID, systemd would treat this as a first boot and apply its presets over the units enabled in the image.
   put(host, 'etc/machine-id', `${randomBytes(16).toString('hex')}\n`)
   put(host, 'etc/systemd/network/10-lab.network', network(host.address, subnet))
   for (const name of readdirSync(keys)) copyKey(join(keys, name), join(host.merged, 'etc/ssh', name))
@@ -46,7 +46,7 @@ export const seedHost = async (
   if (host.kubelet) seedKubelet(host.merged)
   const containerd = kubeadm && containerdConfig()
   if (containerd) put(host, 'etc/containerd/config.toml', containerd)
-  // Translations of what packages are for are a fourth of the work of each update, and nobody reads them.
+  // Skip the translated package descriptions, which account for a quarter of the work of each apt update.
   put(host, 'etc/apt/apt.conf.d/90lab', `Acquire::Languages "none";\n${await aptConnection()}`)
   const generators = join(host.merged, 'etc/systemd/system-generators')
   mkdirSync(generators, { recursive: true })
@@ -54,8 +54,8 @@ export const seedHost = async (
 }
 
 /**
- * systemd runs its generators at each daemon-reload, of which tests need thousands: these, of disks, consoles and boot arguments, find
- * nothing in a container, and cost a third of it.
+ * Generators for disks, consoles and boot arguments, which do nothing in a container. They are masked because they take a third
+ * of each daemon-reload, and the tests reload thousands of times.
  */
 const idleGenerators = [
   ...['bless-boot', 'cryptsetup', 'debug', 'getty', 'gpt-auto', 'hibernate-resume', 'integritysetup'],
@@ -84,7 +84,7 @@ const copyKey = (from: string, to: string): void => {
   chmodSync(to, to.endsWith('.pub') ? 0o644 : 0o600)
 }
 
-/** A controller behind an inspecting proxy trusts the proxy's own authority; a host behind the controller must too. */
+/** Copies the controller's local CA certificates to the host, which needs them behind a TLS-inspecting proxy. */
 const trustLocalCas = (host: HostRecord): void => {
   if (!existsSync(LOCAL_CAS)) return
   const names = readdirSync(LOCAL_CAS).filter((name) => name.endsWith('.crt'))
@@ -95,7 +95,7 @@ const trustLocalCas = (host: HostRecord): void => {
   put(host, CA_BUNDLE, `${[bundle, ...texts].join('\n')}\n`)
 }
 
-/** The controller's apt settings that decide whether a mirror is reached: proxies, and the checks of its dates. */
+/** Returns the controller's apt settings that are needed to reach a mirror: proxies and date checks. */
 const aptConnection = async (): Promise<string> => {
   const { stdout } = await run('apt-config', ['dump'])
   const wanted = /^Acquire::(?:https?::Proxy|Check-Valid-Until|Check-Date)\b/i

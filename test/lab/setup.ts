@@ -7,18 +7,18 @@ import { labDir } from './paths.js'
 import { buildProgram, program } from './program.js'
 
 declare module 'vitest' {
-  /** What `ourLabDir` picks a worker's own lab from. */
+  /** The values that the global setup provides to workers. `ourLabDir` selects a worker's lab from them. */
   export interface ProvidedContext {
-    /** The folders of the labs that are up, one for each worker of vitest. */
+    /** The directories of the running labs, one per vitest worker. */
     labDirs: string[]
-    /** So that playbooks read their includes as late as in the program (roles/play.ts). */
+    /** Summaries that let playbooks load their includes lazily, as the built program does (see roles/play.ts). */
     includes: Summaries
   }
 }
 
-/** Brings up a lab for each worker, for all its test files; takes them down at the end unless TSPLAY_LAB_KEEP=1. */
+/** Starts one lab per worker, shared by its test files. The returned teardown stops them unless TSPLAY_LAB_KEEP=1. */
 export const setup = async (project: TestProject): Promise<() => Promise<void>> => {
-  // test/run.ts runs behind a build, whose second would be the same.
+  // test/run.ts runs after a build, so copy that build instead of repeating it.
   if (process.env.TSPLAY_BUILT === '1')
     cpSync(resolve(import.meta.dirname, '../../dist/runner'), dirname(program), { recursive: true })
   else await buildProgram()
@@ -26,7 +26,7 @@ export const setup = async (project: TestProject): Promise<() => Promise<void>> 
   const dirs = Array.from({ length: project.config.maxWorkers }, (_, index) =>
     index === 0 ? first : `${first}-${index + 1}`,
   )
-  // One after another: the first may have to build the image.
+  // Start the labs sequentially, because the first may have to build the image.
   for (const dir of dirs)
     await labUp({ nodes: 5, servers: 3, busybox: 1 }, (line) => console.error(`lab: ${line}`), dir)
   project.provide('labDirs', dirs)

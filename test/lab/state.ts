@@ -9,15 +9,15 @@ const hostRecord = z.object({
   name: z.string(),
   kind: z.enum(['server', 'agent', 'busybox']),
   address: z.string(),
-  /** Name of its systemd-nspawn machine, its control group and (after `vb-`) of its network link. */
+  /** The name of the systemd-nspawn machine, its cgroup and, prefixed with `vb-`, its network link. */
   machine: z.string(),
-  /** Where its file system is mounted on the controller. */
+  /** The mount point of the host's file system on the controller. */
   merged: z.string(),
-  /** The image below its own files, fixed when it is made. */
+  /** The base image of the host's file system, fixed at creation. */
   image: z.string(),
-  /** The release of Debian that it is made with; 12 where none stands. */
+  /** The Debian release. Defaults to 12. */
   debian: z.union([z.literal(11), z.literal(12), z.literal(13)]).optional(),
-  /** Whether the real kubelet can run in it. */
+  /** Whether the host can run a real kubelet. */
   kubelet: z.boolean().optional(),
   supervisor: processRef.optional(),
 })
@@ -25,25 +25,25 @@ const hostRecord = z.object({
 const labState = z.object({
   version: z.literal(1),
   bridge: z.string(),
-  /** The bridge's own hardware address: by it a bridge is known to be ours. */
+  /** The bridge's MAC address, used to verify that the bridge belongs to this lab. */
   mac: z.string(),
-  /** The first three octets of its /24. */
+  /** The first three octets of the lab's /24 subnet. */
   subnet: z.string(),
-  /** iptables rules: table, chain, and the rule itself. */
+  /** The lab's iptables rules. */
   rules: z.array(z.object({ table: z.string(), chain: z.string(), rule: z.array(z.string()) })),
-  /** Whether the inventory is for kubeadm, and its `airgap_dir`; without one, the hosts download. */
+  /** Set if the inventory is for kubeadm. `folder` is its `airgap_dir`; without it, the hosts download the release. */
   kubeadm: z.object({ folder: z.string().optional() }).optional(),
-  /** The releases of the real k3s that it runs; without them, stand-ins. */
+  /** The real k3s releases that the lab runs. If unset, the lab uses stand-ins. */
   k3s: z.object({ versions: z.array(z.string()).min(1), folder: z.string().optional() }).optional(),
   hosts: z.array(hostRecord),
 })
 
-/** What was made for one host. */
+/** The resources created for one host. */
 export type HostRecord = z.infer<typeof hostRecord>
-/** Everything that `up` made, written before each thing is made: what `down` goes by. */
+/** The resources that `up` creates and `down` removes. Each is recorded before it is created. */
 export type LabState = z.infer<typeof labState>
 
-/** Reads a state file's text. @throws LabError when it is not a state file. */
+/** Parses the text of a state file. @throws LabError if it is invalid. */
 export const parseState = (text: string, path: string): LabState => {
   const hint = `if the lab is down, delete the file; else restore it`
   let json: unknown
@@ -60,27 +60,27 @@ export const parseState = (text: string, path: string): LabState => {
 
 const statePath = (dir: string): string => join(dir, 'state.json')
 
-/** The state of the lab in `dir`; undefined when there is no lab. */
+/** Returns the state of the lab in `dir`, or undefined if there is no lab. */
 export const readState = (dir: string): LabState | undefined =>
   existsSync(statePath(dir)) ? parseState(readFileSync(statePath(dir), 'utf8'), statePath(dir)) : undefined
 
-/** Replaces a file as a whole, so that a crash leaves the old text or the new one. */
+/** Replaces a file atomically, so that a crash leaves either the old or the new content. */
 export const writeWhole = (path: string, text: string, mode = 0o644): void => {
   mkdirSync(dirname(path), { recursive: true })
   writeFileSync(`${path}.new`, text, { mode })
   renameSync(`${path}.new`, path)
 }
 
-/** Writes the state (0600: it holds the token). */
+/** Writes the state file, readable only by its owner. */
 export const writeState = (dir: string, state: LabState): void =>
   writeWhole(statePath(dir), `${JSON.stringify(state, null, 2)}\n`, 0o600)
 
-/** Forgets the lab. */
+/** Deletes the state file. */
 export const removeState = (dir: string): void => rmSync(statePath(dir), { force: true })
 
 /**
- * Writes one host's record, leaving the others as they stand on disk. Synchronous from read to write: hosts that boot
- * at the same time in one process cannot overwrite each other's record.
+ * Updates one host's record in the state file. The read and write are synchronous, so hosts that boot concurrently in one
+ * process cannot overwrite each other's records.
  */
 export const recordHost = (dir: string, host: HostRecord): void => {
   const state = readState(dir)

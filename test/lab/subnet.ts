@@ -1,6 +1,6 @@
 import { LabError } from './errors.js'
 
-/** Labs live in 10.213.X.0/24. */
+/** Each lab uses a subnet 10.213.X.0/24. */
 const PREFIX = '10.213'
 
 const toNumber = (address: string): number =>
@@ -13,21 +13,21 @@ const range = (cidr: string): [number, number] => {
   return [first, first + size - 1]
 }
 
-/** True when two IPv4 ranges (`a.b.c.d/n`, or one address) share an address. */
+/** Whether two IPv4 ranges (`a.b.c.d/n` or a single address) overlap. */
 export const overlap = (a: string, b: string): boolean => {
   const [[firstA, lastA], [firstB, lastB]] = [range(a), range(b)]
   return firstA <= lastB && firstB <= lastA
 }
 
-/** The IPv4 ranges in the output of `ip -4 route` and `ip -4 -o addr`; the default route is none. */
+/** Extracts the IPv4 ranges from the output of `ip -4 route` and `ip -4 -o addr`. `default` is not treated as a range. */
 export const takenRanges = (text: string): string[] =>
   [...text.matchAll(/(?<![\d.])(\d{1,3}(?:\.\d{1,3}){3}(?:\/\d{1,2})?)(?![\d./])/g)].map(
     ([, cidr]) => cidr ?? '',
   )
 
 /**
- * The first three octets of a /24 that overlaps nothing taken, beginning at `seed` (0–255).
- * @throws LabError when all 256 are taken.
+ * Returns the first three octets of a /24 that overlaps none of the `taken` ranges. The search starts at `seed` (0–255).
+ * @throws LabError if all 256 subnets are taken.
  */
 export const chooseSubnet = (seed: number, taken: string[]): string => {
   for (let step = 0; step < 256; step++) {
@@ -37,10 +37,10 @@ export const chooseSubnet = (seed: number, taken: string[]): string => {
   throw new LabError(`no free subnet in ${PREFIX}.0.0/16: take another lab down, or a route away`)
 }
 
-/** First and last address octet of each kind of host; the bridge itself is .1. */
+/** The range of the last address octet for each kind of host. The bridge uses .1. */
 const OCTETS = { server: [11, 49], agent: [51, 199], busybox: [201, 250] } as const
 
-/** The address of the nth (from 1) host of a kind. @throws LabError when the subnet holds no more of them. */
+/** Returns the address of the nth (1-based) host of a kind. @throws LabError if that kind's range is exhausted. */
 export const addressOf = (subnet: string, kind: keyof typeof OCTETS, nth: number): string => {
   const [first, last] = OCTETS[kind]
   if (first + nth - 1 <= last) return `${subnet}.${first + nth - 1}`

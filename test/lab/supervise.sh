@@ -1,6 +1,6 @@
 #!/bin/sh
-# supervise.sh "CGROUP CGROUP..." COMMAND...: runs a host, and boots it again when it rebooted.
-# It waits for the word "go": its starter first records its pid, so that no host ever runs unrecorded.
+# supervise.sh "CGROUP CGROUP..." COMMAND...: runs a host and restarts it whenever it reboots.
+# Waits for "go" on stdin, so that the caller can record the PID before the host starts.
 set -u
 read -r word || exit 1
 [ "$word" = go ] || exit 1
@@ -10,11 +10,11 @@ cgroups=$1
 shift
 while :; do
   (
-    # 0 is the writer itself: this subshell, which becomes the host
+    # Writing 0 moves the writing process: this subshell, which then execs the host.
     for dir in $cgroups; do echo 0 >"$dir/cgroup.procs" || exit 1; done
     exec "$@"
   )
   code=$?
-  # 133: systemd-nspawn's way to say that the host asked for a reboot
+  # systemd-nspawn exits with 133 when the host requests a reboot.
   [ "$code" -eq 133 ] || exit "$code"
 done

@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { MACHINE_DIR } from './paths.js'
 
 /**
- * The least that the machine's own settings must be while a lab is up: hosts reach the world through it, and every
- * systemd on it takes inotify instances from one purse (128 by default, empty after some 15 hosts).
+ * The minimum sysctl values while a lab is running. Hosts route their traffic through this machine, and all their systemd
+ * instances share one inotify limit, whose default of 128 is exhausted by about 15 hosts.
  */
 const LEAST = { 'net.ipv4.ip_forward': 1, 'fs.inotify.max_user_instances': 4096 } as const
 
@@ -12,7 +12,7 @@ const BEFORE = join(MACHINE_DIR, 'sysctl')
 
 const fileOf = (name: string): string => join('/proc/sys', name.replaceAll('.', '/'))
 
-/** Raises what is too low, remembering what it was. The caller holds the machine's lock. */
+/** Raises sysctls that are too low and saves their previous values. The caller must hold the machine lock. */
 export const raiseSysctls = (): void => {
   mkdirSync(BEFORE, { recursive: true })
   for (const [name, least] of Object.entries(LEAST)) {
@@ -23,7 +23,7 @@ export const raiseSysctls = (): void => {
   }
 }
 
-/** Makes what was raised what it was before the first lab. The caller holds the machine's lock. */
+/** Restores the values from before the first lab started. The caller must hold the machine lock. */
 export const restoreSysctls = (): void => {
   if (!existsSync(BEFORE)) return
   for (const name of readdirSync(BEFORE)) {

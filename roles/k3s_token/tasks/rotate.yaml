@@ -33,7 +33,7 @@
   when: k3s_token_begins
   register: k3s_token_before
 
-# The old token is in the environment. k3s takes a given new one only as an argument, so processes can see it for a moment.
+# The old token is passed in the environment. k3s accepts a chosen new token only as an argument, so it is briefly visible in ps.
 - name: Change the token
   k3s_command: { argv: <%= k3s_token_command %>, installation: <%= k3s_installation %> }
   environment: { K3S_TOKEN: <%= k3s_token_first.text.trim() %> }

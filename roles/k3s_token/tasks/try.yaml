@@ -1,4 +1,4 @@
-# A read-only request that needs the token of the servers.
+# Tests each token with a read-only request that requires the server token.
 - name: Try the old and the new token
   k3s_command: { argv: [secrets-encrypt, status], installation: <%= k3s_installation %> }
   environment: { K3S_TOKEN: "<%= item === 'old' ? k3s_token_old : k3s_token_new %>" }

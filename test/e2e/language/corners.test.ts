@@ -21,7 +21,7 @@ function writeForAnsible(corner: Corner, dir: string): void {
 }
 
 const recording = new Recording<Conduct>('corners')
-/** All that an answer depends on. */
+/** Returns all inputs that the recorded result depends on. */
 const asked = (corner: Corner) => [filesOf(corner, 'ansible'), corner.args]
 
 beforeAll(async () => {
@@ -54,14 +54,14 @@ const counters = ['ok', 'changed', 'unreachable', 'failed', 'skipped', 'rescued'
 const countersOf = (stats: Readonly<Record<string, Readonly<Record<string, number>>>>): Conduct['stats'] =>
   Object.fromEntries(
     Object.entries(stats).flatMap(([host, values]) => {
-      // Ansible's callback calls one of them otherwise.
+      // Ansible's callback names the `failed` counter `failures`.
       const counted = counters.map((name) => [name, values[name] ?? values.failures ?? 0] as const)
-      // Where nothing was done Ansible has no line, tsplay one of zeros.
+      // For a host that ran no tasks, Ansible has no recap line and tsplay has one with zeros.
       return counted.some(([, count]) => count > 0) ? [[host, Object.fromEntries(counted)]] : []
     }),
   )
 
-/** What Ansible did, as the lines of its callback tell. @throws what it said instead */
+/** Parses the output of Ansible's trace callback. @throws with Ansible's output if there is no recap */
 function conductOfAnsible({ stdout, stderr, code }: AnsibleOutput): Conduct {
   const lines = stdout.split('\n').flatMap((line) => (line.startsWith('{') ? [JSON.parse(line)] : []))
   const last = lines.find((line) => 'stats' in line)

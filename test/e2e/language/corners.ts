@@ -2,21 +2,21 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'yaml'
 
-/** A corner of the language: one playbook, which Ansible and tsplay run. */
+/** A corner case of the playbook language: one playbook that is run by both Ansible and tsplay. */
 export interface Corner {
   readonly group: string
   readonly name: string
-  /** Of the playbook's text, `{{ x }}` is a tag of either language; `{{ x <=> y }}` is x in Jinja, y in JavaScript. */
+  /** The playbook text. `{{ x }}` becomes a tag in either language; `{{ x <=> y }}` becomes x in Jinja and y in JavaScript. */
   readonly play: string
-  /** How many hosts there are: h1, h2, …, all in `web`. */
+  /** The number of hosts. They are named h1, h2, … and are all in the group `web`. */
   readonly hosts: number
   readonly args: readonly string[]
   readonly files: Readonly<Record<string, string>>
-  /** What is not the same, and why (docs/come-from-ansible.md tells people). */
+  /** The expected differences, each with its reason. They are documented in docs/come-from-ansible.md. */
   readonly differs: Readonly<Partial<Record<'trace' | 'stats' | 'exitCode', string>>>
 }
 
-/** What a run did: of each host what became of its tasks, in order; the recap; the exit code. */
+/** The outcome of a run: each host's task results in order, the recap and the exit code. */
 export interface Conduct {
   readonly trace: Readonly<Record<string, readonly string[]>>
   readonly stats: Readonly<Record<string, Readonly<Record<string, number>>>>
@@ -33,7 +33,7 @@ export function readCorners(): Corner[] {
   })
 }
 
-/** The files of a corner as one of the two reads them. */
+/** Returns the files of a corner case in the syntax of the given tool. */
 export function filesOf(corner: Corner, tool: 'ansible' | 'tsplay'): Record<string, string> {
   const hosts = Array.from({ length: corner.hosts }, (_, i) => `h${i + 1}: {}`).join(', ')
   const files = {
@@ -48,7 +48,7 @@ export function filesOf(corner: Corner, tool: 'ansible' | 'tsplay'): Record<stri
   return Object.fromEntries(Object.entries(files).map(([path, text]) => [path, written(text)]))
 }
 
-/** One result of a task on a host, in the words of either. */
+/** The result of one task on one host, in a format common to both tools. */
 export interface Line {
   readonly host: string
   readonly task: string
@@ -57,7 +57,7 @@ export interface Line {
   readonly says: readonly unknown[]
 }
 
-/** Includes have a line in one only, and their place among the others' is no matter: the recap counts them. */
+/** Groups the results by host. Skips includes and `meta` tasks, which the tools report differently; the recap counts includes. */
 export function traceOf(lines: readonly Line[]): Conduct['trace'] {
   const trace: Record<string, string[]> = {}
   for (const { host, task, module, status, says } of lines) {

@@ -18,7 +18,7 @@ interface Told {
     readonly repeats: boolean
   }[]
 }
-/** What ansible-core itself says. */
+/** The keywords, lookups and options recorded from ansible-core. */
 const recording = new Recording<Told>('keywords')
 if (isRecording) {
   const env = { ...process.env, PYTHONDONTWRITEBYTECODE: '1' }
@@ -28,7 +28,7 @@ if (isRecording) {
 }
 const told = recording.answer('all', '')
 
-/** Names of ansible-core's own code, which no playbook writes: `async` is kept as async_val, `with_…` as loop_with. */
+/** Internal attribute names that never appear in a playbook: ansible-core stores `async` as async_val, `with_…` as loop_with. */
 const internal = ['async_val', 'loop_with', 'vars_val']
 
 const docs = join(import.meta.dirname, '../../../docs')
@@ -38,7 +38,7 @@ const rows = page
   .flatMap((line) => (line.startsWith('| ') ? [line.slice(2, -2).split(' | ')] : []))
 const nameOf = (cell = ''): string => cell.replaceAll('`', '')
 const refused = rows.filter((row) => row.length === 2).map(([name]) => nameOf(name))
-/** The third column has the places of a keyword. */
+/** The supported keywords. The third column lists where each one is allowed. */
 const supported = rows.flatMap(([name, , where]) =>
   where === undefined ? [] : [{ name: nameOf(name), places: where.split(', ') }],
 )
@@ -50,7 +50,7 @@ describe('the page of keywords has all that ansible-core knows', () => {
     expect(Object.keys(told.keywords).length).toBe(7)
     const all = supported.map(({ name }) => name)
     const lacks = Object.entries(told.keywords).flatMap(([place, names]) => {
-      // What ansible-core takes there and ignores is refused there.
+      // tsplay rejects the keywords that ansible-core accepts but ignores on import_playbook.
       const known = place === 'import_playbook' ? all : supportedIn(place)
       return names
         .filter((name) => ![...known, ...refused, ...internal].includes(name))

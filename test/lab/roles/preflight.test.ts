@@ -9,7 +9,7 @@ import { changes, failures, type Played, play, readInventory, writeInventory } f
 const nodes = ['server-1', 'server-2', 'server-3', 'agent-1', 'agent-2']
 let lab: Lab
 
-/** An inventory with other variables, and without some hosts. */
+/** Writes an inventory with the given variables and without the given hosts. Returns its path. */
 const inventoryWith = (vars: Record<string, unknown>, without: readonly string[] = []): string => {
   const inventory = readInventory(lab)
   Object.assign(inventory.k3s_cluster.vars, vars)
@@ -17,7 +17,7 @@ const inventoryWith = (vars: Record<string, unknown>, without: readonly string[]
     for (const name of without) delete hosts[name]
   return writeInventory(lab, 'preflight', inventory)
 }
-/** What was refused, by host. */
+/** Returns the failure messages by host. */
 const refusals = ({ events }: Played): Record<string, string> =>
   Object.fromEntries(
     events.flatMap((event) =>
@@ -102,7 +102,7 @@ const leftovers = [
 ]
 
 it('names the host that cannot be a node, and why; nobody is touched', async () => {
-  // A clock that is ahead cannot be had on hosts that share a kernel: the program that tells it is.
+  // Lab hosts share the kernel's clock, so simulate clock skew with a wrapper around `date`.
   const date = '#!/bin/sh\nexec /usr/bin/date -d "+90 seconds" "$@"\n'
   await Promise.all([
     lab.exec('server-2', 'sudo hostname server-1'),

@@ -9,7 +9,7 @@ import { changes, failures, play, readInventory, root, writeInventory } from './
 
 let lab: Lab
 
-/** One server. The stand-in keeps what k3s would keep in ~/.rancher under another root, and makes no interfaces. */
+/** Writes a single-server inventory. The stand-in uses ~/.rancher as its root directory and creates no network interfaces. */
 const inventory = (): string => {
   const one = readInventory(lab)
   one.k3s_cluster.children.server.hosts = { 'server-1': one.k3s_cluster.children.server.hosts['server-1']! }
@@ -26,7 +26,7 @@ const inventory = (): string => {
   return writeInventory(lab, 'rootless', one)
 }
 
-/** Parts of the role, without its refusal: what the lab's control groups cannot do, delegation, comes last in one of them. */
+/** Writes a playbook that runs parts of the role without its initial check, because the lab cannot delegate cgroups. */
 const partsOf = (...parts: object[]): string => {
   const look = {
     script: `${root}roles/k3s_rootless/files/probe.sh debian`,
@@ -46,7 +46,7 @@ const service = () =>
   )
 const exec = async (command: string): Promise<string> => (await lab.exec('server-1', command)).stdout.trim()
 
-// A quiet machine takes a tenth of it.
+// An idle machine needs a tenth of this time.
 vi.setConfig({ testTimeout: 300_000 })
 
 beforeAll(async () => {

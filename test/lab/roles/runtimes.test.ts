@@ -17,7 +17,7 @@ let k3s: K3sHosts
 let mirror: Server
 let corrupt = false
 
-/** One server with SQLite and no token of ours, agents with the distribution's runtimes, k3s from a mirror. */
+/** Writes an inventory with one SQLite server, no token, agents that use distribution runtimes, and a mirror for k3s. */
 const inventoryOf = (
   version: string,
   docker: Record<string, unknown> = {},
@@ -47,8 +47,8 @@ const inventoryOf = (
   return writeInventory(lab, 'runtimes', inventory)
 }
 /**
- * Debian has no CRI-O, so the lab has none: this tells, as CRI-O does, which driver the service in its place has read. That shows
- * what the role does with CRI-O, not CRI-O. It answers a while after its service has started.
+ * A fake CRI-O, because Debian has no package for it. Like the real one, it reports the cgroup driver that its service has loaded,
+ * and responds only some time after starting. It tests the role's handling of CRI-O, not CRI-O itself.
  */
 const crio = `#!/bin/sh
 case "$*" in
@@ -77,7 +77,7 @@ const putCrio = async (): Promise<void> => {
 }
 const kubectl = async (words: string): Promise<string> =>
   (await lab.exec('server-1', `sudo k3s kubectl ${words}`)).stdout
-/** Pods for every node. */
+/** A Deployment with enough replicas to put pods on every node. */
 const busy = `apiVersion: apps/v1
 kind: Deployment
 metadata: { name: busy, namespace: busy }
@@ -269,7 +269,7 @@ describe('what is in force', () => {
     const early = await play(inventoryOf('v1.34.2+k3s1', {}, {}, plain), 'cluster', '--limit', 'agent-2')
     expect(failures(early)).toContain('the cgroup driver of containerd would change while k3s runs')
     expect(changes(early)).toEqual({ 'agent-2': 0 })
-    // A setting that appears only when the service starts cannot be read before.
+    // A setting that is created during service startup cannot be detected in advance.
     const late = '/etc/systemd/system/k3s-agent.service.d/late.conf'
     k3s.write('agent-2', late, `[Service]\nExecStartPre=/bin/cp /root/mine.yaml ${mine}\n`)
     await k3s.sh('agent-2', `mv ${mine} /root/mine.yaml; systemctl daemon-reload`)
@@ -344,7 +344,7 @@ describe('a runtime', () => {
       return all.map(({ text }) => text)
     }
     const inventory = inventoryOf('v1.34.2+k3s1')
-    // dpkg names its files that are not as they came.
+    // `dpkg -V` lists the package's modified files.
     expect(await read()).toEqual([
       expect.stringContaining('native.cgroupdriver=systemd'),
       expect.stringContaining('/etc/containerd/config.toml'),

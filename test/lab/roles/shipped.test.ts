@@ -14,7 +14,7 @@ const nodes = ['server-1', 'server-2', 'server-3', 'agent-1', 'agent-2']
 let lab: Lab
 let k3s: K3sHosts
 let balancer: Server
-/** The servers that the load balancer leads to. */
+/** The load balancer's backend servers. */
 let behind: string[] = []
 const port = 16443
 
@@ -23,7 +23,7 @@ interface Group {
   children?: Record<string, Group>
 }
 
-/** Puts hosts of the lab in the place of an inventory's, by their addresses; others are left out. */
+/** Replaces an inventory's hosts with lab hosts, matched by address. Hosts without a match are dropped. */
 function withHosts(group: Group, hosts: Readonly<Record<string, string>>): Group {
   const connection = readInventory(lab).k3s_cluster.vars
   const expand = (name: string): string[] => {
@@ -53,7 +53,7 @@ function withHosts(group: Group, hosts: Readonly<Record<string, string>>): Group
 const only = (vars: Record<string, unknown>) =>
   Object.fromEntries(Object.entries(vars).filter(([name]) => name.startsWith('ansible_ssh')))
 
-/** An inventory that ships, on hosts of the lab, with the lab's load balancer. */
+/** Writes a copy of a bundled inventory that uses the lab's hosts and load balancer. Returns its path. */
 function shipped(name: string, hosts: Readonly<Record<string, string>>): string {
   const text = readFileSync(`${root}/inventories/${name}.yaml`, 'utf8')
   const inventory = parse(text) as Record<string, Group & { vars: Record<string, unknown> }>
@@ -89,12 +89,12 @@ afterAll(async () => {
   await new Promise((resolve) => balancer.close(resolve))
 })
 
-/** Whether each file under inventories/ makes its cluster. `database.yaml` has a test of its own: database.test.ts. */
+/** Covers the files in inventories/, except `database.yaml`, which database.test.ts covers. */
 describe('an inventory that ships makes its cluster, and a second run changes nothing', () => {
   it.each([
     ['single', { 11: 'server-1' }, ['server-1'], 1],
     ['airgap', { 11: 'server-1', 21: 'agent-1' }, ['server-1'], 2],
-    // The balancer takes a server out of turn that does not answer; here, only the first is behind it.
+    // A real load balancer skips servers that are down. This one cannot, so its only backend is the first server.
     ['ha', { 11: 'server-1', 12: 'server-2', 13: 'server-3', 21: 'agent-1', 31: 'agent-2' }, ['server-1'], 5],
     [
       'split',
@@ -112,7 +112,7 @@ describe('an inventory that ships makes its cluster, and a second run changes no
     const again = await play(inventory, 'cluster', '--output', 'plain')
     expect(again.code, again.output).toBe(0)
     expect(again.output).toMatch(/^no changes on /m)
-    // Most of the run is of no interest: it fits on a screen.
+    // A run without changes prints little, so its output fits on one screen.
     expect(again.output.trimEnd().split('\n').length, again.output).toBeLessThan(40)
   })
 })

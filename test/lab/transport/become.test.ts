@@ -11,7 +11,7 @@ const lab = openLab(ourLabDir())
 const name = firstOf(lab, 'agent')
 const password = "p'w $x"
 
-/** Users with every way in which sudo answers; the host is left as it was. */
+/** Creates one user for each kind of sudo behaviour. `tidy` removes them again. */
 const arrange = `set -e
 for user in tsp-asks tsp-no tsp-tty tsp-noise tsp-nologin tsp-lecture tsp-pty; do
   shell=/bin/bash

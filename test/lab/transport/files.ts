@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import type { Lab } from '../lab.js'
 
-/** A home folder of a test's own, with the lab's known_hosts in it. */
+/** A temporary home directory for a test, containing the lab's known_hosts. */
 export interface ConfigFolder {
   readonly home: string
   readonly knownHosts: string
-  /** Writes a file (mode 0600) and gives its path. */
+  /** Writes a file with mode 0600 and returns its path. */
   write(name: string, text: string): string
   remove(): void
 }

@@ -15,7 +15,7 @@ const host = lab.hosts.find(({ kind }) => kind === 'server')!
 const folder = mkdtempSync(join(tmpdir(), 'tsplay-host-cert-'))
 const place = '/run/tsp-host-cert'
 
-/** Kinds of a host's key, and of the authority that signs it. */
+/** The ssh-keygen key types for a host key and for the CA that signs it. */
 const kinds = {
   ed25519: { key: ['ed25519'], authority: ['ed25519'] },
   ecdsa: { key: ['ecdsa', '-b', '521'], authority: ['ecdsa', '-b', '384'] },
@@ -28,7 +28,7 @@ const keygen = (...args: string[]): Promise<string> => must('ssh-keygen', ['-q',
 const publicKey = (file: string): string => readFileSync(join(folder, `${file}.pub`), 'utf8').trim()
 const sshd = new Map<string, OwnSshd>()
 
-/** An sshd that has one key, with a certificate. */
+/** Starts an sshd with a single host key and its certificate. */
 async function serve(name: string, kind: Kind, ...signing: string[]): Promise<void> {
   const key = join(folder, name)
   await keygen('-t', ...kinds[kind].key, '-N', '', '-f', key)
@@ -59,7 +59,7 @@ afterAll(async () => {
 const authority = (name: string, kind: Kind): string =>
   `@cert-authority [${host.address}]:${sshd.get(name)!.port} ${publicKey(`${kind}-ca`)}\n`
 
-/** Connects while known_hosts holds just these lines. */
+/** Connects with a known_hosts file that contains only the given lines. */
 function enter(name: string, lines: string) {
   const file = join(folder, 'known_hosts')
   writeFileSync(file, lines)

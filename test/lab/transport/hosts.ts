@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import type { Target } from '../../../runner/transport/transport.js'
 import type { Lab } from '../lab.js'
 
-/** How to reach a host of the lab; its own key alone, so that an agent of the developer is not asked. */
+/** Returns the connection target for a lab host. Uses only the lab's key and disables the developer's ssh-agent. */
 export function targetOf(
   lab: Lab,
   name: string,
@@ -29,7 +29,7 @@ export function targetOf(
   }
 }
 
-/** The first host of a kind. */
+/** Returns the name of the first host of a kind. */
 export function firstOf(lab: Lab, kind: 'agent' | 'busybox'): string {
   const host = lab.hosts.find((each) => each.kind === kind)
   if (!host) throw new Error(`the lab has no ${kind}`)
