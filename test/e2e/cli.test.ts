@@ -48,17 +48,17 @@ beforeAll(() => {
 afterAll(() => rmSync(dir, { recursive: true, force: true }))
 
 describe('the installed command', () => {
-  it('tells its version', () => {
+  it('prints its version', () => {
     const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
     expect(run('--version').stdout).toBe(`tsplay ${version}\n`)
   })
 
-  it('starts with the code that was kept when it was built', () => {
+  it('uses the code cache from the build', () => {
     const path = join(dir, 'prefix/lib/node_modules/tsplay/dist/runner/program.cjs')
     expect(readProgram(path).script.cachedDataRejected).toBe(false)
   })
 
-  it('carries the roles and playbooks', () => {
+  it('includes the roles and playbooks', () => {
     expect(run('-i', lab.inventoryPath, 'cluster.yaml', '--syntax-check')).toMatchObject({
       status: 0,
       text: '',
@@ -69,13 +69,13 @@ describe('the installed command', () => {
     })
   })
 
-  it('runs a playbook of the current folder over SSH', () => {
+  it('runs a playbook from the current directory over SSH', () => {
     const ran = run('-i', inventory('good', { ansible_ssh_private_key_file: key }), 'play.yaml', '-v')
     expect(ran.text).toContain('work  ok=1')
     expect(ran.status).toBe(0)
   })
 
-  it('does not mind a closed pipe', () => {
+  it('tolerates a closed pipe', () => {
     const path = inventory('good', { ansible_ssh_private_key_file: key })
     const piped = spawnSync('bash', ['-c', `set -o pipefail; "${tsplay}" -i "${path}" play.yaml | head -1`], {
       cwd: dir,
@@ -85,7 +85,7 @@ describe('the installed command', () => {
     expect(piped.stderr).toBe('')
   })
 
-  it('finishes what runs at the first interrupt, and exits 130', async () => {
+  it('finishes running tasks after the first interrupt, and exits with 130', async () => {
     const began = 'touch /tmp/began; timeout 60 sh -c "until [ -e /tmp/go ]; do sleep 0.1; done"'
     const command = start([{ shell: began }, { name: 'not reached', command: 'true' }])
     await onHost('ls /tmp/began')
@@ -98,7 +98,7 @@ describe('the installed command', () => {
     await lab.exec('server-1', 'rm /tmp/began /tmp/go')
   })
 
-  it('kills what runs at the second interrupt', async () => {
+  it('kills running tasks after the second interrupt', async () => {
     const command = start([{ command: 'sleep 4321' }])
     await onHost('pgrep -fx "sleep 4321"')
     command.child.kill('SIGINT')
@@ -128,7 +128,7 @@ describe('the installed command', () => {
       .toBe(0)
 })
 
-describe('a question at the terminal', () => {
+describe('a terminal prompt', () => {
   /** Runs the command on a pseudo-terminal and types an answer. */
   function answer(text: string | undefined, playbook = 'reset.yaml') {
     const command = `${tsplay} -i ${lab.inventoryPath} ${playbook} --output plain`
@@ -139,7 +139,7 @@ describe('a question at the terminal', () => {
     })
   }
 
-  it('takes the name of the cluster, and nothing else', () => {
+  it('accepts only the cluster name as confirmation', () => {
     expect(answer('tsplay-lab').status).toBe(0)
     const refused = answer('yes')
     expect(refused.stdout).toContain('the answer is not the name of the cluster. Nothing was changed')
@@ -149,7 +149,7 @@ describe('a question at the terminal', () => {
   it.each([
     ['by Enter', 'minutes: 9', ''],
     ['by itself', 'seconds: 0.3', undefined],
-  ])('a pause shows what it waits for, and ends %s', (_how, time, typed) => {
+  ])('a pause shows its prompt and ends %s', (_how, time, typed) => {
     const task = `pause: { prompt: the balancer, ${time} }`
     writeFileSync(
       join(dir, 'pause.yaml'),
@@ -160,7 +160,7 @@ describe('a question at the terminal', () => {
     expect(ran.status).toBe(0)
   })
 
-  it('is an error before any host is touched where there is no terminal', () => {
+  it('fails before touching any host if there is no terminal', () => {
     const ran = run('-i', lab.inventoryPath, 'reset.yaml')
     expect(ran.stderr).toMatch(
       /reset\.yaml:\d+:\d+: error: 'typed_name' needs an answer, but there is no terminal/,
@@ -169,7 +169,7 @@ describe('a question at the terminal', () => {
   })
 })
 
-describe('bad input ends with one clear message', () => {
+describe('error messages for bad input', () => {
   const cases: readonly (readonly [string, () => string[], number, RegExp])[] = [
     [
       'a broken inventory',

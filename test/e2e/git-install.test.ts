@@ -12,7 +12,7 @@ const run = (program: string, ...args: string[]) =>
   spawnSync(program, args, { cwd: dir, encoding: 'utf8', timeout: 600_000 })
 
 /** Tests the committed files, as a user without a checkout would get them. */
-it('is installed from a git URL as docs/install.md says', () => {
+it('installs from a git URL as described in docs/install.md', () => {
   const packed = run('npm', 'pack', '--silent', `git+file://${root}`)
   expect(packed.status, packed.stderr).toBe(0)
   const file = `./${packed.stdout.trim()}`

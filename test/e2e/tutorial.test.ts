@@ -98,14 +98,14 @@ afterAll(async () => {
   await fresh()
 })
 
-it('the README leads from a checkout to kubectl get nodes', () => {
+it('the README commands work, from a checkout to kubectl get nodes', () => {
   // The README expects that ssh already works.
   copyFileSync(join(lab.dir, 'known_hosts'), join(home, '.ssh/known_hosts'))
   type(checkout, [install])
   expect(readyNodes(type(join(home, 'readme'), quickStart))).toHaveLength(3)
 }, 900_000)
 
-it('the tutorial leads from an empty directory to a cluster, an upgrade and a reset', async () => {
+it('the tutorial creates, upgrades and resets a cluster, starting from an empty directory', async () => {
   await fresh()
   for (const path of [join(prefix, 'bin/tsplay'), join(home, '.kube'), join(home, '.ssh/known_hosts')])
     rmSync(path, { recursive: true })
@@ -117,7 +117,7 @@ it('the tutorial leads from an empty directory to a cluster, an upgrade and a re
   expect((await lab.exec('server-1', 'command -v k3s')).stdout).toBe('')
 }, 900_000)
 
-it('the tutorial leads on from the inventory of a k3s-ansible repository', async () => {
+it('the tutorial creates a cluster from a k3s-ansible inventory', async () => {
   const folder = join(home, 'second')
   mkdirSync(folder)
   const group = (name: string, ...members: string[]): string =>

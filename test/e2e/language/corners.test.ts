@@ -91,7 +91,7 @@ async function conductOfTsplay(corner: Corner): Promise<Conduct> {
   return { trace: traceOf(results), stats, exitCode: ran.exitCode }
 }
 
-describe('ansible-playbook and tsplay do the same', () => {
+describe('tsplay behaves like ansible-playbook', () => {
   test.each(corners)('$group: $name', async (corner) => {
     const [theirs, mine] = [recording.answer(nameOf(corner), asked(corner)), await conductOfTsplay(corner)]
     const compared = (['trace', 'stats', 'exitCode'] as const).filter((part) => !(part in corner.differs))

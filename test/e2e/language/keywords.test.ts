@@ -45,8 +45,8 @@ const supported = rows.flatMap(([name, , where]) =>
 const supportedIn = (place: string) =>
   supported.filter(({ places }) => places.includes(place)).map(({ name }) => name)
 
-describe('the page of keywords has all that ansible-core knows', () => {
-  it('at each place, as supported there or as refused', () => {
+describe('docs/keywords.md', () => {
+  it('lists every ansible-core keyword in every context as supported or rejected', () => {
     expect(Object.keys(told.keywords).length).toBe(7)
     const all = supported.map(({ name }) => name)
     const lacks = Object.entries(told.keywords).flatMap(([place, names]) => {
@@ -59,7 +59,7 @@ describe('the page of keywords has all that ansible-core knows', () => {
     expect(lacks).toEqual([])
   })
 
-  it('and each lookup that a task can loop by', () => {
+  it('lists every lookup that a task can loop over', () => {
     expect(told.lookups).toContain('items')
     const known = [...supportedIn('task'), ...refused]
     expect(told.lookups.filter((name) => !known.includes(`with_${name}`))).toEqual([])
@@ -67,7 +67,7 @@ describe('the page of keywords has all that ansible-core knows', () => {
 })
 
 describe('the options of ansible-playbook', () => {
-  it('are there with their long and short forms', () => {
+  it('are all accepted in their long and short forms', () => {
     expect(told.options.length).toBeGreaterThan(30)
     const mine = new Map(
       Object.entries<(typeof optionTable)[keyof typeof optionTable]>(optionTable).flatMap(([name, row]) => {
@@ -92,7 +92,7 @@ describe('the options of ansible-playbook', () => {
   })
 })
 
-describe('hosts, tasks and tags are listed as ansible-playbook lists them', () => {
+describe('host, task and tag listings match those of ansible-playbook', () => {
   const one = `- name: first play
   hosts: web
   gather_facts: false

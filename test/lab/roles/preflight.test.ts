@@ -34,7 +34,7 @@ afterAll(async () => {
   await Promise.all(nodes.map((name) => lab.fresh(name)))
 })
 
-it('fresh hosts can be a cluster, and stay as they were', async () => {
+it('passes on fresh hosts and changes nothing', async () => {
   const touched = await watchDisks(lab, nodes)
   const looked = await play(inventoryWith({}), 'preflight')
   expect(failures(looked)).toBe('')
@@ -42,7 +42,7 @@ it('fresh hosts can be a cluster, and stay as they were', async () => {
   expect(await touched()).toEqual([])
 })
 
-it('names what the inventory wants of a cluster that none can be', async () => {
+it('reports every invalid cluster setting in the inventory', async () => {
   const touched = await watchDisks(lab, nodes)
   const refused = await play(
     inventoryWith(
@@ -79,7 +79,7 @@ it('names what the inventory wants of a cluster that none can be', async () => {
   expect(await touched()).toEqual([])
 })
 
-it('a release that nobody has is found missing by the controller', async () => {
+it('detects a nonexistent release from the controller', async () => {
   const server = createServer((_request, response) => response.writeHead(404).end())
   await new Promise<void>((done) => server.listen(0, '127.0.0.1', done))
   try {
@@ -101,7 +101,7 @@ const leftovers = [
   '/var/lib/kubelet/pods/x',
 ]
 
-it('names the host that cannot be a node, and why; nobody is touched', async () => {
+it('reports each unsuitable host with its reasons, and changes no host', async () => {
   // Lab hosts share the kernel's clock, so simulate clock skew with a wrapper around `date`.
   const date = '#!/bin/sh\nexec /usr/bin/date -d "+90 seconds" "$@"\n'
   await Promise.all([
@@ -145,7 +145,7 @@ it('names the host that cannot be a node, and why; nobody is touched', async () 
   expect(refusals(skipped)).toEqual({ 'agent-2': expect.stringMatching(/^(leftovers: [^;]*(; )?){4}$/) })
 })
 
-it('nodes with the same address towards the outside use the network of the inventory', async () => {
+it('uses the inventory network if nodes have the same address on their default route', async () => {
   const two = ['server-1', 'agent-1']
   await Promise.all(two.map((name) => lab.fresh(name)))
   const nat = [

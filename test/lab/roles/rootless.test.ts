@@ -55,8 +55,8 @@ beforeAll(async () => {
 })
 afterAll(() => lab.fresh('server-1'))
 
-describe('k3s without root', () => {
-  it('is refused where control groups cannot be delegated, and nothing is changed', async () => {
+describe('rootless k3s', () => {
+  it('fails without changes if cgroups cannot be delegated', async () => {
     const touched = await watchDisks(lab, ['server-1'])
     const refused = await play(inventory(), 'rootless')
     expect([refused.code, changes(refused)]).toEqual([2, { 'server-1': 0 }])
@@ -64,14 +64,14 @@ describe('k3s without root', () => {
     expect(await touched()).toEqual([])
   })
 
-  it('is foretold', async () => {
+  it('changes nothing in check mode', async () => {
     const touched = await watchDisks(lab, ['server-1'])
     for (const part of [user(), service()])
       expect(failures(await play(inventory(), part, '--check', '--diff'))).toBe('')
     expect(await touched()).toEqual([])
   })
 
-  it('gives the user what root alone can give, and tells what systemd does not delegate', async () => {
+  it('does the setup that requires root, and reports controllers that systemd does not delegate', async () => {
     const made = await play(inventory(), user())
     expect(failures(made)).toMatch(
       /systemd does not delegate cpu, cpuset, memory, pids to debian yet.*reboot server-1/,
@@ -87,7 +87,7 @@ describe('k3s without root', () => {
     expect(changes(await play(inventory(), user()))).toEqual({ 'server-1': 0 })
   })
 
-  it('is a service of the user, which starts at boot', async () => {
+  it('runs as a user service that starts at boot', async () => {
     const made = await play(inventory(), service())
     expect(failures(made)).toBe('')
     expect(await exec('KUBECONFIG=~/.kube/k3s.yaml k3s kubectl get nodes')).toMatch(/server-1 +Ready/)
@@ -98,7 +98,7 @@ describe('k3s without root', () => {
     expect(changes(await play(inventory(), service()))).toEqual({ 'server-1': 0 })
   })
 
-  it('has the unit that k3s documents', async () => {
+  it('uses the unit from the k3s documentation', async () => {
     const unit = await exec('cat ~/.config/systemd/user/k3s-rootless.service')
     expect(
       unit

@@ -111,13 +111,13 @@ afterAll(async () => {
   await new Promise((resolve) => mirror.close(resolve))
 })
 
-describe('runtimes of the distribution', () => {
-  it('are foretold as far as that can be', async () => {
+describe('distribution runtimes', () => {
+  it('pass in check mode before they are installed', async () => {
     const foretold = await play(inventoryOf('v1.33.10+k3s1'), 'cluster', '--check')
     expect(failures(foretold)).toBe('')
   })
 
-  it('make Ready nodes, with one cgroup driver on both sides', async () => {
+  it('produce Ready nodes whose kubelet and runtime use the same cgroup driver', async () => {
     const made = await play(inventoryOf('v1.33.10+k3s1'), 'cluster')
     expect(failures(made)).toBe('')
     const { stdout } = await lab.exec('server-1', 'sudo k3s kubectl get nodes --no-headers')
@@ -135,13 +135,13 @@ describe('runtimes of the distribution', () => {
     expect(made.output).not.toContain(secret.slice(-32))
   })
 
-  it('do not change on a second run, nor does the kubeconfig of the controller', async () => {
+  it('are unchanged by a second run, as is the controller kubeconfig', async () => {
     const again = await play(inventoryOf('v1.33.10+k3s1'), 'cluster')
     expect(failures(again)).toBe('')
     expect(changes(again)).toEqual(none)
   })
 
-  it('know what is reached without the proxy', async () => {
+  it('bypass the proxy for cluster addresses', async () => {
     const pid = '$(systemctl show -P MainPID k3s-agent)'
     const { stdout } = await lab.exec('agent-1', `sudo sh -c 'tr "\\0" "\\n" </proc/${pid}/environ'`)
     const unproxied = /^NO_PROXY=(.*)$/m.exec(stdout)?.[1]?.split(',')
@@ -168,7 +168,7 @@ describe('runtimes of the distribution', () => {
     return failures(refused)
   }
 
-  it('keep their driver while pods run, and nothing is touched', async () => {
+  it('refuse a driver change while pods are running, and change nothing', async () => {
     expect(await refusal(inventoryOf('v1.33.10+k3s1', cgroupfs))).toMatch(
       /driver of docker would change while k3s runs.*set cgroup_driver_drain: true to drain the node first/,
     )
@@ -177,7 +177,7 @@ describe('runtimes of the distribution', () => {
     )
   })
 
-  it('do not take the place of another while pods run: nothing is installed before that is refused', async () => {
+  it('refuse a runtime change while pods are running, before installing anything', async () => {
     const other = { 'server-1': { container_runtime: 'docker' }, 'agent-2': { container_runtime: 'k3s' } }
     const said = await refusal(inventoryOf('v1.33.10+k3s1', {}, other))
     expect(said).toMatch(
@@ -189,7 +189,7 @@ describe('runtimes of the distribution', () => {
     expect((await lab.exec('server-1', 'command -v docker')).stdout).toBe('')
   })
 
-  it('change their driver once the pods have left, if that is wished, and the pods may come back', async () => {
+  it('change their driver after a requested drain, and uncordon the node', async () => {
     const pods = () => kubectl('get pods -n busy -o wide --no-headers')
     await kubectl('create namespace busy')
     await lab.exec('server-1', `echo ${Buffer.from(busy).toString('base64')} | base64 -d >/tmp/busy.yaml`)
@@ -216,20 +216,20 @@ describe('runtimes of the distribution', () => {
     await kubectl('delete namespace busy')
   })
 
-  it('add the cluster to the kubeconfig of the controller under its name', async () => {
+  it('add the cluster to the controller kubeconfig under its name', async () => {
     const text = await readFile(join(lab.dir, 'kube', 'config'), 'utf8')
     expect(text).toMatch(/current-context: tsplay-lab/)
     expect(text).toContain(`server: https://${lab.hosts[0]!.address}:6443`)
   })
 
-  it('keep settings that others made', async () => {
+  it('preserve existing settings', async () => {
     const conf = await lab.exec('agent-2', 'cat /etc/containerd/config.toml')
     expect(conf.stdout).toContain('path = "/var/lib/containerd/opt"')
   })
 })
 
 describe('a download', () => {
-  it('that is not what the list says leaves the old binary', async () => {
+  it('with a wrong checksum keeps the old binary', async () => {
     corrupt = true
     const failed = await play(inventoryOf('v1.34.2+k3s1'), 'cluster')
     corrupt = false
@@ -238,7 +238,7 @@ describe('a download', () => {
     expect((await lab.exec('server-1', 'k3s --version')).stdout).toContain('v1.33.10+k3s1')
   })
 
-  it('of another version replaces it, and the nodes run it', async () => {
+  it('of a different version replaces the binary on all nodes', async () => {
     const written = ['registries.yaml', 'config.yaml.d/05-tsplay-host.yaml']
     const path = (name: string) => `/etc/rancher/k3s/${name}`
     const host = '# Kept by tsplay from the inventory.\\nprotect-kernel-defaults: true\\n'
@@ -260,10 +260,10 @@ describe('a download', () => {
   })
 })
 
-describe('what is in force', () => {
+describe('the effective runtime configuration', () => {
   const plain = { registries_config_yaml: null }
 
-  it('is asked of kubelet and runtime after a start, and NVIDIA’s runtime is found by one', async () => {
+  it('is verified against the kubelet and runtime after a start, and a restart picks up the NVIDIA runtime', async () => {
     const mine = '/etc/rancher/k3s/config.yaml.d/99-mine.yaml'
     await k3s.sh('agent-2', `echo 'kubelet-arg: [cgroup-driver=cgroupfs]' >${mine}`)
     const early = await play(inventoryOf('v1.34.2+k3s1', {}, {}, plain), 'cluster', '--limit', 'agent-2')
@@ -300,7 +300,7 @@ describe('what is in force', () => {
     await k3s.sh('agent-2', `rm ${mine} ${late}; systemctl daemon-reload`)
   })
 
-  it('has NVIDIA’s RuntimeClass: k3s brings it, and the role to a k3s that does not', async () => {
+  it('includes the NVIDIA RuntimeClass, which the role adds only if k3s lacks it', async () => {
     const path = join(lab.dir, 'runtimes-play.yaml')
     await writeFile(path, '- hosts: server-1\n  become: true\n  roles: [container_runtime]\n')
     const changed = async (version: string) =>
@@ -318,7 +318,7 @@ describe('what is in force', () => {
 })
 
 describe('a runtime', () => {
-  it('takes the place of another once the pods have left', async () => {
+  it('replaces another runtime after the node is drained', async () => {
     const inventory = inventoryOf('v1.34.2+k3s1', {}, { 'agent-2': { container_runtime: 'k3s' } })
     const limited = ['--limit', 'agent-2', '-e', 'cgroup_driver_drain=true']
     const changed = await play(inventory, 'cluster', ...limited)
@@ -330,7 +330,7 @@ describe('a runtime', () => {
     expect(changes(await play(inventory, 'cluster', ...limited))).toEqual({ 'agent-2': 0 })
   })
 
-  it('has its own settings again after a reset, and no pods', async () => {
+  it('has its original settings and no pods after a reset', async () => {
     const crioFile = '/etc/crio/crio.conf.d/99-tsplay-k3s.conf'
     const read = async () => {
       const looks = {

@@ -90,7 +90,7 @@ afterAll(async () => {
 })
 
 /** Covers the files in inventories/, except `database.yaml`, which database.test.ts covers. */
-describe('an inventory that ships makes its cluster, and a second run changes nothing', () => {
+describe('a bundled inventory creates its cluster, and a second run changes nothing', () => {
   it.each([
     ['single', { 11: 'server-1' }, ['server-1'], 1],
     ['airgap', { 11: 'server-1', 21: 'agent-1' }, ['server-1'], 2],

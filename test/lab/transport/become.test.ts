@@ -68,7 +68,7 @@ afterAll(async () => {
 describe('sudo', () => {
   const who: Script = { body: 'id -un; echo "$HOME"' }
 
-  it('without a password, beside the login user', async () => {
+  it('works without a password, concurrently with commands of the login user', async () => {
     const host = await as('debian')
     const [plain, become, plainAgain] = await Promise.all([
       exited(host, who),
@@ -79,12 +79,12 @@ describe('sudo', () => {
     expect(plainAgain.stdout).toBe(plain.stdout)
   })
 
-  it('to another user than root', async () => {
+  it('becomes a user other than root', async () => {
     const host = await as('debian')
     expect((await exited(host, who, root({ user: 'www-data' }))).stdout).toMatch(/^www-data\n/)
   })
 
-  it.each(['tsp-asks', 'tsp-lecture', 'tsp-pty'])('with a password, as %s', async (user) => {
+  it.each(['tsp-asks', 'tsp-lecture', 'tsp-pty'])('works with a password, as %s', async (user) => {
     const host = await as(user)
     const options = root({ password: new Secret(password) })
     expect((await exited(host, who, options)).stdout).toBe('root\n/root\n')
@@ -103,7 +103,7 @@ describe('sudo', () => {
     expect(found.stdout).toBe('hidden\n')
   })
 
-  it.each(['tsp-asks', 'tsp-lecture'])('with a wrong password, as %s: tried once', async (user) => {
+  it.each(['tsp-asks', 'tsp-lecture'])('tries a wrong password only once, as %s', async (user) => {
     const before = await failures('sudo')
     const host = await as(user)
     const options = root({ password: new Secret('wrong') })
@@ -123,7 +123,7 @@ describe('sudo', () => {
     ['debian', root({ user: "a'b" }), /invalid user name/],
     ['debian', root({ method: 'doas' }), /doas is not installed/],
     ['debian', root({ method: 'su' }), /su requires a password to become root, and none is set/],
-  ])('says why %s cannot', async (user, options, message) => {
+  ])('reports why %s cannot become another user', async (user, options, message) => {
     const host = await as(user)
     await expect(host.run(who, options)).rejects.toMatchObject({
       code: 'become',
@@ -131,7 +131,7 @@ describe('sudo', () => {
     })
   })
 
-  it.each(['tsp-asks', 'tsp-pty'])('kills what root started when the time is up, as %s', async (user) => {
+  it.each(['tsp-asks', 'tsp-pty'])('kills processes started by root on timeout, as %s', async (user) => {
     const host = await as(user)
     const options = root({ password: new Secret(password) })
     const body = 'setsid sleep 4321 & sleep 4321; echo never'
@@ -139,7 +139,7 @@ describe('sudo', () => {
     expect((await exited(host, { body: 'pgrep -fx "sleep 4321"' }, options)).stdout).toBe('')
   })
 
-  it.each(['tsp-asks', 'tsp-pty'])('uploads as the user, as %s', async (user) => {
+  it.each(['tsp-asks', 'tsp-pty'])('uploads as the become user, logged in as %s', async (user) => {
     const host = await as(user)
     const options = root({ password: new Secret(password) })
     const path = '/root/tsp upload'
@@ -152,7 +152,7 @@ describe('sudo', () => {
 })
 
 describe('su', () => {
-  it('takes a password, and a wrong one once', async () => {
+  it('accepts a password, and tries a wrong one only once', async () => {
     const host = await as('debian')
     const su = (word: string): { become: Become } =>
       root({ method: 'su', user: 'tsp-asks', password: new Secret(word) })
@@ -167,15 +167,15 @@ describe('su', () => {
     expect(await failures('su')).toBe(before + 1)
   })
 
-  it('needs no password from root, whatever the login shell of the other user', async () => {
+  it('needs no password from root, even if the target user has no login shell', async () => {
     const host = await as('root')
     const { stdout } = await exited(host, { body: 'id -un' }, root({ method: 'su', user: 'tsp-nologin' }))
     expect(stdout).toBe('tsp-nologin\n')
   })
 })
 
-describe('the logs of the host', () => {
-  it('know who became whom, and no password', async () => {
+describe('the host logs', () => {
+  it('record the become commands but not the password', async () => {
     const host = await as('debian')
     const body = `logs=$(journalctl -q -o export --since -1hour | tr "\\0" "\\n"; cat /var/log/auth.log /var/log/syslog 2>/dev/null)
       case "$logs" in *"$needle"*) echo seen ;; *tsp-asks*COMMAND=*) echo hidden ;; esac`
@@ -185,7 +185,7 @@ describe('the logs of the host', () => {
 })
 
 describe('a login', () => {
-  it('may print what it likes', async () => {
+  it('works despite output from the shell startup files', async () => {
     const host = await as('tsp-noise')
     expect(await exited(host, { body: 'echo mine' })).toMatchObject({ stdout: 'mine\n', stderr: '' })
     expect(await host.upload(Buffer.from('x'), '/home/tsp-noise/new')).toMatchObject({
@@ -195,7 +195,7 @@ describe('a login', () => {
     expect((await exited(host, { body: 'cat ~/new' })).stdout).toBe('x')
   })
 
-  it('without a shell is said to be one', async () => {
+  it('without a shell fails with a clear error', async () => {
     const host = await as('tsp-nologin')
     await expect(host.run({ body: 'true' })).rejects.toMatchObject({
       code: 'shell',

@@ -97,7 +97,7 @@ describe('a host with a certificate', () => {
     await (await enter(name, lines + plain)).close()
   })
 
-  it('of an authority that is revoked is refused', async () => {
+  it('is rejected if its CA is revoked', async () => {
     const lines = authority('rsa', 'rsa')
     await expect(enter('rsa', lines + lines.replace('cert-authority', 'revoked'))).rejects.toMatchObject({
       code: 'host-key-revoked',
@@ -106,7 +106,7 @@ describe('a host with a certificate', () => {
 })
 
 describe('a host without a certificate', () => {
-  it('is told of where one is expected', async () => {
+  it('is rejected with an error that points to the expected CA', async () => {
     const file = join(folder, 'known_hosts')
     writeFileSync(file, `@cert-authority ${host.address} ${publicKey('ed25519-ca')}\n`)
     const connecting = createTransport().connect(targetOf(lab, host.name, { knownHostsFiles: [file] }))
