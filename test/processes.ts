@@ -1,6 +1,6 @@
 /**
- * Tests that spend their time in other programs (tsplay itself, shells, sshd, git, npm, pip), in many starts of tsplay with all that
- * ships, or with inputs that are large on purpose: a project of their own, which test/run.ts runs when the labs are down.
+ * Slow unit tests: they run other programs (tsplay, shells, sshd, git, npm, pip), load the bundled roles many times, or use
+ * deliberately large inputs. They form a separate vitest project, which test/run.ts runs while no lab is up.
  */
 export const processTests = [
   'cli/process.test.ts',

@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 /**
- * `npm run test:properties -- [TIMES] [SEED]`: the tests that make up their values, with TIMES as many values as usual (50) and
- * another seed than that of `npm test` (a random one). What fails is told with its seed, and belongs into a test of its own.
+ * `npm run test:properties -- [TIMES] [SEED]` runs the property tests with TIMES as many generated values (default: 50) and the
+ * given seed (default: random). A failure prints its seed; add the failing value as a regular test.
  */
 const [times = '50', seed = String(Date.now() % 2 ** 31)] = process.argv.slice(2)
 const unit = join(import.meta.dirname, 'unit')

@@ -8,12 +8,12 @@ export interface Results {
 }
 
 interface Failure {
-  /** The file, and the test unless the file failed before its first one. */
+  /** The file and test name, or only the file if it failed outside a test. */
   readonly name: string
   readonly message: string
 }
 
-/** The parts of vitest's JSON report that are read. */
+/** The subset of vitest's JSON report that is used here. */
 interface JsonReport {
   readonly numPassedTests: number
   readonly numPendingTests: number
@@ -30,7 +30,7 @@ interface JsonReport {
   }[]
 }
 
-/** @param status vitest's exit code: a run that broke off without a failed test counts as one failure. */
+/** Parses a vitest JSON report. A non-zero exit `status` without any failed test counts as one failure. */
 export function readResults(report: string, status: number, forbidsSkips: boolean): Results {
   const broken = { name: 'vitest', message: `ended with exit code ${status}` }
   try {
@@ -57,9 +57,9 @@ function failuresOf(file: JsonReport['testResults'][number]): Failure[] {
   }))
 }
 
-/** These skips are not for a missing tool, so no set-up can prevent them. */
+/** Files whose skips are not caused by a missing tool, so the setup cannot prevent them. */
 const allowedSkips = [
-  // The machine has swap of its own, or systemd.
+  // Skipped if the machine already has swap or runs systemd.
   'test/unit/modules/system/swap.test.ts',
   // Some configurations need a newer OpenSSH than Debian 12 has.
   'test/unit/transport/ssh/config/configurations.test.ts',
@@ -74,7 +74,7 @@ function forbiddenSkips(file: JsonReport['testResults'][number]): Failure[] {
     .map((test) => ({ name: `${path} > ${test.fullName}`, message: 'was skipped: is a tool missing?' }))
 }
 
-/** The name of a failed test, and the first lines of its error. */
+/** Formats a failure as the test name and the first lines of its error. */
 export function describeFailure({ name, message }: Failure): string {
   const lines = message.split('\n').filter((line) => !line.includes('node_modules'))
   return [`  ${name}`, ...lines.slice(0, 12).map((line) => `      ${line}`)].join('\n')

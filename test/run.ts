@@ -7,9 +7,9 @@ import { missingRequirements } from './lab/requirements.js'
 import { describeFailure, type Results, readResults } from './results.js'
 
 /**
- * `tsx test/run.ts PROJECT…` runs projects of vitest.config.ts in turn; `A+B` runs two at the same time. Run `processes` alone: a lab
- * can stall its programs for seconds, and its swap test changes the machine. Lab projects that cannot run here are skipped with the
- * reason. With TSPLAY_NO_SKIPS=1, a skipped test fails. The last line is `N passed, N failed, N skipped`.
+ * `tsx test/run.ts PROJECT…` runs projects of vitest.config.ts in sequence; `A+B` runs two in parallel. Run `processes` alone,
+ * because a lab can stall its programs for seconds and its swap test changes the machine. Lab projects that cannot run here are
+ * skipped with a reason. With TSPLAY_NO_SKIPS=1, skipped tests fail. The last line is `N passed, N failed, N skipped`.
  */
 
 const needsLab = (project: string): boolean => ['life', 'lab', 'nightly'].includes(project)
@@ -57,7 +57,7 @@ async function main(): Promise<void> {
   }
   const sum = (key: 'passed' | 'skipped'): number => results.reduce((total, each) => total + each[key], 0)
   const failures = results.flatMap((each) => each.failures)
-  // Last, since logs are often read from their end.
+  // Print the failures last, because logs are often read from the end.
   if (failures.length > 0) console.log(`\nFailed:\n${failures.map(describeFailure).join('\n')}`)
   console.log(`\n${sum('passed')} passed, ${failures.length} failed, ${sum('skipped')} skipped`)
   process.exitCode = failures.length > 0 || sum('passed') === 0 ? 1 : 0

@@ -3,7 +3,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node'
 const inFolder = (folder: string, names: string): string[] =>
   names.split(' ').map((name) => `/test/${folder}/${name}.test.ts`)
 
-/** The slow files, roughly the longest first. A clean clone has no recorded durations. */
+/** The slow files, roughly longest first. They are listed here because a fresh clone has no recorded durations. */
 const slow = [
   ...inFolder('lab/life', 'faults'),
   ...inFolder('lab/k3s', 'standin'),
@@ -23,7 +23,7 @@ const slow = [
   ...inFolder('unit', 'modules/packages/pip secrets/every-byte cli/process roles/reset roles/deferred'),
 ]
 
-/** Starts the slow files first, so that all workers end at about the same time. */
+/** Starts the slow files first, so that all workers finish at about the same time. */
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ moduleId }: TestSpecification): number => {

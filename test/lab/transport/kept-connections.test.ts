@@ -27,12 +27,12 @@ beforeAll(async () => {
 afterAll(async () => {
   vi.unstubAllEnvs()
   await sshd.stop()
-  // What keeps the connections ends when they are gone.
+  // The keeper process exits once its connections are closed.
   expect(await waitFor(async () => readdirSync(sockets).length === 0, 20_000, 100)).toBe(true)
   folder.remove()
 })
 
-/** The arguments of Node.js for a run over the test's own sshd. Key and known_hosts are relative to the working directory. */
+/** Returns the Node.js arguments for a run against the test sshd. The key and known_hosts paths are relative. */
 function commandLine(tasks: string, options: readonly string[] = []) {
   const args = `ansible_ssh_common_args: "-F none -o UserKnownHostsFile=./known_hosts -o HostKeyAlias=${address}"`
   const where = `ansible_host: ${address}, ansible_port: ${sshd.port}, ansible_user: debian`
@@ -55,7 +55,7 @@ function commandLine(tasks: string, options: readonly string[] = []) {
 const cwd = folder.home
 const ping = '    - ping:\n'
 
-/** The output of a run that must succeed. */
+/** Runs the tasks, asserts success and returns stdout. */
 async function play(tasks: string, options: readonly string[] = []) {
   const ended = await run(process.execPath, commandLine(tasks, options), { cwd, timeoutMs: 200_000 })
   expect(ended.code, ended.stdout + ended.stderr).toBe(0)
@@ -65,7 +65,7 @@ async function play(tasks: string, options: readonly string[] = []) {
 const keeperPid = async () =>
   Number(/pid=(\d+)/.exec(await must('ss', ['-Hxlp', 'src', join(sockets, readdirSync(sockets)[0]!)]))![1])
 
-/** The port on this machine tells connections apart. */
+/** Runs a playbook and returns the client port of its SSH connection, which identifies the connection. */
 const port = async (...options: string[]) =>
   /came from (\d+)/.exec(
     await play(
@@ -130,7 +130,7 @@ describe('a run within seconds of the last one', () => {
     const second = await port()
     await sshd.root("pkill -KILL -f '[s]shd: debian'")
     expect(second).not.toBe(first)
-    // This one is closed, and the host says so.
+    // The second connection was closed by the host, rather than left hanging.
     expect(await port()).not.toBe(second)
   })
 })

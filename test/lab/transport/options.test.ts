@@ -16,7 +16,7 @@ const password = "p'w $x-41"
 const user = 'tsp-options'
 const key = `${lab.dir}/id_ed25519`
 
-/** Two names of one host: what is asked is asked once for both. */
+/** Two names for the same host, to check that each prompt appears only once for all hosts. */
 const inventory = folder.write('hosts.yaml', `all: { hosts: { one: {}, two: {} } }\n`)
 const playbook = folder.write(
   'play.yaml',
@@ -45,7 +45,7 @@ afterAll(async () => {
   folder.remove()
 })
 
-/** What reaches the sshd by options alone, as one would reach a host that no inventory knows more of. */
+/** Returns the options that reach the test sshd without any connection variables in the inventory. */
 const way = (knownHosts = folder.knownHosts): string[] => [
   '--ssh-common-args',
   `-F none -o UserKnownHostsFile=${knownHosts} -o HostKeyAlias=${host.address} -o HostName=${host.address}`,
@@ -66,7 +66,7 @@ const words = (args: readonly string[], hosts = inventory): string[] => [
 const tsplay = (...args: string[]): Promise<Ended> =>
   run(process.execPath, words(args), { timeoutMs: 100_000 })
 
-/** On a terminal of its own, answering each prompt; tells the prompts, and whether a process showed the password. */
+/** Runs tsplay in a pseudo-terminal and answers its prompts. `seen` is true if any process exposed the password. */
 function onTerminal(args: readonly string[], answers: Readonly<Record<string, string>>) {
   const command = [process.execPath, ...words(args)].map((word) => quote(word).toString()).join(' ')
   const child = spawn('script', ['-qfec', `stty cols 200 rows 50; ${command}`, '/dev/null'], {

@@ -1,21 +1,21 @@
 import { randomBytes } from 'node:crypto'
 import type { Lab } from '../lab.js'
 
-/** An sshd of a test's own inside a lab host: what is done to it disturbs nobody else. */
+/** A dedicated sshd on a lab host, which a test can reconfigure or kill without affecting other tests. */
 export interface OwnSshd {
   readonly port: number
-  /** Its unit of systemd, in which its sessions are too. */
+  /** The systemd unit, which also contains the sessions. */
   readonly unit: string
-  /** What it logged so far (LogLevel VERBOSE). */
+  /** Returns the log so far (LogLevel VERBOSE). */
   log(): Promise<string>
-  /** Runs a command on its host as root. */
+  /** Runs a command on the host as root. */
   root(command: string): Promise<string>
   stop(): Promise<void>
 }
 
 /**
- * Starts one with the host's keys and these lines of sshd_config, which win over the ones here: sshd takes the first. It
- * goes with its unit, sessions and all.
+ * Starts an sshd with the host's keys. The `config` lines override the defaults below, because sshd uses the first value.
+ * Stopping its unit also ends its sessions.
  */
 export async function ownSshd(lab: Lab, name: string, config: readonly string[] = []): Promise<OwnSshd> {
   const port = 20_000 + (randomBytes(2).readUInt16BE() % 20_000)

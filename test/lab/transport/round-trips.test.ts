@@ -12,7 +12,7 @@ const host = lab.hosts.find(({ kind }) => kind === 'agent')!
 const folder = configFolder(lab)
 const place = '/root/tsp-trips'
 
-// Counted, not timed: far enough away that a question is asked whole before its answer comes.
+// The proxy counts round trips. Its delay is long enough for each request to be sent in full before the reply arrives.
 let proxy: DelayProxy
 beforeAll(async () => {
   proxy = await startDelayProxy({ host: host.address, port: 22 }, 150)
@@ -30,10 +30,10 @@ afterAll(async () => {
 
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, index) => index)
 
-/** Logging in takes now a trip more, now one less, as its packets fall. */
+/** The tolerance for the login, whose number of round trips varies with packet timing. */
 const login = 3
 
-/** How many round trips a run of these tasks takes, with the one task that connects. */
+/** Returns the number of round trips for a run of these tasks, including an initial task that connects. */
 async function trips(tasks: readonly string[]): Promise<number> {
   const key = readFileSync(folder.knownHosts, 'utf8')
     .split('\n')
@@ -92,7 +92,7 @@ describe('round trips', { timeout: 240_000 }, () => {
       ...numbers(8).map((n) => `file: { path: ${place}/new-folder-${n}, state: directory }`),
       ...numbers(8).map((n) => `copy: { dest: ${place}/other-${n}, content: new, mode: "0644" }`),
     ]
-    // One more for what is read ahead.
+    // The prefetch adds one round trip.
     expect(await trips(tasks)).toBeLessThanOrEqual(alone + tasks.length + 1 + login)
   })
 

@@ -32,7 +32,7 @@ afterAll(async () => {
   folder.remove()
 })
 
-/** Connects by what a config says, as `ssh -F FILE ALIAS` would. */
+/** Connects using the given ssh_config text, like `ssh -F FILE ALIAS`. */
 async function connect(
   alias: string,
   config: string,
@@ -107,7 +107,7 @@ Match all
   GlobalKnownHostsFile none
   User nobody
 `
-    // The first pass says port 22; what final adds comes too late, as with ssh.
+    // The first pass sets port 22, so the port under `Match final` is ignored, as in OpenSSH.
     const host = await connect('web', config, { user: 'root' })
     expect(await hostname(host)).toBe(`${near.name}\nroot\n`)
   })
@@ -203,7 +203,7 @@ Host last
   HostKeyAlias ${far.name}
   ProxyJump hop,debian@far:22
 ${common}`
-    // far has a ProxyJump in the file; the list that stands at the last host wins, as with ssh -J.
+    // `far` has its own ProxyJump in the file, but the list of the final host takes precedence, as with ssh -J.
     expect(await hostname(await connect('last', two))).toBe(`${far.name}\ndebian\n`)
     const wrong = two.replace(`HostKeyAlias ${near.address}`, `HostKeyAlias ${far.address}`)
     expect(await failure(connect('last', wrong))).toMatchObject({

@@ -28,7 +28,7 @@ let authority: OwnSshd
 const open: Connection[] = []
 const agents: ChildProcess[] = []
 
-/** Keys that no host knows, with certificates of an authority that one sshd trusts; and one encrypted key. */
+/** Creates unauthorized keys with certificates from a CA that one sshd trusts, and one encrypted key. */
 beforeAll(async () => {
   keygen('-t', 'ed25519', '-N', '', '-f', path('ca'))
   for (const kind of kinds) {
@@ -248,7 +248,7 @@ describe('IdentitiesOnly', () => {
     const wrong = { identityFiles: [path('ed25519')] }
     const before = await refused()
     await expect(connect(sshd, wrong, `IdentityAgent ${socket}`)).rejects.toMatchObject({ code: 'auth' })
-    // Three keys, and a certificate of each.
+    // Three keys, each with a certificate.
     expect(await refused()).toBe(before + 6)
     const only = `IdentityAgent ${socket}\nIdentitiesOnly yes`
     await expect(connect(sshd, wrong, only)).rejects.toMatchObject({ code: 'auth' })
@@ -276,7 +276,7 @@ describe('the agent', () => {
 describe('MaxStartups', () => {
   it('may drop connections: they come again', async () => {
     const busy = await ownSshd(lab, agent, ['MaxStartups 2'])
-    // On a busy machine each login holds its place for long.
+    // On a busy machine, each login occupies its slot for a long time.
     const patient = 'ConnectionAttempts 30'
     try {
       const transport = createTransport({ home: folder.home })

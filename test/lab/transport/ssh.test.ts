@@ -196,7 +196,7 @@ describe('a real sshd', () => {
   })
 
   const counted = 'echo once >>"$file"; echo begun; sleep 300'
-  /** Waits on the host until the script has written, at most a minute. */
+  /** Returns a shell command that waits up to a minute until the file is non-empty. */
   const written = (file: string): string =>
     `tries=0; while ! [ -s ${file} ]; do tries=$((tries + 1)); [ $tries -lt 600 ] || exit 1; sleep 0.1; done`
   const begin = async (host: Connection, file: string) => {
@@ -222,7 +222,7 @@ describe('a real sshd', () => {
 
   it('behind a network that swallows everything is given up when the keepalive goes unanswered', async () => {
     const own = await sshd()
-    // Long enough for a busy machine: the script must have begun before the link counts as cut.
+    // Long enough for the script to start on a busy machine before the keepalive times out.
     const host = await connectTo(own, 'serveraliveinterval 2', 'serveralivecountmax 3')
     const file = `/tmp/tsp-${randomBytes(4).toString('hex')}`
     const running = begin(host, file)

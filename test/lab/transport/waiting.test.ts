@@ -13,7 +13,7 @@ const host = lab.hosts.filter(({ kind }) => kind === 'agent').at(-1)!
 const folder = configFolder(lab)
 const begun = `${folder.home}/begun`
 
-/** Runs one wait_for_connection on the host, by the command line, to the end; times are seconds. It tells when it begins. */
+/** Runs a playbook with wait_for_connection through the CLI. The playbook creates the file `begun` just before it waits. */
 function wait(args: string, over = '') {
   const vars = `ansible_host: ${host.address}, ansible_user: debian, ansible_ssh_private_key_file: ${lab.dir}/id_ed25519`
   const known = `-F none -o UserKnownHostsFile=${folder.knownHosts}`

@@ -5,7 +5,7 @@ import { listing } from './daily.js'
 import { podNetwork } from './plain.js'
 import { importImages, installContainerd, makeRepository, serve } from './repository.js'
 
-/** The settings of the running kubelets and the control plane, without the releases. */
+/** Returns the settings of the running kubelets and the control plane, excluding versions. */
 async function effectiveSettings(cluster: Cluster): Promise<string[]> {
   const kubelets = `for node in $(${cluster.kubectlLine} get nodes -o name); do
     ${cluster.kubectlLine} get --raw /api/v1/nodes/\${node#*/}/proxy/configz | grep -oE '"(maxPods|podPidsLimit|failSwapOn)":[^,]*'; echo $node
@@ -20,7 +20,7 @@ async function effectiveSettings(cluster: Cluster): Promise<string[]> {
   ]
 }
 
-/** Runs a playbook with the packages of the inventory's release in a repository. */
+/** Runs a playbook while serving a package repository for the inventory's release. */
 async function playWithPackages(cluster: Cluster, playbook: string): Promise<void> {
   const { url, close } = await serve(cluster, await makeRepository(cluster))
   try {
@@ -31,7 +31,7 @@ async function playWithPackages(cluster: Cluster, playbook: string): Promise<voi
   }
 }
 
-/** An inventory that lacks its settings is refused. With that of `init --from`, only the kubelets restart. */
+/** Checks that an incomplete inventory is rejected, and that with the one from `init --from` only the kubelets restart. */
 export async function adopt(cluster: Cluster): Promise<void> {
   const processes = "pgrep -x 'containerd|etcd|kube-apiserver|kube-controller|kube-proxy|httpd'"
   const observed = async () => [await effectiveSettings(cluster), await cluster.onAll(processes)]
@@ -47,7 +47,7 @@ export async function adopt(cluster: Cluster): Promise<void> {
   assert.match(await cluster.play('cluster'), /no changes on/)
 }
 
-/** An agent joins the adopted cluster. */
+/** Joins an agent to the adopted cluster. */
 export async function grow(cluster: Cluster): Promise<void> {
   await installContainerd(cluster, 'agent-2')
   await cluster.sh('agent-2', podNetwork(cluster, 'agent-2'))
@@ -57,7 +57,7 @@ export async function grow(cluster: Cluster): Promise<void> {
   assert.equal(await cluster.kubectl("get node agent-2 -o 'jsonpath={.status.capacity.pods}'"), '77')
 }
 
-/** The upgrade of a cluster from packages changes only the release. */
+/** Checks that upgrading a cluster installed from packages changes only the release. */
 export async function upgradePackages(cluster: Cluster): Promise<void> {
   const [, release] = kubeadmReleases
   const before = await effectiveSettings(cluster)

@@ -5,7 +5,7 @@ import type { Cluster } from './cluster.js'
 const nodePort = 30080
 export const secret = 'must-survive'
 
-/** Creates a Secret, and a Deployment with a budget that serves it. */
+/** Creates a Secret, and a Deployment that serves it over HTTP and has a PodDisruptionBudget. */
 export async function createCanaries(cluster: Cluster): Promise<void> {
   await cluster.kubectl(`apply -f - <<'END'
 apiVersion: v1
@@ -44,7 +44,7 @@ spec:
 END`)
 }
 
-/** What the Deployment answers at the node port of a host, or the error. */
+/** Returns the Deployment's response at a host's node port, or the error message. */
 export function askCanary(cluster: Cluster, host: string): Promise<string> {
   const { address } = cluster.lab.hosts.find(({ name }) => name === host)!
   return fetch(`http://${address}:${nodePort}/`, { signal: AbortSignal.timeout(10_000) }).then(
@@ -53,7 +53,7 @@ export function askCanary(cluster: Cluster, host: string): Promise<string> {
   )
 }
 
-/** Every host is a Ready node, the Deployment answers on each, and all members of etcd vote. */
+/** Checks that every host is a Ready node, that the Deployment responds on each, and that all etcd members vote. */
 export async function checkCanaries(cluster: Cluster): Promise<void> {
   await eventually(async () => {
     const nodes = await cluster.kubectl('get nodes --no-headers')

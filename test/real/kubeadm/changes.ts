@@ -10,7 +10,7 @@ import type { Cluster } from './cluster.js'
 
 const apiManifest = '/etc/kubernetes/manifests/kube-apiserver.yaml'
 
-/** Settings of all components reach a running cluster. An edited manifest is not overwritten unasked. */
+/** Changes the settings of all components in a running cluster. A manually edited manifest is overwritten only with `force`. */
 export async function settings(cluster: Cluster): Promise<void> {
   const { vars, servers } = cluster
   const audit = { 'audit-policy-file': '/etc/kubernetes/pki/tsplay/audit.yaml', 'audit-log-path': '-' }
@@ -44,7 +44,7 @@ export async function settings(cluster: Cluster): Promise<void> {
   assert.match(await cluster.kubectl('get configmap -n kube-system kube-proxy -o yaml'), /syncPeriod: 41s/)
 }
 
-/** The Deployment answers every request during an upgrade, which is killed once. */
+/** Checks that the Deployment answers every request during an upgrade that is killed once and then repeated. */
 export async function upgrade(cluster: Cluster): Promise<void> {
   const [, release] = kubeadmReleases
   const isOffline = stateOf(cluster.lab.dir).kubeadm!.folder !== undefined
@@ -88,9 +88,9 @@ export async function upgrade(cluster: Cluster): Promise<void> {
   assert.ok(saved.includes(`"version": "${kubeadmReleases[0]}"`), saved)
 }
 
-/** status.yaml compares the drivers of kubelet and runtime afterwards. */
+/** Changes the cgroup driver. status.yaml then verifies that the kubelet and the runtime agree. */
 export async function driver(cluster: Cluster): Promise<void> {
-  // The budget needs a second node for the pods.
+  // The disruption budget requires a second schedulable node.
   cluster.set({ kubeadm_schedulable: true })
   await cluster.play('cluster')
   cluster.set({ cgroup_driver: 'cgroupfs' })

@@ -23,7 +23,7 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   ...sharedSteps,
 }
 
-/** Each starts on fresh hosts, with one agent. */
+/** Each scenario starts on fresh hosts, with one agent. */
 const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = {
   daily: {
     servers: 1,

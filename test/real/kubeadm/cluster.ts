@@ -11,7 +11,7 @@ import { type Group, placeHosts, readCluster } from '../inventory.js'
 
 const root = resolve(import.meta.dirname, '../../..')
 
-/** A cluster in a kubeadm lab. Its state is its inventory, so that another process can continue with it. */
+/** A cluster in a kubeadm lab. All state is stored in its inventory, so that another process can resume the test. */
 export class Cluster {
   readonly dir: string
   readonly inventory: string
@@ -21,7 +21,7 @@ export class Cluster {
     this.inventory = join(this.dir, 'inventory.yaml')
   }
 
-  /** Starts from the inventory of the lab, with a firewall. */
+  /** Creates the cluster's inventory from the lab's inventory, with the firewall enabled. */
   configure(servers: readonly string[], agents: readonly string[]): void {
     rmSync(this.dir, { recursive: true, force: true })
     mkdirSync(this.dir, { mode: 0o700 })
@@ -56,7 +56,7 @@ export class Cluster {
     this.save(cluster)
   }
 
-  /** Replaces the inventory by that of `tsplay init --from`, with the names that the lab gives its hosts. */
+  /** Replaces the inventory with the output of `tsplay init --from`, keeping the lab's host names. */
   async describe(): Promise<void> {
     const [file, vars] = [join(this.dir, 'described.yaml'), this.vars]
     const addressOf = (name: string) => this.lab.hosts.find((host) => host.name === name)!.address
@@ -87,17 +87,17 @@ export class Cluster {
     this.save(cluster)
   }
 
-  /** Runs a playbook that must succeed, and returns its output. Words are options, or variables as NAME=VALUE. */
+  /** Runs a playbook, asserts success and returns its output. Each of `words` is an option or a NAME=VALUE variable. */
   play(playbook: string, ...words: string[]): Promise<string> {
     return this.expectExit(0, playbook, words)
   }
 
-  /** Runs a playbook that must fail for this reason. */
+  /** Runs a playbook and asserts that it fails with a message that matches `reason`. */
   async refuses(reason: RegExp, playbook: string, ...words: string[]): Promise<void> {
     assert.match((await this.expectExit(2, playbook, words)).replace(/\s+/g, ' '), reason)
   }
 
-  /** Kills a run, and kubeadm with it, as soon as a file of a host matches. */
+  /** Starts a playbook, and kills both it and kubeadm as soon as a file on the host matches `content`. */
   async kill(playbook: string, host: string, file: string, content: RegExp): Promise<void> {
     const child = spawn(process.execPath, this.argv(playbook, []), {
       cwd: root,
@@ -118,13 +118,13 @@ export class Cluster {
     await this.sh(host, 'pkill -9 -x kubeadm')
   }
 
-  /** A file of a host; empty if it does not exist. */
+  /** Returns the content of a file on a host, or an empty string if it does not exist. */
   read(host: string, file: string): string {
     const path = join(this.lab.hosts.find(({ name }) => name === host)!.root, file)
     return existsSync(path) ? readFileSync(path, 'utf8') : ''
   }
 
-  /** Runs a script as root, which must succeed. */
+  /** Runs a script as root, asserts success and returns its output. */
   async sh(host: string, script: string): Promise<string> {
     const { code, text } = await k3sHosts(this.lab).sh(host, script)
     assert.equal(code, 0, `${host}: ${script}\n${text}`)
@@ -135,7 +135,7 @@ export class Cluster {
     return Promise.all(hosts.map((host) => this.sh(host, script)))
   }
 
-  /** kubectl of a server, through the virtual address. */
+  /** The kubectl command for use on a server. It connects through the virtual address. */
   get kubectlLine(): string {
     const viaVip = `k3s kubectl --server=https://${this.vars.api_vip}:8443`
     return this.vars.distribution === 'k3s' ? viaVip : 'kubectl --kubeconfig=/etc/kubernetes/admin.conf'

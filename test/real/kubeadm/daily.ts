@@ -5,7 +5,7 @@ import type { Cluster } from './cluster.js'
 
 export const listing = "find /etc /opt /usr/local /var/lib/dpkg -xdev -printf '%p %T@\\n' | sort | sha256sum"
 
-/** Check mode writes nothing. */
+/** Verifies that check mode writes nothing. */
 export async function check(cluster: Cluster): Promise<void> {
   const before = await cluster.onAll(listing)
   await cluster.play('cluster', '--check', '--diff')
@@ -21,7 +21,7 @@ export async function again(cluster: Cluster): Promise<void> {
   assert.match(await cluster.play('cluster'), /no changes on/)
 }
 
-/** The plan names a changed setting and the nodes that it restarts, but no secret. */
+/** Checks that the plan lists a changed setting and the nodes to restart, and contains no secret. */
 export async function plan(cluster: Cluster): Promise<void> {
   const edit = {
     kubeadm_kubelet_config: { ...(cluster.vars.kubeadm_kubelet_config as object), maxPods: 99 },
@@ -41,7 +41,7 @@ export async function verify(cluster: Cluster): Promise<void> {
   await cluster.play('verify')
 }
 
-/** A new agent joins. It leaves only when its budget allows, and the data of a mounted volume stays. */
+/** Adds and removes an agent. Removal must respect the disruption budget and keep the data of a mounted volume. */
 export async function scale(cluster: Cluster): Promise<void> {
   const { servers, agents } = cluster
   cluster.place(servers, [...agents, 'agent-2'])
@@ -70,7 +70,7 @@ export async function scale(cluster: Cluster): Promise<void> {
   assert.equal(await cluster.sh('agent-2', leftovers(cluster)), '')
 }
 
-/** A script that prints what the cluster has left on a host. */
+/** Returns a script that lists the cluster's leftovers on a host. */
 export const leftovers = ({
   vars,
 }: Cluster): string => `ls -d /etc/kubernetes /var/lib/etcd /var/lib/kubelet /var/lib/cni /var/log/pods \\

@@ -9,7 +9,7 @@ import { eventually } from '../canaries.js'
 import { createCanaries } from './canaries.js'
 import type { Cluster } from './cluster.js'
 
-/** A new cluster, whose run is killed during init and during the join of the second server. */
+/** Creates a cluster, killing the run once during init and once while the second server joins. */
 export async function killed(cluster: Cluster): Promise<void> {
   const [first, second] = cluster.servers as [string, string]
   cluster.set({ kubeadm_encrypt_secrets: true })
@@ -19,7 +19,7 @@ export async function killed(cluster: Cluster): Promise<void> {
   await createCanaries(cluster)
 }
 
-/** The server with the virtual address loses its power. The API must answer within 10 s, and a new agent must join. */
+/** Powers off the server that has the virtual address. The API must recover, and a new agent must be able to join. */
 export async function failover(cluster: Cluster): Promise<void> {
   const { servers, agents, lab } = cluster
   const addresses = await cluster.onAll('ip -o address', servers)
@@ -45,7 +45,7 @@ export async function failover(cluster: Cluster): Promise<void> {
   await cluster.play('cluster')
 }
 
-/** The first server is reinstalled. It must replace its member, and not create a second cluster. */
+/** Reinstalls the first server. It must replace its etcd member instead of creating a second cluster. */
 export async function replace(cluster: Cluster): Promise<void> {
   const [first] = cluster.servers as [string]
   await cluster.lab.fresh(first)
@@ -57,7 +57,7 @@ export async function replace(cluster: Cluster): Promise<void> {
   await cluster.play('cluster')
 }
 
-/** The first server leaves, and then another one. */
+/** Removes servers one by one, starting with the first, until only one remains. */
 export async function shrink(cluster: Cluster): Promise<void> {
   for (const host of cluster.servers.slice(0, -1)) {
     await cluster.play('remove-node', `node=${host}`)
@@ -92,14 +92,14 @@ export async function restore(cluster: Cluster): Promise<void> {
   assert.ok((await revision()) > before)
 }
 
-/** The backup is restored on fresh hosts, which have other CAs and another key for Secrets. */
+/** Restores the backup on fresh hosts, which have different CAs and a different encryption key for Secrets. */
 export async function move(cluster: Cluster): Promise<void> {
   for (const host of cluster.hosts) await cluster.lab.fresh(host)
   await cluster.play('cluster')
   await restore(cluster)
 }
 
-/** The real k3s of TSPLAY_LAB_K3S, on the hosts that kubeadm has left. */
+/** Installs the real k3s from TSPLAY_LAB_K3S on hosts that previously ran kubeadm. */
 export async function k3s(cluster: Cluster): Promise<void> {
   const { folder, versions } = parseK3s(process.env.TSPLAY_LAB_K3S ?? 'no folder in TSPLAY_LAB_K3S')
   const servers = ['server-1', 'server-2', 'server-3']

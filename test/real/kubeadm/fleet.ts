@@ -12,13 +12,13 @@ import type { Cluster } from './cluster.js'
 
 const program = resolve(import.meta.dirname, '../../../dist/runner/cli.cjs')
 
-/** Not a node. Each light host is a user there, with its own home and its own lock. */
+/** A lab host outside the cluster. Each light host is a user account on it, with a separate home directory and lock. */
 const machine = 'agent-2'
 const unit = 'fleet-sshd'
 export const namespace = `fleet-${process.pid}`
 export const lightHosts = Array.from({ length: 30 }, (_, index) => `light-${index + 1}`)
 
-/** Without PAM, a login starts no systemd session. */
+/** PAM is disabled so that logins do not start systemd sessions. */
 const sshdOptions =
   '-p 2200 -o UsePAM=no -o MaxStartups=100 -o PidFile=none -o AuthorizedKeysFile=/etc/ssh/fleet-keys'
 
@@ -26,11 +26,11 @@ export interface Started {
   interrupt(): void
   kill(): void
   output(): string
-  /** Resolves with the output. */
+  /** Waits for the process to exit, asserts its exit code and returns its output. */
   expectExit(code: number): Promise<string>
 }
 
-/** Light hosts, a project for them, and a cluster with the image of tsplay. */
+/** A fixture with the light hosts, a project to run on them, and a cluster that has the tsplay image. */
 export class Fleet {
   readonly dir: string
   readonly key: string
@@ -81,12 +81,12 @@ for name in ${lightHosts.join(' ')}; do userdel -f "$name"; done; rm -rf /srv/li
     return this.cluster.sh(machine, script)
   }
 
-  /** The light hosts that have this file in their home. */
+  /** Returns the light hosts that have this file in their home directory. */
   having(file: string): string[] {
     return lightHosts.filter((name) => existsSync(join(this.host(machine).root, 'srv', name, file)))
   }
 
-  /** The kubeconfig of a run. Each start writes it again. */
+  /** The path of the kubeconfig for runs. `start` rewrites the file each time. */
   get kubeconfig(): string {
     return join(this.cluster.dir, 'fleet-kubeconfig')
   }
@@ -95,7 +95,7 @@ for name in ${lightHosts.join(' ')}; do userdel -f "$name"; done; rm -rf /srv/li
     return ['--on=kubernetes', `--shards=${shards}`, `--image=${this.image}`, `--namespace=${namespace}`]
   }
 
-  /** Starts tsplay in a process group, as a shell does. It finds the kubectl and the kubeconfig of the first server. */
+  /** Starts tsplay in its own process group, as a shell would, with the first server's kubectl and kubeconfig. */
   start(words: readonly string[]): Started {
     const { cluster, dir } = this
     const { root } = this.host(cluster.servers[0]!)
@@ -129,13 +129,13 @@ for name in ${lightHosts.join(' ')}; do userdel -f "$name"; done; rm -rf /srv/li
     }
   }
 
-  /** Waits until each light host has this file. */
+  /** Waits until every light host has this file. */
   async reach(file: string, run: Started): Promise<void> {
     const isThere = () => this.having(file).length === lightHosts.length
     assert.ok(await waitFor(isThere, 120_000), `not all hosts have ${file}:\n${run.output().slice(-3000)}`)
   }
 
-  /** Lets this machine use the API. */
+  /** The ufw rule that lets the test machine reach the API. */
   private get apiRule(): string {
     return `allow from ${stateOf(this.cluster.lab.dir).subnet}.1 to any port 8443 proto tcp`
   }

@@ -5,10 +5,10 @@ import { askCanary, secret } from './canaries.js'
 import type { Cluster } from './cluster.js'
 import { listing } from './daily.js'
 
-/** Both nodes are drained and updated, only the agent reboots, and the Deployment answers every request. */
+/** Checks that both nodes are drained and updated, that only the agent reboots, and that the Deployment stays available. */
 export async function patch(cluster: Cluster): Promise<void> {
   const [server, agent] = cluster.hosts as [string, string]
-  // The budget needs a second node for the pods.
+  // The disruption budget requires a second schedulable node.
   cluster.set({ kubeadm_schedulable: true })
   await cluster.play('cluster')
   await Promise.all(cluster.hosts.map((host) => cluster.sh(host, offerUpdates(host === agent))))

@@ -21,7 +21,7 @@ const containerd =
   runtime_type = "io.containerd.runc.v2"
   options = { SystemdCgroup = true }`
 
-/** A pod network of the user: a bridge on each host of the lab, routes to the others, and no firewall. */
+/** Returns a script that sets up a custom pod network on a host: a bridge, routes to the other hosts, and no firewall. */
 export function podNetwork({ lab }: Cluster, host: string): string {
   const subnetOf = (name: string) => `10.32.${lab.hosts.findIndex((each) => each.name === name)}.0/24`
   const ipam = { type: 'host-local', ranges: [[{ subnet: subnetOf(host) }]] }
@@ -51,7 +51,7 @@ systemctl daemon-reload && systemctl enable kubelet && systemctl restart contain
   await importImages(cluster, host)
 }
 
-/** Without controlPlaneEndpoint, unless there are several servers. */
+/** Returns the kubeadm configuration. controlPlaneEndpoint is set only if there are several servers. */
 function configuration(cluster: Cluster): string {
   const lab = kubeadmVariables(stateOf(cluster.lab.dir))
   type Component = { extraArgs: object }

@@ -13,7 +13,7 @@ import { filesOf } from './repository.js'
 
 const login = { username: 'pull', password: 'pa"ss-of-the-registry' }
 
-/** A registry with one image, its own CA and a login. Only the proxy knows its name, mirror.invalid. */
+/** Starts a registry with one image, a private CA and basic auth. Its name, mirror.invalid, works only through the proxy. */
 async function startRegistry(cluster: Cluster, dir: string) {
   mkdirSync(dir, { recursive: true })
   await must('tar', ['-C', dir, '-xf', join(await filesOf(cluster), 'busybox.tar')])
@@ -53,7 +53,7 @@ async function startRegistry(cluster: Cluster, dir: string) {
   return { url: `http://${address}:${(proxy.address() as AddressInfo).port}`, close: () => proxy.close() }
 }
 
-/** Running nodes get a proxy and a private mirror, and lose them again. No container restarts. */
+/** Adds a proxy and a private mirror to running nodes without restarting containers, and then removes them. */
 export async function registry(cluster: Cluster): Promise<void> {
   const dir = join(cluster.dir, 'registry')
   const { url, close } = await startRegistry(cluster, dir)

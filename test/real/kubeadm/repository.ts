@@ -9,7 +9,7 @@ import { stateOf } from '../../lab/lab.js'
 import { must } from '../../lab/run.js'
 import type { Cluster } from './cluster.js'
 
-/** The programs and images of the release of the inventory. */
+/** Returns the directory with the binaries and images of the inventory's release. */
 export async function filesOf({ vars }: Cluster): Promise<string> {
   const release = String(vars.kubeadm_version)
   return join(await kubeadmFolder(release, console.error), release, arch)
@@ -37,7 +37,7 @@ export async function importImages(cluster: Cluster, host: string): Promise<void
   )
 }
 
-/** Serves the files of a directory to the hosts, under any path. */
+/** Serves the files of a directory to the hosts over HTTP. Only the base name of the URL path is used. */
 export async function serve(cluster: Cluster, dir: string): Promise<{ url: string; close: () => void }> {
   const server = createServer(({ url = '' }, response) =>
     createReadStream(join(dir, basename(url)))
@@ -50,7 +50,7 @@ export async function serve(cluster: Cluster, dir: string): Promise<{ url: strin
   return { url, close: () => server.close().closeAllConnections() }
 }
 
-/** The units of the packages start the kubelet with the same variables as those of pkgs.k8s.io. */
+/** The systemd units in the packages. They start the kubelet with the same variables as the units from pkgs.k8s.io. */
 const units: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   kubelet: {
     'kubelet.service':
@@ -68,7 +68,7 @@ ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELE
   },
 }
 
-/** A signed apt repository with the names and versions of pkgs.k8s.io. */
+/** Builds a signed apt repository with the package names and versions of pkgs.k8s.io. Returns its directory. */
 export async function makeRepository(cluster: Cluster): Promise<string> {
   const dir = join(cluster.dir, `repository-${cluster.vars.kubeadm_version}`)
   if (existsSync(join(dir, 'InRelease'))) return dir

@@ -80,7 +80,7 @@ const filesOf = (fleet: Fleet, out: string): Promise<string> =>
     `cd /srv && { find light-*/${out} -printf '%p %m %u\\n'; grep -r '' light-*/${out}; } | sed s,/${out},, | sort`,
   )
 
-/** The plays, the tasks and the recap, without times. The lines of hosts come in the order in which these finish. */
+/** Keeps only the plays, tasks and recap of the output. Removes timings, and per-host lines, whose order varies. */
 const viewOf = (output: string): string => output.replace(/^(?:info: the Job| {4}).*\n|,? +[\d.]+ s$/gm, '')
 
 async function sameAsOneProcess(fleet: Fleet): Promise<void> {
@@ -92,12 +92,12 @@ async function sameAsOneProcess(fleet: Fleet): Promise<void> {
   await checkNothingStays(fleet)
 }
 
-/** Starts a run in pods, and holds all hosts in one task. */
+/** Starts a run in pods and blocks all hosts in the same task until /run/hold is removed. */
 async function held(fleet: Fleet, out: string): Promise<Started> {
   await fleet.sh('touch /run/hold')
   const run = fleet.start([...site(out), ...fleet.inPods(3)])
   await fleet.reach(`${out}/begun`, run)
-  // As after `kubectl config use-context` in another terminal.
+  // Simulate `kubectl config use-context` in another terminal.
   writeFileSync(
     fleet.kubeconfig,
     readFileSync(fleet.kubeconfig, 'utf8').replace(/^current-context:.*/m, 'current-context: other'),
@@ -124,7 +124,7 @@ async function checkPods(fleet: Fleet, pod: string): Promise<void> {
   )
 }
 
-/** The pod of shard 1 is killed, and that of shard 2 is deleted. */
+/** Kills the pod of shard 1 and deletes the pod of shard 2, then reruns their hosts. */
 async function lostPods(fleet: Fleet): Promise<void> {
   const run = await held(fleet, 'lost')
   const podOf = (shard: number, field: string) =>
@@ -161,7 +161,7 @@ async function lostPods(fleet: Fleet): Promise<void> {
   assert.deepEqual(fleet.having('lost/done'), lightHosts)
 }
 
-/** Running tasks finish and `always` sections run. A second Ctrl-C does not wait for them. */
+/** Checks that Ctrl-C lets running tasks and `always` sections finish, and that a second Ctrl-C does not. */
 async function interrupted(fleet: Fleet): Promise<void> {
   for (const out of ['once', 'twice']) {
     const run = await held(fleet, out)
@@ -180,14 +180,14 @@ async function interrupted(fleet: Fleet): Promise<void> {
   }
 }
 
-/** A pod does not delete the files that it lacks. */
+/** Checks that `synchronize` with `delete` is refused in a pod that has only part of the project. */
 async function partialProject(fleet: Fleet): Promise<void> {
   const run = fleet.start(['-i', 'hosts.yaml', 'partial.yaml', '-e', 'out=one', ...fleet.inPods(1)])
   assert.match(await run.expectExit(2), /changed light-1[\s\S]*have only a part of .*add --send/)
   assert.deepEqual(fleet.having('one/done'), lightHosts)
 }
 
-/** The playbook and the roles of the image find nothing to do on the nodes. */
+/** Checks that the bundled playbook and roles in the image make no changes on prepared nodes. */
 async function shippedPlaybook(fleet: Fleet): Promise<void> {
   const words = [
     '-i',
@@ -200,7 +200,7 @@ async function shippedPlaybook(fleet: Fleet): Promise<void> {
   assert.match(await fleet.start(words).expectExit(0), /no changes on 2 hosts/)
 }
 
-/** `--on kubernetes` with 3 shards for 30 hosts. */
+/** Tests `--on kubernetes` with 30 hosts in 3 shards. */
 export async function shards(cluster: Cluster): Promise<void> {
   const fleet = new Fleet(cluster)
   try {
@@ -214,7 +214,7 @@ export async function shards(cluster: Cluster): Promise<void> {
   }
 }
 
-/** After tsplay is killed while its pod cannot start, Kubernetes deletes the Job and the Secret. The patch shortens the deadline. */
+/** Kills tsplay while its pod is pending. Kubernetes must delete the Job and the Secret after the (shortened) deadline. */
 export async function abandoned(cluster: Cluster): Promise<void> {
   const fleet = new Fleet(cluster)
   try {
@@ -235,7 +235,7 @@ export async function abandoned(cluster: Cluster): Promise<void> {
   }
 }
 
-/** cluster.yaml then meets a prepared agent and a fresh server. */
+/** Prepares only the agent, so that cluster.yaml later runs on a mix of prepared and fresh hosts. */
 export async function prepare(cluster: Cluster): Promise<void> {
   const [agent = ''] = cluster.agents
   const words = [`--limit=${agent}`, `--shard=${shardOf(agent, 2)}/2`]

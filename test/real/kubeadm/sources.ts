@@ -8,7 +8,7 @@ import { filesOf, importImages, installContainerd, makeRepository, rootOf, serve
 
 const spare = 'agent-2'
 
-/** A new cluster whose etcd is a service of its server. */
+/** Creates a cluster with an external etcd, which runs as a system service on the server. */
 export async function external(cluster: Cluster): Promise<void> {
   await cluster.sh(
     'server-1',
@@ -24,7 +24,7 @@ export async function external(cluster: Cluster): Promise<void> {
   await cluster.refuses(/external etcd/, 'backup')
 }
 
-/** A reset keeps that etcd and its data. */
+/** Checks that a reset keeps the external etcd and its data. */
 export async function release(cluster: Cluster): Promise<void> {
   await cluster.play('reset', 'confirm=yes')
   await cluster.sh(
@@ -33,7 +33,7 @@ export async function release(cluster: Cluster): Promise<void> {
   )
 }
 
-/** Joins the spare host with the files of a directory as a web server, runs a check, and removes the host again. */
+/** Joins the spare host while serving `dir` over HTTP, runs the `check` script on it, and removes the host again. */
 async function joinFrom(
   cluster: Cluster,
   dir: string,
@@ -43,7 +43,7 @@ async function joinFrom(
   const { url, close } = await serve(cluster, dir)
   const { servers, agents } = cluster
   try {
-    // Without airgap_dir, the images must be there already.
+    // Without airgap_dir, the images must be imported beforehand.
     await installContainerd(cluster, spare)
     await importImages(cluster, spare)
     cluster.place(servers, [...agents, spare])

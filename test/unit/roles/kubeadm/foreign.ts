@@ -28,12 +28,12 @@ function manifest(name: string): string {
 
 const manifests = Object.fromEntries(Object.keys(flagsOf).map((name) => [manifestPath(name), manifest(name)]))
 
-/** A manifest of the server s1 with one edit. */
+/** Returns a manifest of the server s1 with one edit applied. */
 export const edited = (name: string, from: string | RegExp, to: string): Texts => ({
   [manifestPath(name)]: manifest(name).replace(from, to),
 })
 
-/** The files of a node from packages. */
+/** Returns the files of a node that was installed from packages. */
 export const filesOf = (name: string, changes: Texts = {}): Texts => ({
   unit: [
     'ExecStart={ path=/usr/bin/kubelet ; argv[]=/usr/bin/kubelet $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS ; ignore_errors=no ; pid=0 }',
@@ -86,7 +86,7 @@ export function read(name: string, changes: Texts = {}, reading = cluster) {
 
 export const document = { ...stored, controlPlaneEndpoint: '192.0.2.11:6443' }
 
-/** A node with these edits, and an inventory that describes it without them. */
+/** Returns a node with the given edits, and inventory settings that describe the unedited node. */
 export const candidate = (
   name: string,
   edits: Texts = {},

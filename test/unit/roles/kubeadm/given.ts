@@ -9,7 +9,7 @@ import {
 import { wantedState } from '../../../../roles/kubeadm_cluster/lib/state.js'
 import type { KubeadmFacts, NodeSettings } from '../../../../roles/kubeadm_cluster/lib/types.js'
 
-/** s1 has 192.0.2.11, a1 has 192.0.2.21. */
+/** Returns the address of a host: 192.0.2.11 for s1, 192.0.2.21 for a1. */
 export const addressOf = (name: string) => `192.0.2.${name.startsWith('s') ? 1 : 2}${name[1]}`
 
 export const settings = (name: string, changes: Partial<NodeSettings> = {}): NodeSettings => ({
@@ -38,7 +38,7 @@ export const settings = (name: string, changes: Partial<NodeSettings> = {}): Nod
   ...changes,
 })
 
-/** A host without Kubernetes. */
+/** Returns a host without Kubernetes. */
 export const fresh = (
   name: string,
   facts: Partial<KubeadmFacts> = {},
@@ -64,7 +64,7 @@ export const fresh = (
   },
 })
 
-/** A node with the default settings, for which the inventory now has these changes. */
+/** Returns a node that joined with the default settings. `changes` are the settings that the inventory has changed since. */
 export function joined(
   name: string,
   changes: Partial<NodeSettings> = {},
@@ -115,7 +115,7 @@ export const answer = (
   ...{ host, members, ca: 'ca' },
 })
 
-/** The plan and its problems. By default, the joined servers answer. */
+/** Returns the plan and its problems. By default, all joined servers respond. */
 export function plan(hosts: PlannedHost[], changes: Partial<PlanRequest> = {}) {
   const nodes = hosts.filter(({ facts }) => facts.state.joined).map(({ name }) => name)
   const request: PlanRequest = {

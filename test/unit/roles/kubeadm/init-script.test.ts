@@ -5,7 +5,7 @@ import { temporaryFolder } from '../../../support/playbook.js'
 
 const script = readFileSync(new URL('../../../../roles/kubeadm_node/files/init.sh', import.meta.url), 'utf8')
 
-/** Runs init.sh in an empty directory. The first calls of kubeadm fail with the message. */
+/** Runs init.sh in an empty directory. The first `failures` calls of kubeadm fail with `message`. */
 function run(message: string, failures: number) {
   const functions = `cd() { :; }; systemctl() { :; }; components() { :; }; wait_for_components() { :; }
 keep_manifests() { echo done; }

@@ -6,7 +6,7 @@ import { play, temporaryFolder } from '../../../support/playbook.js'
 const shipped = (name: string) =>
   `- import_playbook: ${resolve(import.meta.dirname, '../../../../playbooks', name)}\n`
 
-/** Nothing listens at this port, so a host that is contacted is unreachable. */
+/** Nothing listens on this port, so any attempt to connect marks the host unreachable. */
 const login = { ansible_host: '127.0.0.1', ansible_port: 1 }
 
 async function run(book: string, inventory: object, files: Record<string, string> = {}) {

@@ -10,7 +10,7 @@ import { addressOf, answer, member } from './given.js'
 const three = ['s1', 's2', 's3']
 const identity = (name: string) => ({ name, addresses: [addressOf(name)], server: true })
 
-/** A server with the answers of etcd's gateway, for failures that a real etcd does not show on demand. */
+/** Returns a fake server that mocks etcd's HTTP gateway, to simulate failures that a real etcd cannot produce on demand. */
 function server({ down = [] as string[], removes = true } = {}) {
   let members = three.map((name) => member(name))
   const requests: string[] = []
