@@ -74,8 +74,8 @@ const port = async (...options: string[]) =>
     ),
   )?.[1]
 
-describe('a run within seconds of the last one', () => {
-  it('goes on with its connection, which nobody else can open', async () => {
+describe('a run shortly after the previous one', () => {
+  it('reuses the connection, through a socket that only the user can open', async () => {
     const first = await port()
     expect(first).toBeDefined()
     expect(await port()).toBe(first)
@@ -84,13 +84,13 @@ describe('a run within seconds of the last one', () => {
     expect([statSync(sockets).mode & 0o777, statSync(join(sockets, socket!)).mode & 0o77]).toEqual([0o700, 0])
   })
 
-  it('goes on with it after a run that changed something as another user', async () => {
+  it('reuses the connection after a run that made changes with become', async () => {
     const first = await port()
     await play('    - { copy: { content: kept, dest: /tmp/kept-as-root }, become: true }\n')
     expect(await port()).toBe(first)
   })
 
-  it('logs in again while another run has the connection', async () => {
+  it('opens a new connection while another run is using the kept one', async () => {
     const first = await port()
     const slow = play(
       '    - { shell: "touch /tmp/kept-begun; while [ -e /tmp/kept-begun ]; do sleep 0.1; done; set -- $SSH_CONNECTION; echo came from $2" }\n',
@@ -102,7 +102,7 @@ describe('a run within seconds of the last one', () => {
     expect(other).not.toBe(first)
   })
 
-  it('sends and fetches much, though the host changes the keys on the way', async () => {
+  it('transfers large files across rekeying', async () => {
     const copy = (file: string) =>
       `    - { copy: { src: ${process.execPath}, dest: /tmp/kept-${file} } }\n` +
       `    - { shell: "head -c 3000000 /tmp/kept-${file} | base64 | tail -c 20; set -- $SSH_CONNECTION; echo came from $2" }\n` +
@@ -112,7 +112,7 @@ describe('a run within seconds of the last one', () => {
     expect(of(await play(copy('two')))).toBe(first)
   })
 
-  it('has the groups that its user got meanwhile', async () => {
+  it('sees groups that the user was added to in the previous run', async () => {
     const groups = '    - { command: id -Gn, changed_when: false }\n'
     await play(groups)
     const become = 'become: true'
@@ -124,7 +124,7 @@ describe('a run within seconds of the last one', () => {
     expect(await play(groups)).toMatch(/\bkept\b/)
   })
 
-  it('is not held up by a connection that nobody answers on any more', async () => {
+  it('replaces a kept connection that no longer responds', async () => {
     const first = await port()
     await sshd.root("pkill -STOP -f '[s]shd: debian'")
     const second = await port()
@@ -136,19 +136,19 @@ describe('a run within seconds of the last one', () => {
 })
 
 describe('a new login', () => {
-  it('follows --keep-connections 0, which ends the keeper', async () => {
+  it('is made with --keep-connections 0, which also stops the keeper', async () => {
     const first = await port()
     expect(await port('--keep-connections', '0')).not.toBe(first)
     await expect.poll(() => readdirSync(sockets)).toEqual([])
   })
 
-  it('follows reset_connection as the first task', async () => {
+  it('is made after reset_connection as the first task', async () => {
     const first = await port()
     await play('    - meta: reset_connection\n')
     expect(await port()).not.toBe(first)
   })
 
-  it('is needed after a host key was revoked or a key was deleted, and in another project', async () => {
+  it('is required after a host key is revoked, after the key file is deleted, and in another project', async () => {
     const exitCode = async (dir = cwd) => (await run(process.execPath, commandLine(ping), { cwd: dir })).code
     const known = readFileSync(folder.knownHosts, 'utf8')
     await play(ping)
@@ -165,7 +165,7 @@ describe('a new login', () => {
     expect(await exitCode(join(cwd, 'other'))).toBe(4)
   })
 
-  it('follows the death of the keeper', async () => {
+  it('is made after the keeper is killed', async () => {
     const first = await port()
     process.kill(await keeperPid(), 'SIGKILL')
     const second = await port()
@@ -175,7 +175,7 @@ describe('a new login', () => {
 })
 
 describe('the keeper', () => {
-  it('holds no lock, pipe or variable of the command that started it', async () => {
+  it('inherits no locks, pipes or environment variables from the command that started it', async () => {
     await play(ping, ['--keep-connections', '0'])
     const script =
       'x=$( (flock -n 200 && TOKEN=secret "$@" > >(cat) 2>&1) 200>lock 50>&1) && flock -n lock true'
@@ -183,7 +183,7 @@ describe('the keeper', () => {
     expect(readFileSync(`/proc/${await keeperPid()}/environ`, 'utf8')).not.toContain('secret')
   })
 
-  it('asks for a passphrase at the terminal of the run', async () => {
+  it('prompts for a passphrase on the terminal of the run', async () => {
     await must('ssh-keygen', ['-p', '-a', '1', '-N', 'open sesame', '-f', keyFile])
     const child = spawn('script', ['-qec', [process.execPath, ...commandLine(ping)].join(' '), '/dev/null'], {
       cwd,
@@ -201,7 +201,7 @@ describe('the keeper', () => {
     }
   })
 
-  it('leaves standard input to each run', async () => {
+  it('lets each run read its own stdin', async () => {
     const tasks = `${ping}    - debug: { msg: "got {{ lookup('file', '/dev/stdin') }}" }\n`
     for (const text of ['one', 'two'])
       expect(
@@ -221,13 +221,13 @@ describe('the keeper', () => {
     await play('    - command: "true"\n', ['--lock-wait', '10'])
   })
 
-  it('relays large output, and the end of a task that times out', async () => {
+  it('relays large output and task timeouts', async () => {
     await play(`    - { shell: "printf %01000000d 1; printf %01000000d 1 >&2", register: both }
     - { command: sleep 100, timeout: 1, register: slow, ignore_errors: true }
     - assert: { that: [both.stdout.length === 1000000, both.stdout === both.stderr, slow.msg.includes('timed out')] }\n${ping}`)
   })
 
-  it('keeps a connection through a jump host, and ends after the idle time', async () => {
+  it('keeps a connection through a jump host, and exits after the idle timeout', async () => {
     const config = folder.write(
       'config',
       `Host jump\nHostName ${address}\nUser debian\nIdentityFile ./key\nUserKnownHostsFile ./known_hosts\n`,

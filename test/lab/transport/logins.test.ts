@@ -76,10 +76,10 @@ const root = (over: Partial<Become> = {}): { become: Become } => ({
   become: { method: 'sudo', user: 'root', ...over },
 })
 
-describe.each(['fish', 'tcsh'])('the login shell %s, with noise in its startup file', (shell) => {
+describe.each(['fish', 'tcsh'])('the login shell %s, with a startup file that prints output', (shell) => {
   const user = `tsp-${shell}`
 
-  it('runs scripts under /bin/sh, untouched by the noise', async () => {
+  it('runs scripts under /bin/sh without mixing in the startup output', async () => {
     const login = await as(user)
     const value = `$(id) \`id\` !x %s 'q' "d" \\n\n~`
     expect(await exited(login, { body: 'printf %s "$v"; echo "$0" >&2', vars: { v: value } })).toMatchObject({
@@ -88,7 +88,7 @@ describe.each(['fish', 'tcsh'])('the login shell %s, with noise in its startup f
     })
   })
 
-  it('takes uploads to any path, and gives files back', async () => {
+  it('uploads and reads back a file whose path has special characters', async () => {
     const login = await as(user)
     const path = `/home/${user}/a 'b' $c !d\n`
     const content = Buffer.from(Array.from({ length: 70_000 }, (_, index) => index % 256))
@@ -98,7 +98,7 @@ describe.each(['fish', 'tcsh'])('the login shell %s, with noise in its startup f
     expect(await login.upload(content, path)).not.toMatchObject({ code: 0 })
   })
 
-  it('does not stand in the way of su and doas to its user', async () => {
+  it('does not prevent su and doas from switching to its user', async () => {
     const login = await as('root')
     const su = await exited(login, 'id -un', root({ method: 'su', user }))
     expect(su.stdout).toBe(`${user}\n`)
@@ -112,7 +112,7 @@ describe('doas', () => {
   const by = (word?: string, user = 'root'): { become: Become } =>
     root({ method: 'doas', user, ...(word === undefined ? {} : { password: new Secret(word) }) })
 
-  it('that is not allowed, or wants a password on a terminal, says so', async () => {
+  it('reports a denied user or a missing password', async () => {
     const debian = await as('debian')
     await expect(debian.run({ body: 'id -un' }, by())).rejects.toMatchObject({ code: 'become' })
     const login = await as('tsp-doas')
@@ -122,7 +122,7 @@ describe('doas', () => {
     })
   })
 
-  it('takes a password, once, and shows it to nobody', async () => {
+  it('accepts a password without exposing it, and rejects a wrong one', async () => {
     const login = await as('tsp-doas')
     const body = `id -un; all=$(cat /proc/[0-9]*/cmdline /proc/[0-9]*/environ 2>/dev/null | tr "\\0" "\\n")
       case "$all" in *"$needle"*) echo seen ;; *sshd*) echo hidden ;; esac`
@@ -139,8 +139,8 @@ describe('doas', () => {
   })
 })
 
-describe('an sshd with a long banner and one session', () => {
-  it('works for scripts, other users and uploads', async () => {
+describe('an sshd with a long banner and MaxSessions 1', () => {
+  it('supports scripts, become and uploads', async () => {
     const login = await as('debian', sshd.port)
     expect((await exited(login, 'id -un')).stdout).toBe('debian\n')
     expect((await exited(login, 'id -un', root())).stdout).toBe('root\n')
@@ -149,8 +149,8 @@ describe('an sshd with a long banner and one session', () => {
   })
 })
 
-describe('an sshd that takes keyboard-interactive alone', () => {
-  it('is given the password through PAM, and a wrong one once', async () => {
+describe('an sshd that allows only keyboard-interactive authentication', () => {
+  it('receives the password through PAM, and a wrong password only once', async () => {
     const own = await ownSshd(lab, host.name, [
       'AuthenticationMethods keyboard-interactive',
       'KbdInteractiveAuthentication yes',
@@ -178,8 +178,8 @@ describe('an sshd that takes keyboard-interactive alone', () => {
   })
 })
 
-describe('an sshd that wants a key and a password', () => {
-  it('is given both, each once', async () => {
+describe('an sshd that requires a key and a password', () => {
+  it('receives both, and a wrong password only once', async () => {
     const both = await ownSshd(lab, host.name, [
       'AuthenticationMethods publickey,password',
       'PasswordAuthentication yes',

@@ -104,8 +104,8 @@ function shownByAProcess(): boolean {
     )
 }
 
-describe('the options of a connection', () => {
-  it('-u, --key-file, -T and the ssh arguments reach a host that the inventory only names', async () => {
+describe('connection options', () => {
+  it('-u, --key-file, -T and the ssh arguments connect to a host without inventory variables', async () => {
     const ran = await tsplay('-u', 'debian', '--key-file', key, '-T', '9', '--output', 'jsonl')
     expect(ran.stdout).toContain('I am debian and debian')
     expect(ran.code).toBe(0)
@@ -136,7 +136,7 @@ describe('the options of a connection', () => {
     },
   )
 
-  it('--host-key-checking decides about a host that nobody knows', async () => {
+  it('--host-key-checking controls how an unknown host key is handled', async () => {
     const unknown = (policy: string) =>
       tsplay(
         ...['-u', 'debian', '--private-key', key, ...way(`${folder.home}/unknown`)],
@@ -154,7 +154,7 @@ describe('the options of a connection', () => {
     expect((await unknown('strict')).code).toBe(0)
   })
 
-  it('-k and -K ask once for all hosts, and show the password to nobody', async () => {
+  it('-k and -K prompt once for all hosts and never expose the password', async () => {
     const ran = await onTerminal(
       ['-u', user, '-k', '-K', '-e', '{"becoming": true}', '-vv', '--output', 'plain'],
       {
@@ -171,7 +171,7 @@ describe('the options of a connection', () => {
     expect(ran.text).not.toContain(password)
   })
 
-  it('a passphrase is asked for beside what the terminal shows of the run, which goes on below', async () => {
+  it('prompts for a passphrase during the run, and continues the output below the prompt', async () => {
     const locked = folder.write('locked', readFileSync(key, 'utf8'))
     const lock = spawnSync('ssh-keygen', ['-q', '-p', '-f', locked, '-N', password])
     expect(String(lock.stderr)).toBe('')
@@ -183,7 +183,7 @@ describe('the options of a connection', () => {
     expect(ran.text).not.toContain(password)
   })
 
-  it('files give the passwords where there is no terminal', async () => {
+  it('reads the passwords from files without a terminal', async () => {
     const file = folder.write('password', `${password}\nand more\n`)
     const becoming = ['-u', user, '--connection-password-file', file, '-e', '{"becoming": true}', '-vv']
     const ran = await tsplay(...becoming, '--become-password-file', file)
@@ -196,7 +196,7 @@ describe('the options of a connection', () => {
     expect(refused.code).toBe(2)
     expect(refused.stdout).toContain('unreachable=0    failed=1')
   })
-  it('a variable gives the password of become: a file that nobody else may read, or the environment', async () => {
+  it('reads the become password from a variable, set in a private file or from the environment', async () => {
     const hosts = folder.write('own/hosts.yaml', 'all: { hosts: { one: {} } }\n')
     const login = ['-u', user, '--key-file', key, '-e', '{"becoming": true}', '-vv']
     const given = async (value: string): Promise<Ended> => {

@@ -69,7 +69,7 @@ describe('round trips', { timeout: 240_000 }, () => {
     alone = await trips([])
   }, 240_000)
 
-  it('a task that finds nothing to do takes one', async () => {
+  it('a task without changes needs one round trip', async () => {
     const tasks = numbers(8).flatMap((n) => [
       `copy: { dest: ${place}/same-${n}, content: same }`,
       `file: { path: ${place}, state: directory }`,
@@ -78,7 +78,7 @@ describe('round trips', { timeout: 240_000 }, () => {
     expect(await trips(tasks)).toBeLessThanOrEqual(alone + tasks.length + login)
   })
 
-  it('a task that changes something takes two', async () => {
+  it('a task with changes needs two round trips', async () => {
     const tasks = numbers(4).flatMap((n) => [
       `copy: { dest: ${place}/new-${n}, content: new, mode: "0644" }`,
       `lineinfile: { path: ${place}/lines, create: true, line: line ${n} }`,
@@ -87,7 +87,7 @@ describe('round trips', { timeout: 240_000 }, () => {
     expect(await trips(tasks)).toBeLessThanOrEqual(alone + 2 * tasks.length + login)
   })
 
-  it('a task that writes takes one, if those before it have written other files', async () => {
+  it('a task that writes needs one round trip if the previous tasks wrote other files', async () => {
     const tasks = [
       ...numbers(8).map((n) => `file: { path: ${place}/new-folder-${n}, state: directory }`),
       ...numbers(8).map((n) => `copy: { dest: ${place}/other-${n}, content: new, mode: "0644" }`),
@@ -96,12 +96,12 @@ describe('round trips', { timeout: 240_000 }, () => {
     expect(await trips(tasks)).toBeLessThanOrEqual(alone + tasks.length + 1 + login)
   })
 
-  it('a loop of 100 items that finds nothing to do takes one', async () => {
+  it('a loop of 100 items without changes needs one round trip', async () => {
     const loop = `{ copy: { dest: "${place}/same-<%= item %>", content: same }, loop: [${numbers(100).join(', ')}] }`
     expect(await trips([loop, loop, loop, loop, loop])).toBeLessThanOrEqual(alone + 5 + login)
   })
 
-  it('a loop that writes files takes one for each', async () => {
+  it('a loop that writes files needs one round trip per item', async () => {
     const loop = `{ copy: { dest: "${place}/looped-<%= item %>", content: new }, loop: [${numbers(12).join(', ')}] }`
     expect(await trips([loop])).toBeLessThanOrEqual(alone + 1 + 12 + login)
   })

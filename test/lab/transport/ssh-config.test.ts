@@ -66,7 +66,7 @@ const common = `
 `
 
 describe('ssh_config', () => {
-  it('names a host, its address, port, user, key and known hosts', async () => {
+  it('sets the address, port, user, key and known hosts of an alias', async () => {
     const config = `Host web
   HostName ${near.address}
   Port ${sshd.port}
@@ -78,7 +78,7 @@ ${common}`
     expect(await sshd.log()).toContain('Accepted publickey for debian')
   })
 
-  it('is read from ~/.ssh/config, where no other file is named', async () => {
+  it('is read from ~/.ssh/config by default', async () => {
     folder.write('.ssh/config', `Host at-home\n  HostName ${far.address}\n${common}`)
     const transport = createTransport({ home: folder.home })
     const host = await transport.connect({
@@ -91,7 +91,7 @@ ${common}`
     expect(await hostname(host)).toBe(`${far.name}\ndebian\n`)
   })
 
-  it('includes files, matches users and the final name, and takes the first value', async () => {
+  it('supports Include, Match user and Match final, and uses the first value', async () => {
     folder.write('.ssh/conf.d/10-key.conf', `IdentityFile ${identity}\n`)
     folder.write('.ssh/conf.d/20-known.conf', `UserKnownHostsFile %d/known/%k\n`)
     folder.write(`known/${near.name}`, readFileSync(folder.knownHosts, 'utf8'))
@@ -112,7 +112,7 @@ Match all
     expect(await hostname(host)).toBe(`${near.name}\nroot\n`)
   })
 
-  it('is beaten by the inventory and its ssh arguments', async () => {
+  it('is overridden by the inventory and its ssh arguments', async () => {
     const config = `Host *
   Port 1
   User nobody
@@ -137,7 +137,7 @@ Match all
     expect(await hostname(host)).toBe(`${near.name}\ndebian\n`)
   })
 
-  it('says what it cannot follow, by file and line', async () => {
+  it('reports unsupported settings with file and line', async () => {
     const told: string[] = []
     const transport = createTransport({ home: folder.home, warn: (text) => told.push(text) })
     const config = `Colour red
@@ -178,7 +178,7 @@ ${common}
 `
   const withHop = (): string => hops.replace('PORT', String(sshd.port))
 
-  it('are gone through once for all hosts behind them', async () => {
+  it('share one connection for all hosts behind them', async () => {
     const before = (await sshd.log()).split('Accepted publickey').length
     const transport = createTransport({ home: folder.home })
     const hosts = await Promise.all(Array.from({ length: 5 }, () => connect('far', withHop(), {}, transport)))
@@ -186,7 +186,7 @@ ${common}
     expect((await sshd.log()).split('Accepted publickey').length).toBe(before + 1)
   })
 
-  it('close with the last connection behind them', async () => {
+  it('are disconnected when the last connection through them closes', async () => {
     const host = await connect('far', withHop())
     await hostname(host)
     await host.close()
@@ -196,7 +196,7 @@ ${common}
     expect(await sshd.root(sessions)).toBe('0\n')
   })
 
-  it('may be several, each with a host key of its own that is verified', async () => {
+  it('can be chained, and each host key is verified', async () => {
     const two = `${withHop()}
 Host last
   HostName ::1
@@ -212,7 +212,7 @@ ${common}`
     })
   })
 
-  it("come from the inventory too, and know the run's host-key policy", async () => {
+  it('can be set in the inventory, and use the host key policy of the run', async () => {
     const vars = {
       ansible_host: far.address,
       ansible_user: 'debian',
@@ -228,7 +228,7 @@ ${common}`
     expect(await hostname(host)).toBe(`${far.name}\ndebian\n`)
   })
 
-  it('say which of them failed, and never lead back to themselves', async () => {
+  it('are named in errors, and must not form a loop', async () => {
     const closed = withHop().replace(`HostName ${far.address}`, `HostName ${far.address}\n  Port 1`)
     expect(await failure(connect('far', closed))).toMatchObject({
       code: 'refused',
@@ -248,7 +248,7 @@ ${common}`
 })
 
 describe('accept-new', () => {
-  it('records a hashed name where HashKnownHosts says so, under the HostKeyAlias', async () => {
+  it('records the HostKeyAlias, hashed if HashKnownHosts is set', async () => {
     const file = `${folder.home}/new/known`
     const config = `HostName ${near.address}
 HostKeyAlias one-of-mine
@@ -282,7 +282,7 @@ describe('ProxyCommand', () => {
     expect(stdout.trim()).toBe('3000000')
   })
 
-  it('that fails says so in its own words', async () => {
+  it('has its stderr included in the error if it fails', async () => {
     const config = `Host far\n  ProxyCommand echo nobody at %h, port %p >&2; exit 3\n  ConnectionAttempts 1\n${common}`
     expect(await failure(connect('far', config))).toMatchObject({
       code: 'closed',
@@ -292,7 +292,7 @@ describe('ProxyCommand', () => {
 })
 
 describe('IPv6', () => {
-  it('is dialled with a zone, and known by its address and port', async () => {
+  it('connects to an address with a zone, and looks up the host key by address and port', async () => {
     const device = (await import('node:os')).networkInterfaces()
     const bridge = Object.entries(device).find(([, found]) =>
       found?.some(({ address }) => near.address.startsWith(`${address.split('.').slice(0, 3).join('.')}.`)),

@@ -93,13 +93,13 @@ async function startAgent(...keys: string[]): Promise<string> {
 }
 
 describe('user certificates', () => {
-  it.each(kinds)('of a key file are found beside it: %s', async (kind) => {
+  it.each(kinds)('are found next to the key file: %s', async (kind) => {
     const host = await connect(authority, { identityFiles: [path(kind)] })
     expect((await exited(host, 'id -un')).stdout).toBe('debian\n')
     expect(await authority.log()).toMatch(new RegExp(`Accepted publickey .*ID tsp-${kind}`))
   })
 
-  it('are named by CertificateFile', async () => {
+  it('can be set with CertificateFile', async () => {
     folder.write('elsewhere/me-cert.pub', readFileSync(path('ed25519-cert.pub'), 'utf8'))
     folder.write('elsewhere/key', readFileSync(path('ed25519'), 'utf8'))
     const config = `CertificateFile ~/elsewhere/me-cert.pub`
@@ -111,13 +111,13 @@ describe('user certificates', () => {
     expect((await exited(host, 'id -un')).stdout).toBe('debian\n')
   })
 
-  it.each(kinds)('are taken from the agent: %s', async (kind) => {
+  it.each(kinds)('are read from the agent: %s', async (kind) => {
     const socket = await startAgent(kind)
     const host = await connect(authority, { identityFiles: [] }, `IdentityAgent ${socket}`)
     expect((await exited(host, 'id -un')).stdout).toBe('debian\n')
   })
 
-  it('that are for somebody else are refused, by name', async () => {
+  it('for another user are rejected, and named in the error', async () => {
     await expect(
       connect(authority, { identityFiles: [path('ed25519')], user: 'root' }),
     ).rejects.toMatchObject({
@@ -139,7 +139,7 @@ describe('a key', () => {
     ['rsa', ['-b', '2048', '-m', 'PKCS8']],
   ]
 
-  it.each(written)('of %s %j logs in, as it is and encrypted', async (kind, how) => {
+  it.each(written)('of type %s %j logs in, both unencrypted and encrypted', async (kind, how) => {
     const [plain, locked] = ['any', 'any-locked'].map((name) => path(name)) as [string, string]
     for (const file of [plain, locked]) {
       rmSync(file, { force: true })
@@ -154,7 +154,7 @@ describe('a key', () => {
     }
   })
 
-  it('of ed25519 in PKCS#8 logs in', async () => {
+  it('of type ed25519 in PKCS#8 format logs in', async () => {
     const { privateKey } = generateKeyPairSync('ed25519')
     const file = folder.write('pkcs8', privateKey.export({ format: 'pem', type: 'pkcs8' }) as string)
     const blob = publicBlobOf(privateKey)!.toString('base64')
@@ -167,7 +167,7 @@ describe('a key', () => {
 describe('an encrypted key', () => {
   const locked = { identityFiles: [path('locked')] }
 
-  it('is asked for once for all hosts, and only where a host would take it', async () => {
+  it('prompts for the passphrase once for all hosts, and only if a host accepts the key', async () => {
     const asked: string[] = []
     const ask = async (text: string): Promise<string> => {
       asked.push(text)
@@ -194,7 +194,7 @@ describe('an encrypted key', () => {
       },
       /locked is encrypted: add it to an agent with ssh-add \(there is no terminal to ask on\)/,
     ],
-  ])('with %s says so', async (_, ask, hint) => {
+  ])('reports %s', async (_, ask, hint) => {
     const before = (await sshd.log()).split('Failed publickey').length
     await expect(connect(sshd, locked, '', { ask })).rejects.toMatchObject({
       code: 'auth',
@@ -203,7 +203,7 @@ describe('an encrypted key', () => {
     expect((await sshd.log()).split('Failed publickey').length).toBe(before)
   })
 
-  it('is signed for by the agent that holds it', async () => {
+  it('is used through the agent if the agent has it', async () => {
     const socket = await startAgent()
     const environment = {
       ...process.env,
@@ -228,7 +228,7 @@ describe('an encrypted key', () => {
 const socketOnHost = 'test -n "$SSH_AUTH_SOCK" && echo lent || echo none'
 
 describe('the default keys', () => {
-  it('are those of the home folder, where nobody names one', async () => {
+  it('are read from ~/.ssh if no key is configured', async () => {
     const { identityFiles } = targetOf(lab, agent)
     await expect(connect(sshd, { identityFiles: [] })).rejects.toMatchObject({
       code: 'auth',
@@ -242,7 +242,7 @@ describe('the default keys', () => {
 })
 
 describe('IdentitiesOnly', () => {
-  it('offers the named key alone, where the agent has others', async () => {
+  it('offers only the configured key, even if the agent has others', async () => {
     const socket = await startAgent('rsa', 'ecdsa')
     const refused = async (): Promise<number> => (await sshd.log()).split('Failed publickey').length
     const wrong = { identityFiles: [path('ed25519')] }
@@ -257,7 +257,7 @@ describe('IdentitiesOnly', () => {
 })
 
 describe('the agent', () => {
-  it('is not lent to hosts unless asked, and then can be used there', async () => {
+  it('is forwarded only with ForwardAgent', async () => {
     const socket = await startAgent('rsa')
     const own = await connect(sshd, {}, `IdentityAgent ${socket}`)
     expect((await exited(own, socketOnHost)).stdout).toBe('none\n')
@@ -266,7 +266,7 @@ describe('the agent', () => {
     expect(listed.stdout).toContain(readFileSync(path('rsa.pub'), 'utf8').split(' ')[1])
   })
 
-  it('that a host does not let through is done without', async () => {
+  it('is not forwarded to a host that forbids it, and the login still succeeds', async () => {
     const socket = await startAgent('ed25519')
     const host = await connect(authority, { identityFiles: [] }, `IdentityAgent ${socket}\nForwardAgent yes`)
     expect((await exited(host, socketOnHost)).stdout).toBe('none\n')
@@ -274,7 +274,7 @@ describe('the agent', () => {
 })
 
 describe('MaxStartups', () => {
-  it('may drop connections: they come again', async () => {
+  it('retries connections that sshd drops', async () => {
     const busy = await ownSshd(lab, agent, ['MaxStartups 2'])
     // On a busy machine, each login occupies its slot for a long time.
     const patient = 'ConnectionAttempts 30'

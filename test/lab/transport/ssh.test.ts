@@ -49,7 +49,7 @@ async function connectTo({ port }: OwnSshd, ...config: readonly string[]): Promi
 describe.each(['agent', 'busybox'] as const)('a real %s host', (kind) => {
   const name = firstOf(lab, kind)
 
-  it('runs scripts in order and gives back every byte', async () => {
+  it('runs scripts in order and returns their output byte for byte', async () => {
     const host = await connect(name)
     const value = Buffer.from(Array.from({ length: 255 }, (_, index) => index + 1))
     const echoes = Array.from({ length: 100 }, (_, index) => exited(host, `echo ${index}`))
@@ -63,7 +63,7 @@ describe.each(['agent', 'busybox'] as const)('a real %s host', (kind) => {
     )
   })
 
-  it('uploads with mode 0600, and never over a file', async () => {
+  it('uploads with mode 0600 and never overwrites a file', async () => {
     const host = await connect(name)
     const path = `/tmp/tsp-${randomBytes(4).toString('hex')} 'x'`
     const content = randomBytes(1_500_000)
@@ -75,7 +75,7 @@ describe.each(['agent', 'busybox'] as const)('a real %s host', (kind) => {
     expect(read.stderr).toMatch(/^-rw------- /)
   })
 
-  it('ends the whole tree of a script that takes too long', async () => {
+  it('kills the whole process tree of a script that times out', async () => {
     const host = await connect(name)
     const body = 'trap "" TERM; setsid sleep 7654 & sleep 7654; wait; echo never'
     expect((await host.run({ body, timeoutMs: 500 })).kind).toBe('timedOut')
@@ -86,7 +86,7 @@ describe.each(['agent', 'busybox'] as const)('a real %s host', (kind) => {
     expect(left.stdout).toBe('on\n')
   })
 
-  it('keeps a large output within bounds', async () => {
+  it('truncates large output', async () => {
     const host = await connect(name)
     const result = await exited(host, 'head -c 30000000 /dev/zero; exit 3')
     expect([result.code, result.truncated, result.bytes.length]).toEqual([3, true, 10 * 1024 * 1024])
@@ -106,14 +106,14 @@ describe('host keys', () => {
       .filter((line) => line.split(' ')[0]?.split(',').includes(address))
   }
 
-  it('that are not known are refused, recorded on demand, and known from then on', async () => {
+  it('are rejected if unknown, until accept-new records them', async () => {
     const file = join(folder, 'fresh', 'known_hosts')
     expect(await refusal({ knownHostsFiles: [file] })).toMatchObject({ code: 'host-key-unknown' })
     await connect(agent, { knownHostsFiles: [file], hostKeyPolicy: 'accept-new' })
     await connect(agent, { knownHostsFiles: [file] })
   })
 
-  it('that have changed are refused', async () => {
+  it('are rejected if they have changed', async () => {
     const other = randomBytes(32)
     const file = join(folder, 'changed')
     const type = Buffer.from('\0\0\0\u000bssh-ed25519\0\0\0 ', 'latin1')
@@ -126,7 +126,7 @@ describe('host keys', () => {
     })
   })
 
-  it('that known_hosts marks as revoked are refused under every policy', async () => {
+  it('are rejected under strict and accept-new if known_hosts marks them as revoked', async () => {
     const file = join(folder, 'marked')
     writeFileSync(file, `${known().join('\n')}\n@revoked * ${known()[0]!.split(' ').slice(1).join(' ')}\n`)
     for (const hostKeyPolicy of ['strict', 'accept-new'] as const)
@@ -136,7 +136,7 @@ describe('host keys', () => {
       })
   })
 
-  it('that a file of RevokedHostKeys holds are refused, and a file that cannot be read trusts none', async () => {
+  it('are rejected if RevokedHostKeys lists them or cannot be read', async () => {
     const list = (file: string) => [{ keyword: 'revokedhostkeys', words: [file], place: 'test' }]
     const file = join(folder, 'revoked')
     writeFileSync(file, `# old\n${known()[0]!.split(' ').slice(1).join(' ')} stolen\n`)
@@ -149,7 +149,7 @@ describe('host keys', () => {
     expect(await refusal({ sshArgs: list(file) })).toBe('connected')
   })
 
-  it('of whichever type is known are asked for', async () => {
+  it('are negotiated in the type that known_hosts has', async () => {
     const lines = known()
     expect(lines.length).toBeGreaterThan(0)
     for (const line of lines) {
@@ -162,7 +162,7 @@ describe('host keys', () => {
 })
 
 describe('a real sshd', () => {
-  it('refuses a wrong key once', async () => {
+  it('reports a missing key file and a rejected key', async () => {
     const wrong = { identityFiles: [join(folder, 'none')], user: 'debian' }
     await expect(connect(agent, wrong)).rejects.toMatchObject({ code: 'key-file' })
     await expect(connect(agent, { user: 'nobody' })).rejects.toMatchObject({
@@ -171,7 +171,7 @@ describe('a real sshd', () => {
     })
   })
 
-  it('that allows one session still takes uploads, and both users', async () => {
+  it('with MaxSessions 1 supports uploads, become and timeouts', async () => {
     const become = { method: 'sudo', user: 'root' } as const
     const host = await connectTo(await sshd(['MaxSessions 1']))
     expect((await exited(host, 'id -un')).stdout).toBe('debian\n')
@@ -188,7 +188,7 @@ describe('a real sshd', () => {
     }
   })
 
-  it('without an SFTP subsystem takes uploads', async () => {
+  it('without an SFTP subsystem supports uploads', async () => {
     const host = await connectTo(await sshd(['Subsystem sftp /bin/false']))
     const path = `/tmp/tsp-${randomBytes(4).toString('hex')}`
     expect(await host.upload(Buffer.from('x'), path)).toMatchObject({ kind: 'exited', code: 0 })
@@ -209,7 +209,7 @@ describe('a real sshd', () => {
     return running
   }
 
-  it('that dies under a script leaves the outcome open, and is sent nothing twice', async () => {
+  it('that dies during a script gives a lost result, and the script is not sent again', async () => {
     const own = await sshd()
     const host = await connectTo(own)
     const file = `/tmp/tsp-${randomBytes(4).toString('hex')}`
@@ -220,7 +220,7 @@ describe('a real sshd', () => {
     expect(await own.root(`cat ${file}; rm ${file}`)).toBe('once\n')
   })
 
-  it('behind a network that swallows everything is given up when the keepalive goes unanswered', async () => {
+  it('behind a network that drops all packets is reported lost after unanswered keepalives', async () => {
     const own = await sshd()
     // Long enough for the script to start on a busy machine before the keepalive times out.
     const host = await connectTo(own, 'serveraliveinterval 2', 'serveralivecountmax 3')

@@ -36,15 +36,15 @@ afterAll(async () => {
   folder.remove()
 })
 
-describe('a host that was never reached', () => {
-  it('that stays away fails the task when its time is up, whatever a connection may take', async () => {
+describe('wait_for_connection on a host without an earlier connection', () => {
+  it('fails at its own timeout if the host stays down, regardless of ConnectTimeout', async () => {
     const ran = await wait('timeout: 3, connect_timeout: 1, sleep: 0', '-o ConnectTimeout=50')
     expect(ran.stdout).toContain('the host was not back after 3 s')
     expect(ran.stdout).toContain('failed=1')
     expect(ran.code).toBe(2)
   })
 
-  it('is waited for while it boots, and worked on then', { timeout: 240_000 }, async () => {
+  it('waits while the host boots, and then continues the play', { timeout: 240_000 }, async () => {
     rmSync(begun, { force: true })
     const running = wait('timeout: 150, connect_timeout: 10, sleep: 0')
     await eventually(() => existsSync(begun))
@@ -55,7 +55,7 @@ describe('a host that was never reached', () => {
     expect(ran.code).toBe(0)
   })
 
-  it('with a host key that is not known is not waited for', async () => {
+  it('fails without waiting if the host key is unknown', async () => {
     const ran = await wait('timeout: 60', '-o HostKeyAlias=nobody')
     expect(ran.stdout).toContain('is not known')
     expect(ran.code).toBe(4)

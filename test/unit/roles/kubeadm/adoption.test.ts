@@ -19,7 +19,7 @@ const proxied = edited(
   '$1env: [{ name: HTTPS_PROXY, value: "http://u:hunter2@proxy" }]\n$&',
 )
 
-describe('the missing lines of an inventory', () => {
+describe('the suggested inventory lines', () => {
   it.each<[string, Texts, object]>([
     [
       'an added flag',
@@ -92,11 +92,11 @@ describe('the missing lines of an inventory', () => {
       { package: undefined },
       ofHost({ kubeadm_install: 'binaries', kubeadm_bin_dir: '/usr/bin' }),
     ],
-  ])('name %s', (_, edits, lines) => {
+  ])('cover %s', (_, edits, lines) => {
     expect(linesOf(refusalOf(request([candidate('s1', edits)])))).toEqual(lines)
   })
 
-  it('are none for settings that stay in the ConfigMap of the kubelet, unless the inventory changes them', () => {
+  it('omit settings that stay in the kubelet ConfigMap, unless the inventory changes them', () => {
     expect(refusalOf(request([candidate('s1'), candidate('a1')]))).toBeNull()
     const changed = candidate('s1', {}, { kubelet: { maxPods: 20, podPidsLimit: 9 } })
     expect(linesOf(refusalOf(request([changed])))).toEqual(
@@ -104,7 +104,7 @@ describe('the missing lines of an inventory', () => {
     )
   })
 
-  it('have no secret, but are satisfied only by the right one', () => {
+  it('mask secrets, but still require the correct value', () => {
     const withValue = (value: string) => {
       const patch = {
         spec: { containers: [{ name: 'kube-apiserver', env: [{ name: 'HTTPS_PROXY', value }] }] },
@@ -120,7 +120,7 @@ describe('the missing lines of an inventory', () => {
 })
 
 describe('discard_settings', () => {
-  it('accepts the loss of settings, also of those that no variable expresses', () => {
+  it('allows losing settings, including those that no variable can express', () => {
     const nodes = [candidate('s1', edited('kube-apiserver', '--allow-privileged=true', '--event-ttl=2h'))]
     expect(refusalOf(request(nodes))).toMatch(
       /lacks the flag --allow-privileged.*event-ttl.*discard_settings/s,
@@ -148,12 +148,12 @@ describe('discard_settings', () => {
     [{ missing: '/etc/kubernetes/pki/ca.key' }, /ca.key is missing/],
     [{ kubeadm: 'v1.34.3' }, /finish that upgrade/],
     [{ [manifestPath('etcd')]: 'spec: [' }, /etcd.yaml is not valid YAML/],
-  ])('does not pass %j', (edits, reason) => {
+  ])('does not override the error for %j', (edits, reason) => {
     expect(refusalOf(request([candidate('s1', edits)], { discard: true }))).toMatch(reason)
   })
 })
 
-it('cluster.yaml adopts no node of another release, and upgrade.yaml adds no setting', () => {
+it('cluster.yaml refuses to adopt a node with a different release, and upgrade.yaml refuses to add settings', () => {
   const newer = candidate('a1', {}, { release: 'v1.34.3' })
   expect(refusalOf(request([newer]))).toMatch(/runs v1.33.4, not v1.34.3/)
   expect(refusalOf(request([newer], { mode: 'upgrade' }))).toBeNull()
@@ -161,7 +161,7 @@ it('cluster.yaml adopts no node of another release, and upgrade.yaml adds no set
   expect(refusalOf(request([added], { mode: 'upgrade' }))).toMatch(/kubeadm_kubelet_args would add/)
 })
 
-describe('the plan of an adoption', () => {
+describe('the adoption plan', () => {
   const planned = (node: Candidate) => {
     const facts = { foreign: true, etcd_dir: '/var/lib/etcd', has_data: true, state: adoptedState(node) }
     return fresh(node.host, facts, node.wanted)
@@ -182,7 +182,7 @@ describe('the plan of an adoption', () => {
     })
   })
 
-  it('applies what the inventory adds, and leaves etcd running', () => {
+  it('applies settings that the inventory adds, and leaves etcd running', () => {
     const scheduler = { extraArgs: [{ name: 'v', value: '2' }] }
     const node = candidate('s1', {}, { cluster: { ...document, ...{ scheduler } } })
     expect(plan([planned(node)])).toMatchObject({
@@ -193,7 +193,7 @@ describe('the plan of an adoption', () => {
     })
   })
 
-  it('lets scale.yaml join agents before it, but no server', () => {
+  it('lets scale.yaml join agents, but not servers, before the adoption', () => {
     const server = candidate('s1')
     const scaled = (name: string) =>
       plan([planned(server), fresh(name, {}, { cluster: document })], { mode: 'scale' })
@@ -202,7 +202,7 @@ describe('the plan of an adoption', () => {
   })
 })
 
-it('the directory of etcd and the advertised address cannot change', () => {
+it('rejects changes to the etcd directory and the advertised address', () => {
   const moved = { ...joined('s1').wanted, etcd_dir: '/srv/etcd' }
   expect(plan([{ ...joined('s1'), wanted: moved }]).problems).toMatch(
     /dataDir \/var\/lib\/etcd, which cannot change/,
@@ -212,14 +212,14 @@ it('the directory of etcd and the advertised address cannot change', () => {
   )
 })
 
-it('the facts of a server name its release, its port and the data of etcd on the host', () => {
+it('reads the release, port and etcd host directory of a server', () => {
   expect(foundNode(filesOf('s1', edited('etcd', ' path: /var/lib/etcd', ' path: /srv/etcd')))).toMatchObject({
     ...{ name: 's1', server: true, bin: '/usr/bin', endpoint: '192.0.2.11:6443', port: 6443 },
     ...{ release: 'v1.33.4', api_release: 'v1.33.4', etcd_dir: '/srv/etcd', errors: [] },
   })
 })
 
-it('a description has the settings of each kubelet, and no secret', () => {
+it('describes a cluster with the settings of each kubelet and without secrets', () => {
   const running = (config: object, flags = {}) => ({
     kubelet: { flags, config: { cgroupDriver: 'systemd', maxPods: 150, port: 10250, ...config } },
   })
@@ -259,7 +259,7 @@ it('a description has the settings of each kubelet, and no secret', () => {
   expect(JSON.stringify(description)).not.toMatch(/hunter2|SECRET-/)
 })
 
-it('the plan has the settings that an adoption changes, without secrets', () => {
+it('lists the settings that an adoption changes, with secrets masked', () => {
   const changes = (node: Candidate) => plannedChanges(node, request([node]))
   expect(changes(candidate('s1'))).toEqual([])
   expect(

@@ -15,7 +15,7 @@ import { kubeadmRestorePod } from '../../../../roles/kubeadm_restore/functions/r
 import { temporaryFolder } from '../../../support/playbook.js'
 import { settings } from './given.js'
 
-it('every server advertises its own address, not that of its default route', () => {
+it('each server advertises its configured address, not that of its default route', () => {
   const node = settings('s2', { addresses: '10.9.0.2,fd00::2' })
   const localAPIEndpoint = { advertiseAddress: '10.9.0.2', bindPort: 6443 }
   expect(initDocuments(node)[0]).toMatchObject({ localAPIEndpoint })
@@ -23,7 +23,7 @@ it('every server advertises its own address, not that of its default route', () 
   expect(joinDocument(settings('a1'))).not.toHaveProperty('controlPlane')
 })
 
-it('arguments are a list of texts, whether they are written as one or as a mapping', () => {
+it('converts arguments from a mapping or a list to a list of string values', () => {
   const expected = [
     { name: 'v', value: '2' },
     { name: 'key', value: 'a' },
@@ -33,7 +33,7 @@ it('arguments are a list of texts, whether they are written as one or as a mappi
   expect(argumentList(expected)).toEqual(expected)
 })
 
-it('systemd expands nothing in the flags of the kubelet', () => {
+it('escapes kubelet flags so that systemd does not expand them', () => {
   const [unit] = kubeletFiles(
     settings('a1', { kubeletArgs: { 'eviction-hard': 'nodefs.available<5% $HOME' } }),
   )
@@ -43,7 +43,7 @@ it('systemd expands nothing in the flags of the kubelet', () => {
 it.each([
   ['3.5.21-0', 'etcdctl'],
   ['3.6.5-0', 'etcdutl'],
-])('a restore with etcd %s uses %s, and moves the revision forward', (tag, program) => {
+])('a restore with etcd %s uses %s and bumps the revision', (tag, program) => {
   const images = { stdout_lines: [`localhost:5000/etcd:${tag}`] }
   const pod = parse(
     kubeadmRestorePod({
@@ -57,7 +57,7 @@ it.each([
   )
 })
 
-it('flannel gets the network of the pods and the address of the node', () => {
+it('configures flannel with the pod subnet and the node address', () => {
   const text = `---
 kind: ConfigMap
 data: { net-conf.json: '{"Network":"10.244.0.0/16","Backend":{"Type":"vxlan"}}' }
@@ -78,7 +78,7 @@ it.each([
   ['CrossSubnet', 'Always', 'Always'],
   ['CrossSubnet', '', 'CrossSubnet'],
   ['Never', 'Always', 'Never'],
-])('a manifest of Calico with the VXLAN mode %s, and the wanted mode %j, gets %s', (given, wanted, value) => {
+])('a Calico manifest with VXLAN mode %s and requested mode %j gets %s', (given, wanted, value) => {
   const text = `spec: { template: { spec: { containers: [{ name: calico-node, env: [{ name: CALICO_IPV4POOL_VXLAN, value: ${given} }] }] } } }`
   const [daemonSet] = kubeadmNetworkObjects(text, '10.1.0.0/16', wanted)
   expect(daemonSet!.spec!.template!.spec.containers[0]!.env![0]!.value).toBe(value)
@@ -87,12 +87,12 @@ it.each([
 it.each([
   ['{"cniVersion":"0.4.0","supportedVersions":["0.3.1","0.4.0"]}', '0.4.0'],
   ['{"cniVersion":"1.0.0","supportedVersions":["0.4.0","1.0.0"]}', '1.0.0'],
-])('bridge follows the plugin that answers %s', (answer, version) => {
+])('the bridge config uses the CNI version of a plugin that reports %s', (answer, version) => {
   const files = kubeadmBridgeFiles(['a|10.1.0.0/24|192.0.2.1'], 'a', '10.1.0.0/16', answer)
   expect(JSON.parse(files[1]!.content).cniVersion).toBe(version)
 })
 
-it('takes the manifest from airgap_dir if it is there', () => {
+it('uses the manifest in airgap_dir if it exists', () => {
   const dir = temporaryFolder({ 'files/kube-flannel.yml': '' })
   const url = 'https://example.com/v1/kube-flannel.yml'
   expect(kubeadmDefaultManifest(url, 'files', dir)).toBe(`${dir}/files/kube-flannel.yml`)

@@ -18,12 +18,12 @@ kubeadm() { echo init | tee -a calls; [ "$(wc -l <calls)" -gt ${failures} ] || {
 
 const cut = 'error execution phase upload-config/kubelet: Patch "https://192.0.2.5:8443/api": unexpected EOF'
 
-it('repeats kubeadm init after a closed connection, at most twice', () => {
+it('retries kubeadm init at most twice after a closed connection', () => {
   expect(run(cut, 1)).toMatchObject({ status: 0, lines: 'init,init,done' })
   expect(run(cut, 3)).toMatchObject({ status: 1, lines: 'init,init,init' })
 })
 
-it('does not repeat it after another error', () => {
+it('does not retry kubeadm init after other errors', () => {
   const message = 'error execution phase preflight: port 6443 is in use'
   expect(run(message, 1)).toEqual({ status: 1, lines: 'init', stderr: `${message}\n` })
 })

@@ -18,7 +18,7 @@ async function run(book: string, inventory: object, files: Record<string, string
 const show = (value: string) =>
   `${shipped('kubeadm/kubespray.yaml')}- { hosts: all, gather_facts: false, roles: [kube_distribution], tasks: [{ debug: { msg: "<%= toJson(${value}) %>" } }] }`
 
-describe('before it connects', () => {
+describe('validation before connecting', () => {
   const inventory = (vars: object) => ({
     server: { hosts: { s1: login }, vars: { distribution: 'kubeadm', kubeadm_version: 'v1.34.3', ...vars } },
   })
@@ -50,7 +50,7 @@ describe('before it connects', () => {
   })
 })
 
-describe('stays k3s', () => {
+describe('inventories that still select k3s', () => {
   it.each([
     { server: { hosts: { s1: login }, vars: { distribution: 'debian' } } },
     { kube_control_plane: { hosts: { s1: login } }, all: { vars: { server_group: 'kube_control_plane' } } },
@@ -59,7 +59,7 @@ describe('stays k3s', () => {
   })
 })
 
-describe('an inventory of kubespray', () => {
+describe('a kubespray inventory', () => {
   const inventory = {
     kube_control_plane: { hosts: { n1: { ...login, ip: '10.0.0.1' } } },
     kube_node: { hosts: { n1: null, n2: login } },
@@ -69,7 +69,7 @@ describe('an inventory of kubespray', () => {
     'group_vars/k8s_cluster/k8s-cluster.yml': `kube_version: 1.34.3\n${text}`,
   })
 
-  it('is translated, with the variables of k8s_cluster', async () => {
+  it('is translated, including the variables of k8s_cluster', async () => {
     const values =
       '[kube_distribution, kube_release, kube_is_server, kubeadm_runs_pods, api_endpoint, kube_networks.pods[0], kube_networks.domain]'
     const ran = await run(
@@ -86,7 +86,7 @@ describe('an inventory of kubespray', () => {
     expect(ran.text).toMatch(/do not configure the cluster: kube_log_level(?![\w,])/)
   })
 
-  it('gets auditing, Cilium, the address of kube-vip, a proxy and the directory of etcd', async () => {
+  it('has its auditing, Cilium, kube-vip, proxy and etcd directory settings translated', async () => {
     const values = `[kubeadm_url, api_vip, kubeadm_patches, kubeadm_files['audit.yaml'].rules, kubeadm_cluster_config.apiServer.extraVolumes[0].mountPath,
       vars.cluster_charts[0].version, kubeadm_cluster_config.proxy, kubeadm_etcd_dir, kubeadm_download_environment]`
     const text = `kubernetes_audit: true
@@ -114,7 +114,7 @@ kubeadm_patches: { enabled: false, source_dir: patches }`
     [inventory, 'kubeadm_patches: { enabled: true }', 'make it a list of the patches'],
     [inventory, 'kubernetes_audit: true\nkubeadm_files: {}', 'kubernetes_audit cannot be combined'],
     [{ ...inventory, etcd: { hosts: { n2: null } } }, '', 'the group etcd differs'],
-  ])('is refused rather than changed: %#', async (hosts, text, message) => {
+  ])('is rejected if a setting cannot be translated: %#', async (hosts, text, message) => {
     const ran = await run(shipped('cluster.yaml'), hosts, vars(text))
     expect([ran.exitCode, ran.text]).toEqual([2, expect.stringContaining(message)])
   })
@@ -126,7 +126,7 @@ it.each([
   [{ api_vip: '10.0.0.1' }, /the address of s1/],
   [{ api_vip: '10.0.1.9' }, /in no network/],
   [{ api_port: 6443 }, /port of the API server/],
-])('api_vip with %j', (changes, expected) => {
+])('validates api_vip with %j', (changes, expected) => {
   const facts = {
     init: 'systemd',
     network: { interfaces: [{ name: 'eth0', networks: ['10.0.0.1/24', '10.0.1.9/32'] }] },

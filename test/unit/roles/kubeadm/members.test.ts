@@ -48,13 +48,13 @@ const leave = (host: ApplyHost, node: object, timeout = 1) =>
     data: undefined,
   })
 
-it('a member is removed by its exact ID, once, although the request timed out; its node follows', async () => {
+it('removes a member once by its exact ID even if the request times out, then deletes its node', async () => {
   const { host, requests } = server()
   expect(await leave(host, identity('s3'), 20)).toMatchObject({ stdout_lines: ['gone s3'] })
   expect(requests).toEqual(['{"ID":"18293746556473829103"}', 'delete s3'])
 })
 
-it('a node stays while etcd lists its member', async () => {
+it('keeps a node while etcd still lists its member', async () => {
   const { host, requests } = server({ removes: false })
   expect(await leave(host, identity('s3'))).toMatchObject({
     stdout_lines: [expect.stringMatching(/^kept s3/)],
@@ -62,7 +62,7 @@ it('a node stays while etcd lists its member', async () => {
   expect(requests).not.toContain('delete s3')
 })
 
-it('no member is removed if the others would have no quorum', async () => {
+it('does not remove a member if the others would lose quorum', async () => {
   const { host, requests } = server({ down: ['s2'] })
   expect(await leave(host, identity('s3'))).toMatchObject({
     stdout_lines: [expect.stringMatching(/no quorum/)],
@@ -70,20 +70,20 @@ it('no member is removed if the others would have no quorum', async () => {
   expect(requests).toEqual([])
 })
 
-it('a former host with the same address loses its member', async () => {
+it('removes the member of a former host with the same address', async () => {
   const { host, requests } = server({ down: ['s3'] })
   await leave(host, { ...identity('s3'), name: 'new' }, 20)
   expect(requests[0]).toContain('18293746556473829103')
 })
 
-it('a server is spared only while all other members are healthy, and etcd answers', async () => {
+it('allows taking a server down only if etcd responds and all other members are healthy', async () => {
   const list = await readMembers(server({ down: ['s2'] }).host)
   expect(spareProblem(list, identity('s1'))).toMatch(/on s2 does not work/)
   expect(spareProblem(list, identity('s2'))).toBeUndefined()
   expect(spareProblem({ members: [], error: 'no answer', stopped: false }, identity('s1'))).toBe('no answer')
 })
 
-it('a removal counts a member that is down, although its node is Ready', () => {
+it('treats an unhealthy member as down when planning a removal, even if its node is Ready', () => {
   const hosts = three.map((name) => ({ ...identity(name), agent: true }))
   const view = viewCluster(
     new Map([['s1', answer('s1', three, [member('s1'), member('s2', { healthy: false }), member('s3')])]]),
@@ -94,7 +94,7 @@ it('a removal counts a member that is down, although its node is Ready', () => {
   })
 })
 
-it('a reset refuses a member without a node', () => {
+it('refuses to reset a host that is an etcd member without a node', () => {
   const problem = kubeadmResetProblem({
     kubeadm_remaining: {
       results: [{ ...answer('s1', ['s1'], [member('s1'), member('s2')]), answered: true }],

@@ -13,11 +13,11 @@ describe('a new cluster', () => {
     })
   })
 
-  it('is not created beside a server that the run does not see', () => {
+  it('is not created if some servers are outside the run', () => {
     expect(plan([fresh('s1')], { servers: three }).problems).toMatch(/s2, s3 may already have one/)
   })
 
-  it('is not created beside a server with data that does not answer', () => {
+  it('is not created if a server has data but does not respond', () => {
     const planned = plan([fresh('s1'), joined('s2'), joined('s3')], { answers: [] })
     expect(planned).toMatchObject({
       init: [],
@@ -25,11 +25,11 @@ describe('a new cluster', () => {
     })
   })
 
-  it('is not created for agents of another cluster', () => {
+  it('is not created if an agent has already joined a cluster', () => {
     expect(plan([fresh('s1'), joined('a1')]).problems).toMatch(/a1 joined one/)
   })
 
-  it('is finished by the server that began it, also after the inventory was reordered', () => {
+  it('is completed by the server that started it, even if the inventory was reordered', () => {
     const hosts = [fresh('s2'), fresh('s1', { has_data: true, state: { begun: 'init' } }), fresh('s3')]
     expect(plan(hosts, { answers: [answer('s1', ['s1'])] })).toMatchObject({
       init: ['s1'],
@@ -39,19 +39,19 @@ describe('a new cluster', () => {
   })
 })
 
-describe('a server joins again', () => {
-  it('if it was reinstalled, through another server', () => {
+describe('a server', () => {
+  it('rejoins through another server after being reinstalled', () => {
     const planned = plan([fresh('s1'), joined('s2'), joined('s3')], { answers: [answer('s2', three)] })
     expect(planned).toMatchObject({ init: [], join_servers: ['s1'], api_host: 's2', problems: '' })
   })
 
-  it('if its join is unfinished, and never through itself', () => {
+  it('rejoins after an unfinished join, but never through itself', () => {
     const hosts = [fresh('s2', { has_data: true, ca: 'ca', state: { begun: 'join' } }), joined('s1')]
     const answers = ['s2', 's1'].map((host) => answer(host, ['s1'], [member('s1'), member('s2')]))
     expect(plan(hosts, { answers })).toMatchObject({ join_servers: ['s2'], api_host: 's1', problems: '' })
   })
 
-  it('if etcd does not list it, whatever its files say', () => {
+  it('rejoins if etcd does not list it, regardless of its files', () => {
     const answers = [answer('s1', three, [member('s1'), member('s2')])]
     expect(
       plan(
@@ -61,19 +61,19 @@ describe('a server joins again', () => {
     ).toEqual(['s3'])
   })
 
-  it('not if only its node is missing: its kubelet restarts', () => {
+  it('only restarts its kubelet if just its node is missing', () => {
     const planned = plan([joined('s1')], { answers: [answer('s1', [], [member('s1')])] })
     expect(planned).toMatchObject({ join_servers: [], server_kubelets: ['s1'] })
   })
 
-  it('not if it has the data of another cluster', () => {
+  it('does not rejoin if it has the data of another cluster', () => {
     const planned = plan([joined('s1'), joined('s2', {}, { ca: 'other' })], {
       answers: [answer('s1', ['s1'])],
     })
     expect(planned.problems).toMatch(/s2 belongs to another cluster/)
   })
 
-  it('not if a working member has its name', () => {
+  it('does not rejoin if a healthy member has its name', () => {
     const answers = [answer('s1', ['s1'], [member('s1'), member('s2', { address: '192.0.2.99' })])]
     expect(plan([joined('s1'), fresh('s2')], { answers }).problems).toMatch(
       /working node s2 with another address/,
@@ -82,7 +82,7 @@ describe('a server joins again', () => {
 })
 
 describe('changes', () => {
-  it('are none for a cluster that matches', () => {
+  it('are empty for a cluster that matches the inventory', () => {
     const { api_host: _, answer: __, ...steps } = plan([...three, 'a1'].map((name) => joined(name)))
     expect(Object.values(steps).flat().filter(Boolean)).toEqual([])
   })
@@ -93,7 +93,7 @@ describe('changes', () => {
     )
   })
 
-  it('reach a broken server first', () => {
+  it('are applied to a broken server first', () => {
     const answers = ['s1', 's2'].map((host) => answer(host, three))
     expect(
       plan(
@@ -118,26 +118,26 @@ describe('changes', () => {
     })
   })
 
-  it('keep an edited manifest, unless they are forced', () => {
+  it('do not overwrite an edited manifest unless forced', () => {
     const hosts = [joined('s1', next, { edited: ['kube-apiserver.yaml'] })]
     expect(plan(hosts).problems).toMatch(/kube-apiserver.yaml was edited/)
     expect(plan(hosts, { force: true }).problems).toBe('')
   })
 
-  it('of the API address are refused', () => {
+  it('to the API address are rejected', () => {
     const cluster = { ...settings('a1').cluster, controlPlaneEndpoint: 'api:6443' }
     expect(plan([joined('s1'), joined('a1', { cluster })]).problems).toMatch(
       /a1 joined with api_endpoint 192.0.2.10:8443/,
     )
   })
 
-  it('wait for an unfinished restore', () => {
+  it('are rejected while a restore is unfinished', () => {
     expect(plan([joined('s1', {}, { state: { begun: 'restore' } })]).problems).toMatch(/repeat restore.yaml/)
   })
 })
 
 describe('an upgrade', () => {
-  it('saves the data, applies once, and joins nobody', () => {
+  it('saves the data, applies the upgrade once, and joins no new nodes', () => {
     expect(
       plan([...three.map((name) => joined(name, next)), fresh('a1', {}, next)], { mode: 'upgrade' }),
     ).toMatchObject({
@@ -152,7 +152,7 @@ describe('an upgrade', () => {
     })
   })
 
-  it('continues on its server, and keeps the first snapshot', () => {
+  it('resumes on the server that started it, and keeps the first snapshot', () => {
     const hosts = three.map((name) =>
       joined(name, next, name === 's2' ? { state: { begun: 'upgrade' } } : {}),
     )
@@ -170,7 +170,7 @@ describe('an upgrade', () => {
       /upgrade the servers first/,
     ],
     [[joined('s1', next), fresh('a1', {}, next)], { mode: 'scale' as const }, /s1 runs v1.33.4/],
-  ])('is refused: %#', (hosts, changes, reason) => {
+  ])('is rejected: %#', (hosts, changes, reason) => {
     expect(plan(hosts, changes).problems).toMatch(reason)
   })
 
@@ -180,7 +180,7 @@ describe('an upgrade', () => {
     ['3.5.21', '3.5.24-0', /^null$/],
     ['3.6.5', '3.5.26-0', /cannot read/],
     ['3.6.5', 'latest', /unknown/],
-  ])('from etcd %s to %s', (version, tag, expected) => {
+  ])('checks the etcd version change from %s to %s', (version, tag, expected) => {
     expect(String(etcdProblem([member('s1', { version })], ['k8s/pause:3.10', `k8s/etcd:${tag}`]))).toMatch(
       expected,
     )

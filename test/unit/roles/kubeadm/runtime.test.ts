@@ -13,8 +13,8 @@ import { kubeadmRuntimeEnvironment } from '../../../../roles/kubeadm_node/functi
 
 const base = { driver: 'systemd', binDir: '/bin', confDir: '/conf', pauseImage: '' }
 
-describe('settings of containerd without a version', () => {
-  it("are converted if they are Docker's", () => {
+describe('containerd settings without a version', () => {
+  it('are converted if they are the Docker default', () => {
     const config = configureContainerd('#[plugins]\ndisabled_plugins = ["cri"]\n', base)
     expect(config).toMatch(/^version = 2\n#\[plugins\]\ndisabled_plugins = \[\]\n/)
   })
@@ -50,15 +50,18 @@ ca = "/etc/kubernetes/tsplay/registries.d/ca.pem"
     })
   })
 
-  it.each(['', 'version = 3\n'])('get their logins once, and lose them: %j', (text) => {
-    const config = configureContainerd(text, wanted)
-    expect(config).toContain(
-      '.registry.configs."mirror.example".auth]\n  username = "u"\n  password = "p\\""\n',
-    )
-    expect(configureContainerd(config, wanted)).toBe(config)
-    expect(configureContainerd(config, base)).toBe(config)
-    expect(configureContainerd(config, none)).not.toContain('password')
-  })
+  it.each(['', 'version = 3\n'])(
+    'have their credentials added idempotently and removed again: %j',
+    (text) => {
+      const config = configureContainerd(text, wanted)
+      expect(config).toContain(
+        '.registry.configs."mirror.example".auth]\n  username = "u"\n  password = "p\\""\n',
+      )
+      expect(configureContainerd(config, wanted)).toBe(config)
+      expect(configureContainerd(config, base)).toBe(config)
+      expect(configureContainerd(config, none)).not.toContain('password')
+    },
+  )
 
   it.each(['.mirrors."quay.io"]', ']\nconfig_path = "/srv"'])(
     'of the host are kept or refused: %j',
@@ -72,12 +75,12 @@ ca = "/etc/kubernetes/tsplay/registries.d/ca.pem"
     },
   )
 
-  it('are refused with a rewrite, or with a path as a name', () => {
+  it('are rejected if they have a rewrite or a path as their name', () => {
     expect(registryProblems({ mirrors: { '../a': { rewrite: { a: 'b' } } } })).toHaveLength(2)
   })
 })
 
-it('the runtime gets the proxy, with the cluster in NO_PROXY', () => {
+it('passes the proxy to the runtime, with the cluster addresses in NO_PROXY', () => {
   const cluster = {
     api_endpoint: '10.0.0.10',
     kubeadm_node_ip: '10.0.0.11',
@@ -99,11 +102,11 @@ it.each([
   ['1.7.28', 'v1.35.0', undefined],
   ['1.7.28', 'v1.37.0', '2.2.0'],
   ['2.3.0', 'v1.34.3', undefined],
-])('containerd %s with %s gets the advice %s', (version, release, advice) => {
+])('for containerd %s with Kubernetes %s, recommends %s', (version, release, advice) => {
   expect(/recommends (\S+)/.exec(containerdWarning(version, release) || '')?.[1]).toBe(advice)
 })
 
-it('containerd 1 is refused from v1.38 on', () => {
+it('rejects containerd 1 for Kubernetes v1.38 and later', () => {
   expect(containerdProblem('1.7.28', 'v1.38.0')).toMatch(/install containerd 2/)
   expect([containerdProblem('1.7.28', 'v1.37.0'), containerdProblem('2.2.0', 'v1.38.0')]).toEqual([
     false,
