@@ -32,7 +32,7 @@ export const hostScript = `facts_min() {
   say apparmor; show /sys/module/apparmor/parameters/enabled
   ids=$(id)
   say user; printf '%s\\n' "$ids" "\${HOME-}"
-  # Only the line of this user: a host may have thousands of accounts.
+  # Print only the entry of the current user, because a host may have thousands of accounts.
   own=\${ids#*'('}
   own=\${own%%')'*}
   say accounts
@@ -40,7 +40,7 @@ export const hostScript = `facts_min() {
     case $line in "$own":*) printf '%s\\n' "$line"; break ;; esac
   done 2>/dev/null </etc/passwd
   say path; printf '%s\\n' "\${PATH-}"
-  # A bar before each line, so that none of them can begin another section.
+  # Prefix each line with "|", so that it cannot be mistaken for a section header.
   say environment; (PATH=$own_path; export PATH; unset own_path; command env) | sed 's/^/|/'
   say ssh_host_keys
   for key in /etc/ssh/ssh_host_*_key.pub; do [ -r "$key" ] && printf '%s ' "$key" && show "$key"; done
@@ -55,8 +55,8 @@ facts_virtual() {
   fi
   say product; show /sys/class/dmi/id/sys_vendor; show /sys/class/dmi/id/product_name
 }
-# Facts of the host's own: what a program prints, or what a file holds. Each line begins with a bar, so that it can end
-# nothing; the last tells the exit code, and is missing where there was too much.
+# Prints custom facts: the output of each executable, or the content of each plain file. Lines are prefixed with "|", so that
+# they cannot be mistaken for delimiters. The last line has the exit code, and is missing if the output was truncated.
 facts_local() {
   say local
   for fact in "$fact_path"/*.fact /etc/tsplay/facts.d/*.fact; do

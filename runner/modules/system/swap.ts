@@ -99,7 +99,7 @@ const onScript = shellScript(
   `${keepContext}${reportDiskFull}PATH=$PATH:/usr/sbin:/sbin
 umask 077
 if [ "$make" = yes ]; then
-  # Only a swap file is replaced, or one that is still blank. The signature ends the first page.
+  # Replace only a swap file or a blank file. The swap signature is at the end of the first page.
   if [ -e "$path" ]; then
     start=device
     if [ -f "$path" ]; then start=$(head -c 65536 "$path" | tr -d '\\000'); fi
@@ -116,7 +116,7 @@ if [ "$make" = yes ]; then
   dd if=/dev/zero of="$temp" bs=1048576 count="$mib" 2>/dev/null || fs_unwritten "$temp" "\${path%/*}/"
   chmod 600 -- "$temp" && mkswap "$temp" >/dev/null || exit 1
   fs_new "$temp" "$path" file
-  # Only now: what could not be made leaves the old one in use.
+  # Disable the old swap file last, so that it stays in use if creating the new one fails.
   swapoff -- "$path" 2>/dev/null || :
   mv -f -- "$temp" "$path" || exit 1
 fi
