@@ -1,4 +1,4 @@
-"""Tells ansible-core's words as JSON: its keywords by place, the lookups that it can loop by, the options of ansible-playbook."""
+"""Prints ansible-core's keywords by context, its lookup plugins and the options of ansible-playbook as JSON."""
 
 import argparse
 import json

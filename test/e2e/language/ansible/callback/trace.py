@@ -1,4 +1,4 @@
-"""What ansible-playbook did, a line of JSON for each result of a task, and one for the recap."""
+"""An Ansible callback that prints one line of JSON per task result, and one for the recap."""
 
 import json
 
