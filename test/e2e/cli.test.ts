@@ -237,7 +237,7 @@ describe('error messages for bad input', () => {
       /unreachable stranger .*SHA256:/,
     ],
     [
-      'a limit that names nothing',
+      'a limit that matches no host',
       () => ['-i', `${address},`, 'play.yaml', '-l', 'nosuch'],
       6,
       /no host or group is called nosuch/,

@@ -13,7 +13,7 @@ it.for([
   ['a terminal that can do nothing', terminal('TERM=dumb'), hasTerminal],
   ['a terminal of 20 columns', terminal('stty cols 20 rows 5;'), hasTerminal],
   ['a terminal without a size', terminal('stty cols 0 rows 0;'), hasTerminal],
-] as const)('a run comes to its end with %s', { timeout: 120_000 }, ([, command, isPossible], { skip }) => {
+] as const)('a run completes with %s', { timeout: 120_000 }, ([, command, isPossible], { skip }) => {
   skip(!isPossible, 'the program script is missing')
   const cwd = temporaryFolder({
     'inventory.yaml': 'all: { hosts: { h1: { ansible_connection: local } } }\n',

@@ -69,24 +69,21 @@ function enter(name: string, lines: string) {
 }
 
 describe('a host with a certificate', () => {
-  it.each(names)(
-    'of an authority that is known (%s) is trusted, also when keys are exchanged anew',
-    async (kind) => {
-      const connection = await enter(kind, authority(kind, kind))
-      expect(await connection.upload(Buffer.alloc(300_000, kind), `/tmp/tsp-${kind}`)).toMatchObject({
-        code: 0,
-      })
-      const back = await exited(connection, `cat /tmp/tsp-${kind}; rm /tmp/tsp-${kind}`)
-      expect(back.bytes.equals(Buffer.alloc(300_000, kind))).toBe(true)
-      await connection.close()
-    },
-  )
+  it.each(names)('is trusted if its CA is known (%s), including after a rekey', async (kind) => {
+    const connection = await enter(kind, authority(kind, kind))
+    expect(await connection.upload(Buffer.alloc(300_000, kind), `/tmp/tsp-${kind}`)).toMatchObject({
+      code: 0,
+    })
+    const back = await exited(connection, `cat /tmp/tsp-${kind}; rm /tmp/tsp-${kind}`)
+    expect(back.bytes.equals(Buffer.alloc(300_000, kind))).toBe(true)
+    await connection.close()
+  })
 
   it.each([
     ['whose authority is another', 'ed25519', 'ecdsa', 'its authority is not in known_hosts'],
     ['for other names', 'stranger', 'ed25519', 'it is for 192.0.2.*, not for'],
     ['that is over', 'expired', 'ed25519', 'it expired on 202'],
-  ] as const)('%s is not, unless its key is known by itself', async (_, name, ca, message) => {
+  ] as const)('%s is rejected, unless the plain key is known', async (_, name, ca, message) => {
     const lines = authority(name, ca)
     await expect(enter(name, lines)).rejects.toMatchObject({
       code: 'host-key-unknown',

@@ -114,27 +114,24 @@ describe('connection options', () => {
   it.each([
     ['debian', 'sudo', 'daemon'],
     ['root', 'su', 'debian'],
-  ])(
-    '-b, --become-method and --become-user: %s becomes by %s the user %s',
-    async (login, method, becomes) => {
-      const ran = await tsplay(
-        ...[
-          '-u',
-          login,
-          '--private-key',
-          key,
-          '-b',
-          '--become-method',
-          method,
-          '--become-user',
-          becomes,
-          '-vv',
-        ],
-      )
-      expect(ran.stdout).toContain(`I am ${becomes} and ${login}`)
-      expect(ran.code).toBe(0)
-    },
-  )
+  ])('-b, --become-method and --become-user: %s uses %s to become %s', async (login, method, becomes) => {
+    const ran = await tsplay(
+      ...[
+        '-u',
+        login,
+        '--private-key',
+        key,
+        '-b',
+        '--become-method',
+        method,
+        '--become-user',
+        becomes,
+        '-vv',
+      ],
+    )
+    expect(ran.stdout).toContain(`I am ${becomes} and ${login}`)
+    expect(ran.code).toBe(0)
+  })
 
   it('--host-key-checking controls how an unknown host key is handled', async () => {
     const unknown = (policy: string) =>

@@ -27,17 +27,17 @@ describe('the suggested inventory lines', () => {
       ofCluster({ apiServer: { extraArgs: { 'event-ttl': '2h' } } }),
     ],
     [
-      'a changed flag, but not the probe that follows it',
+      'a changed flag, but not the probe derived from it',
       edited('kube-scheduler', /127\.0\.0\.1/g, '0.0.0.0'),
       ofCluster({ scheduler: { extraArgs: { 'bind-address': '0.0.0.0' } } }),
     ],
     [
-      'another etcd',
+      'a different etcd version',
       edited('etcd', '3.5.21', '3.5.26'),
       ofCluster({ etcd: { local: { imageTag: '3.5.26-0' } } }),
     ],
     [
-      'data that a restore has moved',
+      'an etcd directory moved by a restore',
       edited('etcd', ' path: /var/lib/etcd', ' path: /srv/restored'),
       ofCluster({ etcd: { local: { dataDir: '/srv/restored' } } }),
     ],
@@ -75,12 +75,12 @@ describe('the suggested inventory lines', () => {
       ofHost({ kubeadm_kubelet_args: { v: '2', 'node-labels': 'a=b', 'fail-swap-on': 'true' } }),
     ],
     [
-      'a file of --config-dir',
+      'a file in --config-dir',
       { '/etc/default/kubelet': 'KUBELET_EXTRA_ARGS=--config-dir=/etc/k/', '/etc/k/1.conf': 'maxPods: 9' },
       ofHost({ kubeadm_kubelet_config: { maxPods: 9 } }),
     ],
     [
-      'the name and the runtime',
+      'the node name and the runtime',
       {
         '/etc/default/kubelet':
           'KUBELET_EXTRA_ARGS=--hostname-override=Main --container-runtime-endpoint=/run/crio/crio.sock',

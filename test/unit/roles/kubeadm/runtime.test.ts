@@ -20,7 +20,7 @@ describe('containerd settings without a version', () => {
   })
 
   it.each(['[plugins.cri]\n', 'disabled_plugins = ["cri", "aufs"]\n', 'version = 1\n'])(
-    'are refused: %j',
+    'are rejected: %j',
     (text) => {
       expect(() => configureContainerd(text, base)).toThrow('version 1')
     },
@@ -64,7 +64,7 @@ ca = "/etc/kubernetes/tsplay/registries.d/ca.pem"
   )
 
   it.each(['.mirrors."quay.io"]', ']\nconfig_path = "/srv"'])(
-    'of the host are kept or refused: %j',
+    'already configured on the host are never overwritten: %j',
     (rest) => {
       const config = configureContainerd(
         `version = 2\n[plugins."io.containerd.grpc.v1.cri".registry${rest}\n`,
