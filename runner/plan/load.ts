@@ -205,7 +205,8 @@ function loadWhole(options: PlanOptions & { python: Python }, library: Library, 
   // Stop here: an unreadable file may define variables, and the resulting follow-up errors would hide the real cause.
   if (found.some(isUnreadable)) throw new InputError(found)
   checkAliases(reader.formerNames, inventory, extraVars, report)
-  checkPlan(plan, { ...options, playbookOptions: reader.playbookOptions, files, hasInventory, report })
+  const { playbookOptions, formerNames } = reader
+  checkPlan(plan, { ...options, playbookOptions, formerNames, files, hasInventory, report })
   const sources = playbooks.flatMap(({ path }) => files.read(path) ?? [])
   const layers = [...inventoryLayers(inventory), ...plays.flatMap((play) => play.layers)]
   checkVariableTags(sources, layers, report)

@@ -10,6 +10,8 @@ interface Settings {
   readonly extraVars: ReadonlyMap<string, unknown>
   readonly extraVarsOfFiles?: ReadonlySet<string> | undefined
   readonly playbookOptions: ReadonlySet<string>
+  /** The former names of renamed variables, by their current names. */
+  readonly formerNames: ReadonlyMap<string, string>
   readonly tasks: readonly Task[]
   /** The variable names that expressions read. */
   readonly used: ReadonlySet<string>
@@ -20,9 +22,11 @@ interface Settings {
  * silently use its default. This is an error for `-e` if the playbook declares options, and a warning otherwise.
  */
 export function checkMisspelt(settings: Settings, report: Report): void {
-  const { inventory, extraVars, extraVarsOfFiles, playbookOptions, tasks, used } = settings
+  const { inventory, extraVars, extraVarsOfFiles, playbookOptions, formerNames, tasks, used } = settings
   const options = new Set([...playbookOptions, ...tasks.flatMap(optionsOf)])
   if (options.size === 0) return
+  const renamed = [...formerNames].filter(([name]) => options.has(name))
+  for (const former of formerNames.values()) options.add(former)
   const ofInventory = new Map<string, Span | undefined>()
   for (const layer of inventory)
     for (const [name, { origin }] of layer.vars) ofInventory.set(name, origin.span)
@@ -33,7 +37,8 @@ export function checkMisspelt(settings: Settings, report: Report): void {
     const isTyped = isExtra && !extraVarsOfFiles?.has(name)
     const meant =
       [...(isTyped ? playbookOptions : [])].find((option) => isNear(name, option)) ??
-      [...options].find((option) => isTypo(name, option))
+      [...options].find((option) => isTypo(name, option)) ??
+      renamed.find(([option]) => hasOtherPrefix(name, option))?.[0]
     if (meant === undefined) continue
     files ??= filesOf(tasks, inventory)
     if (isRead(name, files)) continue
@@ -81,3 +86,9 @@ function isTypo(name: string, known: string): boolean {
 /** A looser match for a playbook's few options: it covers short names, ignores case and allows two edits in long names. */
 const isNear = (name: string, known: string): boolean =>
   editDistance(name.toLowerCase(), known) <= (known.length < 8 ? 1 : 2)
+
+/** Whether the names differ only in their first word, and share at least two more. */
+function hasOtherPrefix(name: string, known: string): boolean {
+  const rest = known.slice(known.indexOf('_'))
+  return rest.lastIndexOf('_') > 0 && name.slice(name.indexOf('_')) === rest
+}

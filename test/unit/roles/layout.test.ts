@@ -3,7 +3,7 @@ import { relative, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { loadPlan } from '../../../runner/plan/load.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
-import { play, temporaryFolder } from '../../support/playbook.js'
+import { play, runInFolder, temporaryFolder } from '../../support/playbook.js'
 
 const root = resolve(import.meta.dirname, '../../..')
 const nodes = (vars: string) =>
@@ -67,7 +67,10 @@ it('gives a part the playbook_dir of the importing playbook', async () => {
 it('imports each moved playbook by its former path', () => {
   const moved = JSON.parse(readFileSync(`${root}/roles/tsplay_aliases/playbooks.json`, 'utf8'))
   const site = Object.keys(moved).map((name) => `- import_playbook: ${root}/playbooks/${name}\n`)
-  const inventory = nodes('kubeadm_mode: cluster, k3s_encryption_pass: 1, k3s_person: {}')
+  // The entry points define these variables for their parts.
+  const inventory = nodes(
+    'kubeadm_mode: cluster, k3s_encryption_pass: 1, k3s_person: {}, k3s_person_file: a, k3s_person_options: {}',
+  )
   const read = filesRead('site.yaml', { 'inventory.yaml': inventory, 'site.yaml': site.join('') })
   expect(read).toEqual(expect.arrayContaining(Object.values(moved).map((name) => `playbooks/${name}`)))
 })
@@ -93,6 +96,13 @@ describe('a renamed setting', () => {
     expect(messages, stderr).toEqual([`a: ${value} ${value} ${value}`])
   })
 
+  it.each([
+    ['kube_node_labels', 'cluster_node_labels'],
+    ['k3s_node_lables', 'k3s_node_labels'],
+  ])('is suggested for the unused variable %s', async (name, meant) => {
+    expect((await run(`${name}: {}`)).stderr).toContain(`did you mean '${meant}'?`)
+  })
+
   it('lets set_fact with the old name override the new name in the inventory', async () => {
     const book = show.replace('  tasks:\n', '  tasks:\n    - set_fact: { k3s_agents_at_once: 7 }\n')
     expect((await run('cluster_agents_at_once: 4', [], book)).messages).toEqual(['a: 7 7 7'])
@@ -109,3 +119,14 @@ describe('a renamed setting', () => {
     expect(exitCode).toBe(1)
   })
 })
+
+it.each(['ha', 'kubeadm'])(
+  'lists the tasks of cluster.yaml for %s.yaml in at most 500 lines',
+  async (name) => {
+    const args = ['-i', `${root}/inventories/${name}.yaml`, 'cluster.yaml', '--list-tasks']
+    const { stdout, stderr, exitCode } = await runInFolder(temporaryFolder(), args, {})
+    expect(exitCode, stderr).toBe(0)
+    expect(stdout).toContain('Ready')
+    expect(stdout.split('\n').length).toBeLessThanOrEqual(500)
+  },
+)
