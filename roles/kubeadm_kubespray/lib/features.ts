@@ -12,7 +12,7 @@ const defaultRules = [
 /** Returns the API server's flags, volumes and files for `kubernetes_audit`. */
 export function audit(read: Read): { args: Settings; volumes: Settings[]; files?: Settings } {
   if (!isOn(read('kubernetes_audit', false))) return { args: {}, volumes: [] }
-  const path = read('audit_log_path', '/var/log/audit/kube-apiserver-audit.log')
+  const path = read<string>('audit_log_path', '/var/log/audit/kube-apiserver-audit.log')
   const hostPath = read('audit_log_hostpath', '/var/log/kubernetes/audit')
   const rules = read<unknown>('audit_policy_custom_rules', '') || defaultRules
   return {
