@@ -147,8 +147,8 @@ describe('a terminal prompt', () => {
   })
 
   it.each([
-    ['by Enter', 'minutes: 9', ''],
-    ['by itself', 'seconds: 0.3', undefined],
+    ['on Enter', 'minutes: 9', ''],
+    ['on timeout', 'seconds: 0.3', undefined],
   ])('a pause shows its prompt and ends %s', (_how, time, typed) => {
     const task = `pause: { prompt: the balancer, ${time} }`
     writeFileSync(

@@ -9,8 +9,8 @@ const terminal = (setting: string): string => `script -qec '${setting} $TSPLAY' 
 it.for([
   ['a pipe that is closed after a line', '$TSPLAY | head -1', true],
   ['a closed stderr', '$TSPLAY 2>&-', true],
-  ['closed outputs', '$TSPLAY >&- 2>&-', true],
-  ['a terminal that can do nothing', terminal('TERM=dumb'), hasTerminal],
+  ['closed stdout and stderr', '$TSPLAY >&- 2>&-', true],
+  ['a dumb terminal', terminal('TERM=dumb'), hasTerminal],
   ['a terminal of 20 columns', terminal('stty cols 20 rows 5;'), hasTerminal],
   ['a terminal without a size', terminal('stty cols 0 rows 0;'), hasTerminal],
 ] as const)('a run completes with %s', { timeout: 120_000 }, ([, command, isPossible], { skip }) => {

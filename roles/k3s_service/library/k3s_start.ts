@@ -32,7 +32,7 @@ hopeless() { [ "$(log_since | grep -E -e "$errors" | grep -cE -e "$final")" -ge 
 end=$(($(date +%s) + limit))
 late() { [ "$(date +%s)" -ge "$end" ]; }
 if [ "$init" = systemd ]; then
-  # A reload reads the files of all units again: do it once, and only if needed.
+  # daemon-reload is slow, so run it once, and only if needed.
   asked=LoadState,NeedDaemonReload,UnitFileState
   ready='LoadState=loaded|NeedDaemonReload=no|UnitFileState=enabled'
   if [ "$(systemctl show -p "$asked" -- "$unit" | grep -cxE "$ready")" -lt 3 ]; then
@@ -40,7 +40,7 @@ if [ "$init" = systemd ]; then
   fi
 elif [ ! -e "/etc/runlevels/default/$unit" ]; then rc-update add "$unit" default >&2 || exit 1
 fi
-# The line that k3s ends with; without one, the last errors.
+# Prints the fatal log line of k3s, or else its last errors.
 last_words() {
   found=$(log_since | grep -E -e "$errors")
   printf '%s\\n' "$found" | grep -E 'level=fatal|Shutdown request received: ' | tail -n 1 | grep . || printf '%s\\n' "$found" | tail -n 3

@@ -23,7 +23,7 @@ wait_until() {
     sleep 1
   done
 }
-# The process of a component. Other pods with such a program have networks of their own.
+# Prints the PID of a component. Only processes in the host network count, since other pods may run the same program.
 process_of() {
   grep -lsx "$(printf '%.15s' "$1")" /proc/[0-9]*/comm | while read -r file; do
     if [ "$(readlink "\${file%comm}ns/net")" = "$(readlink /proc/self/ns/net)" ]; then basename "\${file%/comm}"; fi
@@ -66,7 +66,7 @@ wait_for_successor() {
   for old in $2; do wait_until "the old $1 has ended" test ! -e "/proc/$old"; done
   wait_until "$1 is healthy" is_healthy "$1"
 }
-# restart COMPONENT...: a restart of the kubelet would leave them running.
+# restart COMPONENT...: restarts static pods. A kubelet restart would leave them running.
 restart() {
   processes=$(for each; do process_of "$each"; done)
   # An API server would wait a minute for its watches to end.
@@ -75,7 +75,7 @@ restart() {
   done
   for each; do wait_for_successor "$each" "$processes"; done
 }
-# Copies of the manifests show later whether somebody has edited them.
+# Saves copies of the manifests, to detect manual edits later.
 forget_manifests() {
   rm -rf /etc/kubernetes/tsplay/manifests
 }
@@ -90,7 +90,7 @@ upgrade() {
   fi
   kubeadm upgrade "$@" --config /etc/kubernetes/tsplay/upgrade.yaml
 }
-# phase NAME...: a phase of kubeadm init.
+# phase NAME...: runs a phase of kubeadm init.
 phase() {
   kubeadm init phase "$@" --config /etc/kubernetes/tsplay/init.yaml
 }

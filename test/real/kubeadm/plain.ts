@@ -85,7 +85,7 @@ function configuration(cluster: Cluster): string {
     .join('---\n')
 }
 
-/** Makes a cluster without tsplay: packages, containerd, `kubeadm init` and `kubeadm join`, and some edits by hand. */
+/** Creates a cluster with `kubeadm init` and `kubeadm join` directly, and edits some files by hand. */
 export async function plain(cluster: Cluster): Promise<void> {
   const [first, ...others] = cluster.servers as [string, ...string[]]
   const packages = await makeRepository(cluster)

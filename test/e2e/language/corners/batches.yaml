@@ -1,4 +1,4 @@
-- name: one survivor of a batch is enough for the next batch
+- name: the next batch runs if at least one host of a batch succeeds
   hosts: 4
   play: |
     - hosts: web
@@ -12,7 +12,7 @@
       tasks:
         - { name: next play, debug: { msg: next } }
 
-- name: a batch without survivors ends the run
+- name: the run ends if all hosts of a batch fail
   hosts: 3
   play: |
     - hosts: web
@@ -26,7 +26,7 @@
       tasks:
         - { name: next play, debug: { msg: next } }
 
-- name: a list of sizes, the last of which repeats
+- name: serial accepts a list of sizes and repeats the last one
   hosts: 6
   play: |
     - hosts: web
@@ -35,7 +35,7 @@
       tasks:
         - { name: batch, debug: { msg: "{{ ansible_play_batch | join(',') <=> ansible_play_batch.join(',') }}" } }
 
-- name: run_once is once a batch, and what it registers is everyone's
+- name: run_once runs once per batch and registers its result on all hosts
   hosts: 3
   play: |
     - hosts: web
@@ -46,7 +46,7 @@
         - { name: fact, set_fact: { kept: "{{ said.stdout }}" }, run_once: true }
         - { name: told, debug: { msg: "{{ said.stdout }} {{ kept }}" } }
 
-- name: a failure of run_once is everyone's
+- name: a failed run_once task fails all hosts
   hosts: 2
   play: |
     - hosts: web
@@ -55,7 +55,7 @@
         - { name: boom, fail: { msg: x }, run_once: true }
         - { name: after, debug: { msg: after } }
 
-- name: when of run_once is asked on the first host alone
+- name: the condition of a run_once task is evaluated only on the first host
   hosts: 2
   play: |
     - hosts: web
@@ -64,7 +64,7 @@
         - { name: once, debug: { msg: x }, run_once: true, when: inventory_hostname == 'h2' }
         - { name: after, debug: { msg: after } }
 
-- name: run_once in a block, on the first host that is left
+- name: run_once uses the first host that has not failed
   hosts: 3
   play: |
     - hosts: web
@@ -74,7 +74,7 @@
         - { name: once, debug: { msg: "{{ inventory_hostname }}" }, run_once: true }
         - { name: after, debug: { msg: after } }
 
-- name: max_fail_percentage is exceeded, not reached
+- name: max_fail_percentage must be exceeded, not only reached
   hosts: 4
   play: |
     - hosts: web
@@ -90,7 +90,7 @@
       tasks:
         - { name: next play, debug: { msg: next } }
 
-- name: max_fail_percentage counts in each batch
+- name: max_fail_percentage applies per batch
   hosts: 4
   play: |
     - hosts: web
@@ -112,7 +112,7 @@
         - { name: boom, fail: { msg: x }, when: inventory_hostname == 'h2' }
         - { name: after, debug: { msg: after } }
 
-- name: any_errors_fatal of one task
+- name: any_errors_fatal can be set on a single task
   hosts: 2
   play: |
     - hosts: web
@@ -122,7 +122,7 @@
         - { name: big, fail: { msg: x }, when: inventory_hostname == 'h2', any_errors_fatal: true }
         - { name: after, debug: { msg: after } }
 
-- name: who failed is not in the next play
+- name: a failed host is excluded from the next play
   hosts: 3
   play: |
     - hosts: web
@@ -137,7 +137,7 @@
         - name: all
           debug: { msg: "{{ ansible_play_hosts_all | join(',') <=> ansible_play_hosts_all.join(',') }}" }
 
-- name: all hosts of a play failed, and the next play has others
+- name: all hosts of a play fail, and the next play targets other hosts
   hosts: 2
   play: |
     - hosts: h1
@@ -149,7 +149,7 @@
       tasks:
         - { name: next play, debug: { msg: next } }
 
-- name: the order of hosts, backwards and one by one
+- name: order reverse_inventory applies to serial batches
   hosts: 3
   play: |
     - hosts: web
@@ -160,7 +160,7 @@
         - { name: first, set_fact: { x: 1 } }
         - { name: second, debug: { msg: "{{ ansible_play_batch | join(',') <=> ansible_play_batch.join(',') }}" } }
 
-- name: end_host ends it for one, without a failure
+- name: end_host ends the play for one host without failing it
   hosts: 2
   play: |
     - hosts: web
@@ -173,7 +173,7 @@
       tasks:
         - { name: next play, debug: { msg: next } }
 
-- name: end_batch goes on with the next batch
+- name: end_batch continues with the next batch
   hosts: 3
   play: |
     - hosts: web
@@ -183,7 +183,7 @@
         - { name: end, meta: end_batch, when: inventory_hostname == 'h2' }
         - { name: after, debug: { msg: after } }
 
-- name: end_play leaves the later batches out, and goes on with the next play
+- name: end_play skips the remaining batches and continues with the next play
   hosts: 3
   play: |
     - hosts: web
@@ -197,7 +197,7 @@
       tasks:
         - { name: next play, debug: { msg: next } }
 
-- name: clear_host_errors readmits for the next play
+- name: clear_host_errors includes failed hosts in the next play
   hosts: 2
   play: |
     - hosts: web
@@ -211,9 +211,9 @@
       tasks:
         - { name: next play, debug: { msg: next } }
   differs:
-    exitCode: a task has failed, and that is told
+    exitCode: tsplay still reports that a task failed
 
-- name: failed and unreachable in one run
+- name: a run has both a failed and an unreachable host
   hosts: 3
   files:
     host_vars/h2.yaml: "{ ansible_connection: ssh, ansible_host: 127.0.0.1, ansible_port: 1 }"
@@ -225,9 +225,9 @@
         - { name: boom, fail: { msg: x }, when: inventory_hostname == 'h3' }
         - { name: after, debug: { msg: after } }
   differs:
-    exitCode: a failure is the graver news
+    exitCode: tsplay ranks a failure above an unreachable host
 
-- name: an unreachable host counts for max_fail_percentage
+- name: an unreachable host counts towards max_fail_percentage
   hosts: 2
   files:
     host_vars/h2.yaml: "{ ansible_connection: ssh, ansible_host: 127.0.0.1, ansible_port: 1 }"
@@ -239,10 +239,10 @@
         - { name: reach, command: "true", changed_when: false }
         - { name: after, debug: { msg: after } }
   differs:
-    trace: a rolling update must not go on
-    stats: after is not run
+    trace: a rolling update must not continue
+    stats: the task named after is not run
 
-- name: hosts of strategy free each do all in order
+- name: with strategy free, each host runs all tasks in order
   hosts: 3
   play: |
     - hosts: web

@@ -13,7 +13,7 @@
             - { name: always, debug: { msg: always } }
         - { name: after, debug: { msg: after } }
 
-- name: a rescue that fails takes its host out after always, and the others go on
+- name: a failed rescue fails its host after always, and other hosts continue
   hosts: 2
   play: |
     - hosts: web
@@ -29,7 +29,7 @@
             - { name: always, debug: { msg: always } }
         - { name: after, debug: { msg: after } }
 
-- name: a failure in always fails the host, after a rescue that succeeded
+- name: a failure in always fails the host even after a successful rescue
   play: |
     - hosts: web
       gather_facts: false
@@ -43,7 +43,7 @@
             - { name: not reached, debug: { msg: no } }
         - { name: after, debug: { msg: after } }
 
-- name: an inner block without rescue fails to the outer one, its always first
+- name: an inner block without rescue runs its always, then the outer rescue
   play: |
     - hosts: web
       gather_facts: false
@@ -63,7 +63,7 @@
             - { name: outer always, debug: { msg: outer } }
         - { name: after, debug: { msg: after } }
 
-- name: an unreachable host is not rescued, and the others go on
+- name: an unreachable host is not rescued, and other hosts continue
   hosts: 3
   files:
     host_vars/h2.yaml: "{ ansible_connection: ssh, ansible_host: 127.0.0.1, ansible_port: 1 }"
@@ -80,7 +80,7 @@
             - { name: always, debug: { msg: always } }
         - { name: after, debug: { msg: after } }
 
-- name: ignore_unreachable lets a host take part again
+- name: ignore_unreachable keeps a host in the play
   hosts: 2
   files:
     host_vars/h2.yaml: "{ ansible_connection: ssh, ansible_host: 127.0.0.1, ansible_port: 1 }"
@@ -91,7 +91,7 @@
         - { name: reach, command: "true", changed_when: false, ignore_unreachable: true }
         - { name: after, debug: { msg: after } }
 
-- name: when of a block is asked for each task in it
+- name: the condition of a block is evaluated for each task
   play: |
     - hosts: web
       gather_facts: false
@@ -105,7 +105,7 @@
           always:
             - { name: always, debug: { msg: always } }
 
-- name: ignore_errors of a block, and of a task in a rescue
+- name: ignore_errors works on a block and on a rescue task
   play: |
     - hosts: web
       gather_facts: false
@@ -122,7 +122,7 @@
             - { name: ignored, fail: { msg: z }, ignore_errors: true }
             - { name: rescued, debug: { msg: rescued } }
 
-- name: an item that fails fails its task after all items, and that is rescued
+- name: a failed item fails its task after all items have run, and can be rescued
   play: |
     - hosts: web
       gather_facts: false
@@ -132,7 +132,7 @@
           rescue:
             - { name: told, debug: { msg: "{{ made.results[0].rc }} {{ made.results[1].rc }} {{ made.results[2].rc }}" } }
 
-- name: a failure in an included file is rescued outside
+- name: a failure in an included file is rescued by the enclosing block
   files:
     part.yaml: |
       - { name: part, debug: { msg: part } }
@@ -148,7 +148,7 @@
           rescue:
             - { name: rescued, debug: { msg: "{{ ansible_failed_task.name }}" } }
 
-- name: any_errors_fatal of a failure that is rescued takes all hosts to the rescue
+- name: with any_errors_fatal, one failure sends all hosts to the rescue
   hosts: 2
   play: |
     - hosts: web
@@ -162,7 +162,7 @@
             - { name: rescued, debug: { msg: rescued } }
         - { name: after, debug: { msg: after } }
 
-- name: any_errors_fatal takes every host along, through its own always
+- name: with any_errors_fatal, every host runs always before it stops
   hosts: 2
   play: |
     - hosts: web
@@ -180,7 +180,7 @@
       tasks:
         - { name: next play, debug: { msg: next } }
 
-- name: ansible_failed_result outlives its rescue
+- name: ansible_failed_result is still defined after the rescue
   play: |
     - hosts: web
       gather_facts: false

@@ -11,7 +11,7 @@
         - { name: B, debug: { msg: B } }
         - { name: C, debug: { msg: C } }
 
-- name: a host that fails loses what it was to do, the others do it
+- name: a failed host skips its pending handlers, and other hosts run theirs
   hosts: 2
   play: |
     - hosts: web
@@ -23,7 +23,7 @@
       handlers:
         - { name: restart, debug: { msg: restart } }
 
-- name: force_handlers does it on the host that failed, too
+- name: force_handlers also runs handlers on a failed host
   hosts: 2
   play: |
     - hosts: web
@@ -38,7 +38,7 @@
         - { name: late, debug: { msg: late } }
         - { name: never, debug: { msg: never } }
 
-- name: --force-handlers is the same
+- name: --force-handlers acts like force_handlers
   args: [--force-handlers]
   play: |
     - hosts: web
@@ -49,7 +49,7 @@
       handlers:
         - { name: restart, debug: { msg: restart } }
 
-- name: force_handlers keeps the hosts that failed in step with the others
+- name: force_handlers runs handlers on failed hosts in lockstep with the others
   hosts: 3
   play: |
     - hosts: web
@@ -66,7 +66,7 @@
         - name: second
           debug: { msg: "{{ hostvars['h1'].told <=> hostvars.h1.told }} {{ hostvars['h3'].seen <=> hostvars.h3.seen }}" }
 
-- name: force_handlers runs those of pre_tasks before the roles, on hosts that failed there, too
+- name: force_handlers runs the handlers of pre_tasks before the tasks, also on failed hosts
   hosts: 2
   play: |
     - hosts: web
@@ -80,7 +80,7 @@
       handlers:
         - { name: told, set_fact: { told: "{{ inventory_hostname }}" } }
 
-- name: force_handlers with any_errors_fatal runs them on every host, in step
+- name: force_handlers with any_errors_fatal runs handlers on all hosts in lockstep
   hosts: 2
   play: |
     - hosts: web
@@ -95,7 +95,7 @@
         - { name: first, set_fact: { told: "{{ inventory_hostname }}" } }
         - { name: second, debug: { msg: "{{ hostvars['h1'].told <=> hostvars.h1.told }} {{ hostvars['h2'].told <=> hostvars.h2.told }}" } }
 
-- name: force_handlers, and a handler that fails on a host that failed
+- name: with force_handlers, a handler fails on an already failed host
   hosts: 2
   play: |
     - hosts: web
@@ -110,7 +110,7 @@
         - { name: A, fail: { msg: x }, when: inventory_hostname == 'h1' }
         - { name: B, debug: { msg: B } }
 
-- name: a handler that fails stops the later ones, and the tasks, on its host alone
+- name: a failed handler stops later handlers and tasks on its host only
   hosts: 2
   play: |
     - hosts: web
@@ -123,7 +123,7 @@
         - { name: A, fail: { msg: x }, when: inventory_hostname == 'h1' }
         - { name: B, debug: { msg: B } }
 
-- name: a handler notifies a later one, and an earlier one
+- name: a handler notifies a later and an earlier handler
   play: |
     - hosts: web
       gather_facts: false
@@ -134,7 +134,7 @@
         - { name: B, debug: { msg: B }, changed_when: true, notify: [C, A] }
         - { name: C, debug: { msg: C } }
 
-- name: several listen to one topic, each once
+- name: several handlers listen to one topic, and each runs once
   play: |
     - hosts: web
       gather_facts: false
@@ -145,7 +145,7 @@
         - { name: B, debug: { msg: B }, listen: [all of it, other] }
         - { name: C, debug: { msg: C }, listen: other }
 
-- name: flush_handlers runs them now, and what is notified again runs again
+- name: flush_handlers runs pending handlers, which can then be notified again
   play: |
     - hosts: web
       gather_facts: false
@@ -158,7 +158,7 @@
       handlers:
         - { name: restart, debug: { msg: restart } }
 
-- name: a handler has a when and a loop
+- name: handlers support when and loop
   hosts: 2
   play: |
     - hosts: web
@@ -169,7 +169,7 @@
         - { name: A, debug: { msg: A }, when: inventory_hostname == 'h2' }
         - { name: B, debug: { msg: "{{ item }}" }, loop: [1, 2] }
 
-- name: each section of a play ends with its handlers
+- name: handlers run after each section of a play
   play: |
     - hosts: web
       gather_facts: false
@@ -178,7 +178,7 @@
       post_tasks: [{ name: post, debug: { msg: 3 }, changed_when: true, notify: H }]
       handlers: [{ name: H, debug: { msg: H } }]
 
-- name: a change before a failure that is rescued still notifies
+- name: a change before a rescued failure still notifies its handler
   play: |
     - hosts: web
       gather_facts: false
@@ -192,7 +192,7 @@
         - { name: G, debug: { msg: G } }
         - { name: H, debug: { msg: H } }
 
-- name: a failure that is ignored notifies nobody
+- name: an ignored failure notifies no handler
   play: |
     - hosts: web
       gather_facts: false
@@ -201,7 +201,7 @@
       handlers:
         - { name: H, debug: { msg: H } }
 
-- name: a loop notifies once, if any item is a change
+- name: a loop notifies once if any item changed
   hosts: 2
   play: |
     - hosts: web
@@ -212,7 +212,7 @@
         - { name: do h1, debug: { msg: H } }
         - { name: do h2, debug: { msg: H } }
 
-- name: a role's handlers come before the play's, and the play's name wins
+- name: role handlers run before play handlers, and a play handler wins a name clash
   files:
     roles/r/tasks/main.yaml: |
       - { name: by name, debug: { msg: x }, changed_when: true, notify: [both, only in r] }
@@ -229,7 +229,7 @@
         - { name: first, debug: { msg: first } }
         - { name: both, debug: { msg: from the play } }
 
-- name: of two with one name in one list the first runs
+- name: only the first of two handlers with the same name runs
   play: |
     - hosts: web
       gather_facts: false
@@ -239,7 +239,7 @@
         - { name: H, debug: { msg: first } }
         - { name: H, debug: { msg: second } }
 
-- name: a handler that includes tasks
+- name: a handler can include tasks
   files:
     part.yaml: |
       - { name: part, debug: { msg: part }, changed_when: true, notify: last }
@@ -252,7 +252,7 @@
         - { name: H, include_tasks: part.yaml }
         - { name: last, debug: { msg: last } }
 
-- name: each batch has its handlers
+- name: handlers run per batch
   hosts: 3
   play: |
     - hosts: web
@@ -263,7 +263,7 @@
       handlers:
         - { name: H, debug: { msg: H } }
 
-- name: a task that runs once notifies for its host alone
+- name: a run_once task notifies only for the host that ran it
   hosts: 2
   play: |
     - hosts: web
@@ -273,7 +273,7 @@
       handlers:
         - { name: H, debug: { msg: H } }
 
-- name: the handlers of an included role are there afterwards
+- name: the handlers of an included role are available after the include
   files:
     roles/r/tasks/main.yaml: |
       - { name: in r, debug: { msg: x } }

@@ -1,4 +1,4 @@
-- name: when of an import is asked for each task, of an include once
+- name: a condition is evaluated per task on an import, and once on an include
   files:
     part.yaml: |
       - { name: flip, set_fact: { go: 2 } }
@@ -13,7 +13,7 @@
         - { name: dynamic, include_tasks: part.yaml, when: go == 1 }
         - { name: left out, include_tasks: part.yaml, when: go == 1 }
 
-- name: an include in a loop is one round an item, in order on all hosts
+- name: a looped include runs once per item, in order on all hosts
   hosts: 2
   files:
     part.yaml: |
@@ -25,7 +25,7 @@
       tasks:
         - { name: bring them, include_tasks: part.yaml, loop: [1, 2, 3], when: item != 2 }
 
-- name: the variable of an outer loop in an inner one
+- name: the outer loop variable is visible in an inner loop
   files:
     part.yaml: |
       - { name: inner, debug: { msg: "{{ outer }}{{ item }}" }, loop: [1, 2] }
@@ -35,7 +35,7 @@
       tasks:
         - { name: bring them, include_tasks: part.yaml, loop: [a, b], loop_control: { loop_var: outer } }
 
-- name: an inner loop hides the item of the include
+- name: an inner loop shadows the item of the include
   files:
     part.yaml: |
       - { name: inner, debug: { msg: "{{ item }}" }, loop: [1, 2] }
@@ -46,7 +46,7 @@
       tasks:
         - { name: bring them, include_tasks: part.yaml, loop: [a, b] }
 
-- name: each host includes a file of its own
+- name: each host can include a different file
   hosts: 2
   files:
     h1.yaml: "- { name: of h1, debug: { msg: one } }\n"
@@ -58,7 +58,7 @@
         - { name: bring it, include_tasks: "{{ inventory_hostname }}.yaml" }
         - { name: after, debug: { msg: after } }
 
-- name: an include within an include, and a failure in it
+- name: a task fails in a nested include
   hosts: 2
   files:
     one.yaml: |
@@ -74,7 +74,7 @@
         - { name: bring it, include_tasks: one.yaml }
         - { name: after, debug: { msg: after } }
 
-- name: what an include is given holds in it alone
+- name: the vars of an include apply only inside it
   files:
     part.yaml: |
       - { name: part, debug: { msg: "{{ x }}" } }
@@ -87,7 +87,7 @@
         - { name: without, include_tasks: part.yaml }
         - { name: static, import_tasks: part.yaml, vars: { x: handed down } }
 
-- name: pre_tasks, roles, tasks, post_tasks
+- name: sections run in the order pre_tasks, roles, tasks, post_tasks
   files:
     roles/r/tasks/main.yaml: "- { name: role, debug: { msg: role } }\n"
   play: |
@@ -98,7 +98,7 @@
       roles: [r]
       pre_tasks: [{ name: pre, debug: { msg: pre } }]
 
-- name: a role runs once a play, but with other parameters again
+- name: a role runs once per play unless its parameters differ
   files:
     roles/r/tasks/main.yaml: "- { name: r, debug: { msg: \"{{ x }}\" } }\n"
     roles/r/defaults/main.yaml: "x: none\n"
@@ -114,7 +114,7 @@
       gather_facts: false
       roles: [r]
 
-- name: include_role and import_role run again
+- name: include_role and import_role rerun a role
   files:
     roles/r/tasks/main.yaml: "- { name: r, debug: { msg: r } }\n"
     roles/r/tasks/other.yaml: "- { name: other, debug: { msg: other } }\n"
@@ -128,7 +128,7 @@
         - include_role: { name: r, tasks_from: other }
         - { include_role: { name: r }, loop: [1, 2] }
 
-- name: what a role exposes
+- name: imported and public roles expose their variables, and included roles do not
   files:
     roles/fixed/tasks/main.yaml: "- { name: fixed, debug: { msg: \"{{ d1 }} {{ v1 }}\" } }\n"
     roles/fixed/defaults/main.yaml: "d1: default\n"
@@ -147,7 +147,7 @@
         - include_role: { name: free, public: true }
         - { name: shown, debug: { msg: "{{ d2 }} {{ v2 }}" } }
 
-- name: an empty file, and a role without tasks
+- name: an empty file and a role without tasks can be included
   files:
     nothing.yaml: "[]\n"
     roles/r/defaults/main.yaml: "x: 1\n"
@@ -159,7 +159,7 @@
         - { name: a role, include_role: { name: r } }
         - { name: after, debug: { msg: after } }
 
-- name: a role that was left out where it was asked for first runs where it is asked for again
+- name: a role skipped at its first use runs at its next use
   hosts: 2
   files:
     roles/r/tasks/main.yaml: "- { name: r, debug: { msg: r } }\n"
@@ -174,7 +174,7 @@
         - s
         - { role: r, when: "true" }
 
-- name: a role that came to its end without a task that ran is not done
+- name: a role whose tasks were all skipped does not count as run
   files:
     roles/r/tasks/main.yaml: |
       - { name: maybe, debug: { msg: maybe }, when: x }
@@ -186,7 +186,7 @@
       vars: { x: false }
       roles: [r, r, q, q]
 
-- name: a role that a tag left out where it was asked for first
+- name: a role skipped by tags at its first use runs at its next use
   args: [--tags, late]
   files:
     roles/r/tasks/main.yaml: "- { name: r, debug: { msg: r } }\n"
@@ -197,7 +197,7 @@
       gather_facts: false
       roles: [r, { role: s, tags: late }]
 
-- name: a role that an earlier one has brought is not brought again by an include
+- name: an included role does not rerun a dependency that has already run
   files:
     roles/r/tasks/main.yaml: "- { name: r, debug: { msg: r } }\n"
     roles/s/tasks/main.yaml: "- { name: s, debug: { msg: s } }\n"
@@ -210,7 +210,7 @@
         - include_role: { name: s }
         - import_role: { name: s }
 
-- name: a role runs once a play on each host of each batch
+- name: a role runs once per play on each host of each batch
   hosts: 2
   files:
     roles/r/tasks/main.yaml: "- { name: r, debug: { msg: r } }\n"
@@ -220,7 +220,7 @@
       serial: 1
       roles: [r, r]
 
-- name: an include that allows no duplicates
+- name: include_role supports allow_duplicates false
   files:
     roles/r/tasks/main.yaml: "- { name: r, debug: { msg: \"{{ x | default('-') <=> vars.x ?? '-' }}\" } }\n"
     roles/r/tasks/other.yaml: "- { name: other, debug: { msg: other } }\n"
@@ -235,7 +235,7 @@
         - { include_role: { name: r, allow_duplicates: false }, vars: { x: 1 } }
         - include_role: { name: r }
 
-- name: of a role that failed and was rescued, nothing is done
+- name: a role that failed and was rescued does not count as run
   files:
     roles/r/tasks/main.yaml: |
       - { name: r, debug: { msg: r } }
@@ -254,7 +254,7 @@
         - import_role: { name: s }
         - import_role: { name: s }
 
-- name: names of imports and roles, by -e, vars, vars_files and the import's own
+- name: import and role names can use variables from -e, vars, vars_files and the import
   args: [-e, "first=one second=two"]
   files:
     one/part.yaml: |

@@ -1,4 +1,4 @@
-- name: what a loop registers
+- name: a loop registers per-item results and an overall status
   play: |
     - hosts: web
       gather_facts: false
@@ -15,7 +15,7 @@
         - name: sums
           debug: { msg: "{{ made.changed | to_json <=> made.changed }} {{ made.failed | to_json <=> made.failed }} {{ made.results[2].skipped | to_json <=> made.results[2].skipped }} {{ made.results[1].failed | to_json <=> made.results[1].failed }}" }
 
-- name: an empty loop is skipped, and registers that
+- name: an empty loop registers a skipped result
   play: |
     - hosts: web
       gather_facts: false
@@ -31,7 +31,7 @@
         - { name: none, debug: { msg: x }, loop: [1, 2], when: item > 2, register: made }
         - { name: told, debug: { msg: "{{ made.skipped | to_json <=> made.skipped }} {{ made.results | length <=> made.results.length }}" } }
 
-- name: a skipped task registers that it was, over what was there
+- name: a skipped task overwrites the registered variable
   play: |
     - hosts: web
       gather_facts: false
@@ -40,7 +40,7 @@
         - { name: second, command: echo 2, register: made, when: inventory_hostname == 'other' }
         - { name: told, debug: { msg: "{{ made.skipped | to_json <=> made.skipped }} {{ made.stdout | default('none') <=> made.stdout ?? 'none' }}" } }
 
-- name: the item, its index, and what stands around it
+- name: loop_control provides the item, its index and the extended variables
   play: |
     - hosts: web
       gather_facts: false
@@ -50,7 +50,7 @@
           loop: [a, b, c]
           loop_control: { loop_var: it, index_var: at, extended: true }
 
-- name: until is asked again, and a task that never comes fails
+- name: until retries a task and fails when the retries run out
   play: |
     - hosts: web
       gather_facts: false
@@ -60,7 +60,7 @@
         - { name: never, command: "sh -c 'echo x >> tries; wc -l < tries'", args: { chdir: "{{ playbook_dir }}" }, register: made, until: made.stdout == 'x', retries: 2, delay: 0, ignore_errors: true }
         - { name: told, debug: { msg: "{{ made.attempts }} {{ made.stdout }}" } }
 
-- name: until with a loop is each item's own
+- name: until applies to each loop item
   play: |
     - hosts: web
       gather_facts: false
@@ -76,7 +76,7 @@
           changed_when: [made.stdout == '2', item == 'b']
         - { name: told, debug: { msg: "{{ made.results[0].attempts }} {{ made.results[1].attempts }} {{ made.results[0].changed | to_json <=> made.results[0].changed }} {{ made.changed | to_json <=> made.changed }}" } }
 
-- name: failed_when and changed_when are each item's own
+- name: failed_when and changed_when apply to each loop item
   play: |
     - hosts: web
       gather_facts: false
@@ -90,7 +90,7 @@
           ignore_errors: true
         - { name: told, debug: { msg: "{{ made.results[1].failed | to_json <=> made.results[1].failed }} {{ made.results[2].failed | to_json <=> made.results[2].failed }} {{ made.results[1].changed | to_json <=> made.results[1].changed }} {{ made.results[0].changed | to_json <=> made.results[0].changed }}" } }
 
-- name: the lists of with_
+- name: the with_ keywords produce their items
   play: |
     - hosts: web
       gather_facts: false
@@ -104,18 +104,18 @@
         - { name: subelements, debug: { msg: "{{ item[0].name }}{{ item[1] }}" }, with_subelements: ["{{ users }}", keys] }
         - { name: indexed, debug: { msg: "{{ item[0] }}{{ item[1] }}" }, with_indexed_items: [a, b] }
 
-- name: a sequence in short
+- name: with_sequence accepts the shorthand form
   play: |
     - hosts: web
       gather_facts: false
       tasks:
         - { name: sequence in short, debug: { msg: "{{ item }}" }, with_sequence: ["3", 5-8/2, "2-0xa/8:n%02x"] }
   differs:
-    trace: &short Ansible's documentation has it, and ansible-core 2.19 fails
+    trace: &short Ansible documents this form, but ansible-core 2.19 fails on it
     stats: *short
     exitCode: *short
 
-- name: each item on another host
+- name: each item can be delegated to a different host
   hosts: 3
   play: |
     - hosts: h1
@@ -128,7 +128,7 @@
           register: made
         - { name: told, debug: { msg: "{{ made.results[0].stdout }} {{ made.results[1].stdout }}" } }
 
-- name: a loop that sets facts sees what it set
+- name: set_fact in a loop sees the values of earlier items
   play: |
     - hosts: web
       gather_facts: false

@@ -1,4 +1,4 @@
-- name: tags that are asked for
+- name: --tags with one tag
   args: [--tags, a]
   play: &tagged |
     - hosts: web
@@ -18,23 +18,23 @@
       handlers:
         - { name: H, debug: { msg: H } }
 
-- { name: no tags asked for, play: *tagged }
-- { name: two tags asked for, args: [--tags, "a,b"], play: *tagged }
-- { name: a tag left out, args: [--skip-tags, a], play: *tagged }
-- { name: a tag asked for and another left out, args: [--tags, a, --skip-tags, b], play: *tagged }
-- { name: tagged, args: [--tags, tagged], play: *tagged }
-- { name: untagged, args: [--tags, untagged], play: *tagged }
-- { name: tagged left out, args: [--skip-tags, tagged], play: *tagged }
-- { name: never asked for, args: [--tags, never], play: *tagged }
-- name: always left out
+- { name: no tag options, play: *tagged }
+- { name: --tags with two tags, args: [--tags, "a,b"], play: *tagged }
+- { name: --skip-tags with one tag, args: [--skip-tags, a], play: *tagged }
+- { name: --tags combined with --skip-tags, args: [--tags, a, --skip-tags, b], play: *tagged }
+- { name: --tags tagged, args: [--tags, tagged], play: *tagged }
+- { name: --tags untagged, args: [--tags, untagged], play: *tagged }
+- { name: --skip-tags tagged, args: [--skip-tags, tagged], play: *tagged }
+- { name: --tags never, args: [--tags, never], play: *tagged }
+- name: --skip-tags always
   args: [--skip-tags, always]
   play: *tagged
   differs:
     trace: &notified a handler that was notified must not be lost
     stats: *notified
-- { name: all and never, args: [--tags, "all,never"], play: *tagged }
+- { name: --tags with all and never, args: [--tags, "all,never"], play: *tagged }
 
-- name: tags of an include are its own, of an import its tasks'
+- name: tasks inherit the tags of an import but not of an include
   args: [--tags, a]
   files: &parts
     part.yaml: |
@@ -56,9 +56,9 @@
         - { name: i7, include_role: { name: r, apply: { tags: a } }, tags: a, vars: { by: role applied } }
         - { name: i8, import_role: { name: r }, tags: a, vars: { by: role imported } }
 
-- { name: an include's tags left out, args: [--skip-tags, a], files: *parts, play: *included }
+- { name: --skip-tags with the tag of an include, args: [--skip-tags, a], files: *parts, play: *included }
 
-- name: tags of a play and of a role
+- name: tasks inherit the tags of a play and of a role
   args: [--tags, p]
   files:
     roles/r/tasks/main.yaml: "- { name: r, debug: { msg: r } }\n"

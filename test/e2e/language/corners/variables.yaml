@@ -1,4 +1,4 @@
-- name: precedence, rung by rung
+- name: each precedence level overrides the lower ones
   hosts: 2
   args: [-e, "top=extra"]
   files:
@@ -48,7 +48,7 @@
               debug: { msg: "{{ k }}, {{ l }}, {{ m }}, {{ top }}" }
               vars: { l: task, top: task }
 
-- name: of groups the deeper wins, then priority, then the name
+- name: group variables are ranked by depth, then priority, then name
   files:
     inventory.yaml: |
       all:
@@ -66,7 +66,7 @@
       tasks:
         - { name: told, debug: { msg: "{{ a }} {{ b }} {{ c }} {{ d }}" } }
 
-- name: delegation runs there, speaks of here, and registers here
+- name: a delegated task uses the variables of the original host and registers there
   hosts: 2
   files:
     host_vars/h1.yaml: "colour: red\n"
@@ -81,7 +81,7 @@
         - { name: its, set_fact: { its: 1 }, delegate_to: h2, delegate_facts: true }
         - { name: where, debug: { msg: "{{ mine }} {{ its | default('-') <=> vars.its ?? '-' }} {{ hostvars.h2.mine | default('-') <=> hostvars.h2.mine ?? '-' }} {{ hostvars.h2.its }}" } }
 
-- name: run_once and delegate_to
+- name: run_once can be combined with delegate_to
   hosts: 3
   play: |
     - hosts: h1,h2
@@ -90,7 +90,7 @@
         - { name: once, command: "echo {{ inventory_hostname }}", delegate_to: h3, run_once: true, register: said }
         - { name: told, debug: { msg: "{{ said.stdout }}" } }
 
-- name: a delegate that cannot be reached is its host's misfortune
+- name: an unreachable delegate makes the original host unreachable
   hosts: 3
   files:
     host_vars/h3.yaml: "{ ansible_connection: ssh, ansible_host: 127.0.0.1, ansible_port: 1 }"
@@ -115,7 +115,7 @@
       tasks:
         - { name: told, debug: { msg: "{{ kept }} {{ said.stdout }} {{ hostvars.h2.kept }} {{ hostvars.h2.said.stdout }} {{ x | default('-') <=> vars.x ?? '-' }}" } }
 
-- name: variables are computed where they are used
+- name: variables are evaluated where they are used
   hosts: 2
   play: |
     - hosts: web
@@ -127,7 +127,7 @@
         - { name: three, set_fact: { word: again } }
         - { name: four, debug: { msg: "{{ greeting }}" } }
 
-- name: environment is merged on its way down
+- name: environment is merged from play, block and task
   play: |
     - hosts: web
       gather_facts: false
@@ -138,7 +138,7 @@
             - { name: run, command: sh -c 'echo $A $B $C', environment: { C: task }, register: said }
             - { name: told, debug: { msg: "{{ said.stdout }}" } }
 
-- name: text of -e is text, JSON keeps its types
+- name: key=value in -e gives strings, and JSON keeps its types
   args: [-e, "n=1 t=false", -e, '{"m": 1, "f": false}']
   play: |
     - hosts: web
@@ -146,7 +146,7 @@
       tasks:
         - { name: told, debug: { msg: "{{ n + n }} {{ t }} {{ m + m }} {{ f | to_json <=> f }}" } }
 
-- name: omit takes an argument away
+- name: omit removes an argument
   play: |
     - hosts: web
       gather_facts: false
@@ -158,7 +158,7 @@
           register: said
         - { name: told, debug: { msg: "{{ said.results[0].stdout }}" } }
 
-- name: whole values are replaced
+- name: mappings and lists are replaced, not merged
   files:
     group_vars/web.yaml: "o: { a: 1, b: 2 }\nl: [1, 2]\n"
     host_vars/h1.yaml: "o: { b: 3 }\nl: [3]\n"
@@ -168,7 +168,7 @@
       tasks:
         - { name: told, debug: { msg: "{{ o.a | default('-') <=> o.a ?? '-' }} {{ o.b }} {{ l | length <=> l.length }}" } }
 
-- name: variables of a role's entry
+- name: a role entry can set vars
   files:
     roles/r/tasks/main.yaml: "- { name: r, debug: { msg: \"{{ x }}\" } }\n"
     roles/r/defaults/main.yaml: "x: none\n"
@@ -178,7 +178,7 @@
       roles: [r, { role: r, vars: { x: 2 } }]
       tasks: [{ name: after, debug: { msg: "{{ x }}" } }]
 
-- name: the names of the play's roles, and of those that they depend on
+- name: the role name variables list the roles of the play and their dependencies
   files:
     roles/one/meta/main.yaml: "dependencies: [below]\n"
     roles/two/meta/main.yaml: "dependencies: [below, one]\n"
@@ -190,7 +190,7 @@
   play: |
     - { hosts: web, gather_facts: false, roles: [one, two] }
 
-- name: a variable of the play or of a role names those of the tasks that use it
+- name: a play or role variable can refer to variables of the task that uses it
   files:
     roles/r/defaults/main.yaml: "path: \"/x/{{ part }}/{{ item }}\"\n"
     roles/r/tasks/main.yaml: |
@@ -206,7 +206,7 @@
         - { name: two, debug: { msg: "{{ greeting }}" }, vars: { who: "{{ other }}", other: deep } }
         - { block: [{ name: three, debug: { msg: "{{ greeting }}" } }], vars: { who: block } }
 
-- name: the controller is a host that no inventory names
+- name: localhost is available without an inventory entry
   play: |
     - hosts: localhost
       gather_facts: false
@@ -218,7 +218,7 @@
       tasks:
         - { name: told, debug: { msg: "{{ hostvars.localhost.kept }}" } }
 
-- name: arguments under args, and what failed_when registers
+- name: args supplies module arguments, and failed_when registers failed_when_result
   play: |
     - hosts: web
       gather_facts: false
