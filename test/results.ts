@@ -61,8 +61,6 @@ function failuresOf(file: JsonReport['testResults'][number]): Failure[] {
 const allowedSkips = [
   // Skipped if the machine already has swap or runs systemd.
   'test/unit/modules/system/swap.test.ts',
-  // Some configurations need a newer OpenSSH than Debian 12 has.
-  'test/unit/transport/ssh/config/configurations.test.ts',
 ]
 
 function forbiddenSkips(file: JsonReport['testResults'][number]): Failure[] {

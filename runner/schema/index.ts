@@ -29,7 +29,8 @@ const makers: Readonly<Record<SchemaName, (library: Library) => Schema>> = {
     items: {
       anyOf: [
         { ...object('play'), required: ['hosts'] },
-        playbookHeader(),
+        { ...playbookHeader(), required: ['description'] },
+        { ...playbookHeader(), required: ['part'] },
         { ...object('import_playbook'), required: ['import_playbook'] },
         {
           ...object('import_playbook', {
@@ -90,7 +91,6 @@ const playbookHeader = (): Schema => ({
       additionalProperties: { type: 'string' },
     },
   },
-  anyOf: [{ required: ['description'] }, { required: ['part'] }],
   additionalProperties: false,
 })
 

@@ -49,6 +49,12 @@ const valid: Readonly<Record<string, readonly object[]>> = {
   node_conformance_host: [{}],
   k3s_key_check: [{ binaries: ['/bin/true'], role: 'server', keys: ['x'] }],
   k3s_log: [{ unit: 'x' }],
+  k3s_service_state: [
+    {
+      ...{ unit: 'x', init: 'openrc', binary: '$DIR/f', release_binary: '$DIR/g' },
+      ...{ config_dir: '$DIR/d', data_dir: '$DIR/d', systemd_dir: '$DIR/d' },
+    },
+  ],
   k3s_start: [{ unit: 'x', timeout: 1 }],
   k8s_manifest: [{ definition: { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'x' } } }],
   k8s_wait: [{ api: true }, { node: 'x', version: 'x' }],

@@ -83,6 +83,8 @@ describe('compatibility with the first release', () => {
   it('still accepts every role variable in that inventory', () => {
     const roles = shippedRoles()
     const options = new Map<string, ArgumentOption>(roles.flatMap((role) => Object.entries(optionsOf(role))))
+    const { former_names } = parse(read('../../../roles/tsplay_aliases/meta/main.yaml'))
+    for (const [name, former] of Object.entries<string>(former_names)) options.set(former, options.get(name)!)
     const { k3s_cluster } = parse(read('inventory.yaml'))
     const variables = Object.entries(k3s_cluster.vars).filter(([name]) => !name.startsWith('ansible_'))
     expect(variables.length).toBeGreaterThan(100)

@@ -1,5 +1,5 @@
 import { defineModule, z } from 'tsplay'
-import { joinWords, mustRun, outputText, path, shellScript } from 'tsplay/kit'
+import { expandPath, findPath, joinWords, mustRun, outputText, path, shellScript } from 'tsplay/kit'
 import { unit } from '../lib/log.js'
 
 const args = z.strictObject({
@@ -21,7 +21,9 @@ const script = shellScript(
   'k3s-service-state',
   'probe',
   ['unit', 'init', 'binary', 'release', 'config', 'agent', 'dropins', 'files'],
-  `[ -e "$release" ] || release=$binary
+  `${expandPath}${findPath}fs_expand "$config"
+config=$fs_path
+[ -e "$release" ] || release=$binary
 {
   stat -c '%s %Y %i' "$release"
   eval "set -- $files"
@@ -35,7 +37,7 @@ const script = shellScript(
   [ $# -eq 0 ] || sha256sum "$@"
 } 2>/dev/null | sha256sum | cut -d ' ' -f 1
 loaded='' stage='' previous='' running=no
-if [ -r "$config/.tsplay-loaded" ]; then { read -r loaded; read -r stage; } <"$config/.tsplay-loaded"; fi
+if fs_find "$config/.tsplay-loaded"; then { read -r loaded; read -r stage; :; } <"$config/.tsplay-loaded" || exit 1; fi
 if [ -r "$config/.tsplay-left" ]; then read -r previous <"$config/.tsplay-left"; fi
 is_active_and_enabled() {
   if [ "$init" = openrc ]; then

@@ -11,5 +11,5 @@
     cd $DIR && mkdir etc && echo a >k3s && echo b >etc/config.yaml && echo c >'my file'
     { stat -c '%s %Y %i' $DIR/k3s; sha256sum "$DIR/my file" $DIR/etc/config.yaml; } | sha256sum | cut -d ' ' -f 1 >etc/.tsplay-loaded
     echo started >>etc/.tsplay-loaded
-  args: { <<: *args, files: [$DIR/my file, $DIR/absent] }
+  args: { unit: absent-k3s, init: openrc, binary: $DIR/k3s, release_binary: $DIR/k3s-v1, config_dir: $DIR/etc, data_dir: $DIR/data, systemd_dir: $DIR/units, files: [$DIR/my file, $DIR/absent] }
   expect: { change: none, result: { outdated: false, ready: false } }

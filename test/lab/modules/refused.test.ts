@@ -9,6 +9,7 @@ import { applyOrPredict, planModule, validate } from '../../../runner/engine/tas
 import { UnknownError } from '../../../runner/engine/task/unknown.js'
 import { ModuleFailure } from '../../../runner/modules/kit/module.js'
 import { localController } from '../../support/cases.js'
+import { validArguments } from '../../support/hostile.js'
 import { findModule, modules } from '../../support/library.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
@@ -46,6 +47,7 @@ const f = '/srv/refused/f'
 const none = '/srv/none/such'
 const nobody = { owner: 'no-such-user' }
 const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyZ'
+const k3sService = validArguments().find(({ module }) => module.name === 'k3s_service_state')!.args
 
 type Row = readonly [module: string, args: object, says: string]
 
@@ -83,6 +85,7 @@ const rows: readonly Row[] = [
   ['group', { name: 'debian', state: 'absent' }, 'the primary group of the user debian'],
   ['ini_file', { path: none, section: 'a', option: 'b', value: 'c', create: false }, 'does not exist'],
   ['iptables', { chain: 'NONE', protocol: 'tcp', jump: 'ACCEPT' }, 'the chain filter NONE does not exist'],
+  ['k3s_service_state', { ...k3sService, config_dir: f }, `not a directory: ${f}`],
   ['lineinfile', { path: none, line: 'x' }, 'does not exist'],
   ['locale_gen', { name: 'xx_XX.UTF-8' }, ''],
   ['make', { chdir: none }, 'does not exist'],

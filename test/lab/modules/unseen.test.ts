@@ -54,6 +54,7 @@ const f = `${shut}/f`
 const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyZ'
 const mounted = { path: '/mnt/a', src: 'a', fstype: 'tmpfs', state: 'present' }
 const apt = '/etc/apt/sources.list.d'
+const k3sService = validArguments().find(({ module }) => module.name === 'k3s_service_state')!.args
 
 /** Tasks for a user who cannot access `shut`, or `place` if the module uses a fixed path. */
 const hidden: readonly (readonly [module: string, args: object, place?: string])[] = [
@@ -109,6 +110,7 @@ const hidden: readonly (readonly [module: string, args: object, place?: string])
   ['openssl_dhparam', { path: f }],
   ['htpasswd', { path: f, name: 'a', password: 'b' }],
   ['make', { chdir: `${shut}/d` }],
+  ['k3s_service_state', { ...k3sService, config_dir: shut }],
 ]
 
 /** The modules that read no path that this test can make inaccessible, each with the reason. */

@@ -88,7 +88,7 @@ test.each(Object.keys(modules))('%s has cases for both kinds of host, or a liste
     expect(cases).toEqual([])
     const text = existsSync(resolve(root, there[1])) ? readFileSync(resolve(root, there[1]), 'utf8') : ''
     expect(text, `${there[1]} is said to test it`).toContain(name)
-    expect(text, `${there[1]} runs it under each shell`).toContain('.each(shellNames)')
+    expect(text, `${there[1]} runs it under each shell`).toMatch(/\.each\((?:shellNames|slowTestShells)\)/)
     return
   }
   expect(cases.length, 'test/cases has none of it').toBeGreaterThan(0)

@@ -301,7 +301,7 @@ it.each([
   const ran = await checked(given)
   expect(ran.exitCode, ran.stderr).toBe(2)
   expect(ran.stdout).toContain(said)
-  expect(ran.trace.filter((line) => !line.endsWith(': ok'))).toEqual([
+  expect(ran.trace.filter((line) => !/: (?:ok|skipped)$/.test(line))).toEqual([
     'Check that the runtime can be installed h1: failed',
   ])
 })

@@ -64,6 +64,8 @@ it.each([
   ['playbook', '[{ hosts: all, tasks: [{ copy: { dest: /a, content: x } }] }]', true],
   ['playbook', '[{ hosts: all, task: [] }]', false],
   ['playbook', '[{ tasks: [] }]', false],
+  ['playbook', '[{ part: a, possible_values: { b: c } }]', true],
+  ['playbook', '[{ options: { a: b } }]', false],
   ['playbook', '[{ import_playbook: a.yaml, when: x }]', true],
   ['tasks', '[{ ansible.builtin.apt: { name: "{{ packages }}" }, become: "{{ x }}" }]', true],
   ['tasks', '[{ copy: { dst: /a } }]', false],

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { homedir, tmpdir, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
@@ -205,8 +205,9 @@ describe('ssh_config', () => {
 
   it('does not run Match exec if an earlier criterion fails', () => {
     const never = join(folder, 'never')
-    const { settings } = resolve(`Match host other exec "touch ${never}"\n  Port 1\nPort 2\n`)
-    expect(settings.port).toBe(22)
+    const config = `Match host other exec "touch ${never}"\n  Port 1\n`
+    expect([resolve(config).settings.port, existsSync(never)]).toEqual([22, false])
+    expect([resolve(config, 'other').settings.port, existsSync(never)]).toEqual([1, true])
   })
 
   it('runs each Match exec command only once', () => {
@@ -222,7 +223,8 @@ describe('ssh_config', () => {
     ['Match version OpenSSH_10.*\n  Port 1\n', 1],
     ['Match command "git *"\n  Port 1\n', 22],
     ['Match sessiontype exec\n  Port 1\n', 1],
-    ['Tag a\nMatch tagged a\n  Port 1\n', 1],
+    ['Host web\n  Tag a\nMatch tagged a\n  Port 1\n', 1],
+    ['Host db\n  Tag a\nMatch tagged a\n  Port 1\n', 22],
   ])('supports the Match criteria of OpenSSH 9.4 and later: %j', (config, port) => {
     expect(resolve(config).settings.port).toBe(port)
   })

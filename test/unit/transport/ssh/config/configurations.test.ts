@@ -40,10 +40,9 @@ const program = process.env.TSPLAY_SSH ?? 'ssh'
 const hasSsh = spawnSync(program, ['-V']).status === 0
 if (!hasSsh) console.warn('skipped: ssh is not installed')
 
-/** Runs `ssh -G` and returns a getter for each keyword's values, or undefined if this ssh is too old for the file. */
-function askSsh(file: string, host: string): ((keyword: string) => string[]) | undefined {
+/** Runs `ssh -G` and returns a getter for each keyword's values. */
+function askSsh(file: string, host: string): (keyword: string) => string[] {
   const { stdout, stderr, status } = spawnSync(program, ['-G', '-F', file, host], { encoding: 'utf8' })
-  if (status !== 0 && /Bad configuration option|Unsupported Match/.test(stderr)) return undefined
   if (status !== 0) throw new Error(stderr)
   const lines = stdout.split('\n').map((line) => /^(\S+) (.*)$/.exec(line) ?? [])
   return (keyword) => lines.filter(([, name]) => name === keyword).map(([, , value = '']) => value)
@@ -70,11 +69,10 @@ const yes = (value: boolean): string => (value ? 'yes' : 'no')
 const first = (values: readonly string[]): string | undefined => values[0]
 
 describe.skipIf(!hasSsh)('sample configurations resolve as with ssh -G', () => {
-  it.for(configurations)('$name: $host', ({ host, config }, { skip }) => {
+  it.each(configurations)('$name: $host', ({ host, config }) => {
     const file = join(folder, 'config')
     writeFileSync(file, config)
     const ssh = askSsh(file, host)
-    if (!ssh) return skip('this ssh is too old')
     const warnings: string[] = []
     const settings = resolveSettings(
       { name: host, connection: 'ssh', address: host, identityFiles: [], configFile: file },
