@@ -75,7 +75,7 @@ restart() {
   done
   for each; do wait_for_successor "$each" "$processes"; done
 }
-# Saves copies of the manifests, to detect manual edits later.
+# Saved copies of the manifests are used to detect manual edits.
 forget_manifests() {
   rm -rf /etc/kubernetes/tsplay/manifests
 }
