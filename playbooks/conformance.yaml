@@ -8,7 +8,7 @@
     conformance_skip: skip the tests that match this regular expression
     conformance_results: directory for the results (conformance)
 
-- name: Test the hosts as nodes
+- name: Run the node conformance test
   hosts: all
   become: true
   gather_facts: false

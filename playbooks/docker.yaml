@@ -14,7 +14,7 @@
   gather_facts: false
   any_errors_fatal: true
   pre_tasks:
-    - name: Check that there is one host
+    - name: Check that exactly one host is selected
       assert:
         that: ansible_play_hosts_all.length === 1
         fail_msg: "the cluster needs one Docker host, not <%= ansible_play_hosts_all.length %>: add --limit HOST. Nothing was changed"

@@ -12,7 +12,7 @@
   roles: [kube_distribution]
   tasks:
     # Each shard would resolve a channel separately, and could get a different release.
-    - name: Check that the inventory names the release
+    - name: Check that the inventory pins a version
       assert:
         that: kube_requested_release !== null
         fail_msg: set <%= kube_distribution %>_version, so that all hosts get the same release

@@ -32,7 +32,7 @@
     - import_role: { name: kube_remove, tasks_from: query-nodes }
     - import_role: { name: kube_remove, tasks_from: plan }
 
-    - name: Check that the limit includes the leaving host
+    - name: Check that the limit includes the host to remove
       fail: { msg: "--limit excludes <%= kube_removal.leave[0].host %>, so it would join again: add it to the limit. Nothing was changed" }
       run_once: true
       when: kube_removal.leave.some(node => node.ready && node.host !== null && !ansible_play_hosts_all.includes(node.host))
@@ -43,7 +43,7 @@
     - import_role: { name: kube_ownership, tasks_from: require }
       when: kube_staying.includes(inventory_hostname)
 
-- name: Check the leaving host
+- name: Check the host to remove
   hosts: <%= kube_leaving %>
   become: true
   gather_facts: false

@@ -54,7 +54,7 @@
     - meta: end_play
       when: kube_removal.leave.length === 0
 
-    - name: Group the leaving hosts
+    - name: Group the hosts to remove
       group_by: { key: kube_leave }
       when: kube_leaving_node !== null
 

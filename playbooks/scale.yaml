@@ -76,7 +76,7 @@
   gather_facts: false
   roles: [node_prep, container_runtime, cgroup_driver]
 
-- name: Check the leaving hosts, and find leftovers on former nodes
+- name: Check the hosts to remove, and find leftovers on former nodes
   hosts: <%= kube_former_nodes %>
   become: true
   gather_facts: false

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Removes the cluster from its hosts, after reset.yaml has asked for confirmation.
 
-- name: Check that no remaining cluster needs the hosts
+- name: Check that the hosts are safe to reset
   hosts: <%= k3s_hosts %>
   become: true
   gather_facts: false

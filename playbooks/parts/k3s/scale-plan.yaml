@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Checks the hosts that scale.yaml has selected to join.
 
-- name: Check the release and the settings of the joining hosts
+- name: Check the release and settings of the joining hosts
   hosts: <%= kube_checked_nodes.filter(host => k3s_nodes.includes(host)) %>
   become: true
   gather_facts: false

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Upgrades the servers one at a time, then the agents in batches.
 
-- name: Find the hosts that have k3s
+- name: Find the hosts with k3s installed
   hosts: <%= k3s_hosts %>
   become: true
   gather_facts: true
@@ -38,7 +38,7 @@
   tasks:
     - import_role: { name: k3s_agent, tasks_from: upgrade }
 
-- name: Uncordon the nodes of an interrupted upgrade
+- name: Uncordon nodes left cordoned by an interrupted upgrade
   hosts: <%= k3s_hosts %>
   become: true
   roles: [k3s_cluster]

@@ -13,7 +13,7 @@
 
     - include_role: { name: kubeadm_cluster, tasks_from: plan }
 
-    - name: Keep the plan for the patterns of later plays
+    - name: Store the plan for later plays
       group_by: { key: kubeadm_planned }
 
 - name: Prepare the nodes

@@ -44,6 +44,6 @@
   any_errors_fatal: true
   roles: [kubeadm_cluster]
   tasks:
-    - name: Remove the record of the reboot
+    - name: Remove the reboot marker
       file: { path: /etc/kubernetes/tsplay/rebooted, state: absent }
       changed_when: false

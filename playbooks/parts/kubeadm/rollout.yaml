@@ -10,7 +10,7 @@
   tasks:
     - include_role: { name: kubeadm_node, tasks_from: init }
 
-- name: Check the new etcd, and save the data
+- name: Check the new etcd version and take a snapshot
   hosts: "<%= kubeadm_steps.changes_etcd ? [kubeadm_steps.api_host] : [] %>"
   become: true
   gather_facts: false
@@ -34,7 +34,7 @@
   tasks:
     - include_role: { name: kubeadm_node, tasks_from: restart-runtime }
 
-- name: Change the control planes, one at a time
+- name: Update the control plane nodes, one at a time
   hosts: <%= [...kubeadm_steps.upgrade ?? [], ...kubeadm_steps.configure ?? []] %>
   become: true
   gather_facts: false
@@ -44,7 +44,7 @@
   tasks:
     - include_role: { name: kubeadm_node, tasks_from: control-plane }
 
-- name: Upload the settings
+- name: Upload the kubeadm configuration
   hosts: <%= kubeadm_steps.upload ?? [] %>
   become: true
   gather_facts: false

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Translates an inventory of kubespray, and reports a missing group of servers.
 
-- name: Read the inventory of kubespray
+- name: Read the kubespray inventory
   hosts: "<%= kubeadmKubesprayHosts({ groups, hostvars, server_group: vars.server_group }) %>"
   gather_facts: false
   any_errors_fatal: true

@@ -4,7 +4,7 @@
 # kube_reads: all or servers            the hosts to read; default all
 # kube_refuses: all, servers or none    the hosts that must be empty or belong to this cluster; default all
 # kube_configures: false                roles use the settings of installed nodes, not those of the inventory
-- name: Find out whose installation each host has
+- name: Detect which cluster each host belongs to
   hosts: "<%= vars.kube_reads === 'servers' ? server_group : kube_hosts %>"
   become: true
   gather_facts: false

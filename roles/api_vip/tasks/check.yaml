@@ -8,7 +8,7 @@
     fail_msg: "a new server of api_vip changes all servers: run this without --limit"
     quiet: true
 
-- name: Check that no other machine has api_vip
+- name: Check that api_vip is not already in use
   command: { argv: [sh, -c, 'command -v ping >/dev/null && ping -c 1 -W 1 "$0"', <%= api_vip %>], expand_argument_vars: false }
   check_mode: false
   changed_when: false

@@ -11,12 +11,12 @@
   register: api_vip_packages
 
 # The role installs separate units, so it never changes an existing HAProxy or keepalived configuration.
-- name: Disable the services of the new packages
+- name: Disable the default HAProxy and keepalived services
   service: { name: <%= item.item.package %>, state: stopped, enabled: false }
   loop: <%= api_vip_packages.results.filter(result => result.changed) %>
   loop_control: { label: <%= item.item.package %> }
 
-- name: Let HAProxy use the ports of the API
+- name: Allow HAProxy to use the API ports in SELinux
   seboolean: { name: haproxy_connect_any, state: true, persistent: true }
   when: facts.selinux !== 'disabled'
 
@@ -25,13 +25,13 @@
   loop: <%= api_vip_services %>
   loop_control: { label: <%= item.config %> }
 
-- name: Write the units
+- name: Write the systemd units
   copy: { src: <%= item.name %>.service, dest: '/etc/systemd/system/<%= item.name %>.service', mode: '0644' }
   loop: <%= api_vip_services %>
   loop_control: { label: <%= item.name %> }
   register: api_vip_units
 
-- name: Compare the settings with those that the services have read
+- name: Check whether the services need a reload
   inspect: { script: '[ ! -e "/run/$1/loaded" ] || cmp -s "$2" "/run/$1/loaded" || echo outdated', argv: [<%= item.name %>, <%= item.config %>] }
   loop: <%= api_vip_services %>
   loop_control: { label: <%= item.name %> }
@@ -48,6 +48,6 @@
   loop: <%= api_vip_services %>
   loop_control: { label: <%= item.name %> }
 
-- name: Wait until a server has the address
+- name: Wait until the virtual IP is reachable
   wait_for: { host: <%= api_vip %>, port: <%= api_port %>, timeout: 60 }
   when: "!ansible_check_mode"

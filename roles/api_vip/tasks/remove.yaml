@@ -5,7 +5,7 @@
   loop_control: { label: <%= item.name %> }
 
 # The file that facts.api_vip checks is deleted last.
-- name: Delete their units and settings
+- name: Delete the systemd units and configuration files
   file: { path: <%= item %>, state: absent }
   loop: <%= api_vip_services.toReversed().flatMap(service => [`/etc/systemd/system/${service.name}.service`, service.config]) %>
   register: api_vip_deleted

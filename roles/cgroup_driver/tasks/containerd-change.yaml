@@ -2,10 +2,10 @@
   vars: { cgroup_file: /etc/containerd/config.toml, cgroup_text: <%= cgroup_containerd_wanted %> }
 
 # Ubuntu's package does not create this directory.
-- name: Create the directory of containerd's settings
+- name: Create the containerd configuration directory
   file: { path: /etc/containerd, state: directory }
 
-- name: Write the settings of containerd
+- name: Write the containerd configuration
   copy:
     content: <%= cgroup_containerd_wanted %>
     dest: /etc/containerd/config.toml

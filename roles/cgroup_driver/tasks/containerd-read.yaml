@@ -1,4 +1,4 @@
-- name: Read the settings of containerd
+- name: Read the containerd configuration
   slurp: { src: /etc/containerd/config.toml }
   failed_when: false
   no_log: <%= Object.keys(vars.cgroup_registries?.logins ?? {}).length > 0 %>

@@ -1,4 +1,4 @@
-- name: Read the settings of CRI-O
+- name: Read the CRI-O configuration
   slurp: { src: <%= cgroup_crio_path %> }
   failed_when: false
   register: cgroup_crio_file

@@ -5,11 +5,11 @@
 - include_tasks: vacate.yaml
   when: "!['', kube_cgroup_driver].includes(cgroup_driver_now)"
 
-- name: Create the directory of CRI-O's settings
+- name: Create the CRI-O drop-in directory
   file: { path: /etc/crio/crio.conf.d, state: directory, mode: '0755' }
 
 # The last drop-in takes precedence, and leaves all other settings unchanged.
-- name: Write the settings of CRI-O
+- name: Write the CRI-O configuration
   copy: { content: <%= cgroup_crio_wanted %>, dest: <%= cgroup_crio_path %>, mode: '0644' }
   register: cgroup_crio_written
 

@@ -3,10 +3,10 @@
 - import_tasks: remember.yaml
   vars: { cgroup_file: /etc/docker/daemon.json, cgroup_text: <%= cgroup_docker_text %> }
 
-- name: Create the directory of Docker's settings
+- name: Create the Docker configuration directory
   file: { path: /etc/docker, state: directory }
 
-- name: Write the settings of Docker
+- name: Write the Docker configuration
   copy: { content: <%= cgroup_docker_text %>, dest: /etc/docker/daemon.json, mode: '0644' }
 
 - name: Restart Docker

@@ -1,4 +1,4 @@
-- name: Read the settings of Docker
+- name: Read the Docker configuration
   slurp: { src: /etc/docker/daemon.json }
   failed_when: false
   register: cgroup_docker_file

@@ -16,5 +16,5 @@
   delay: 1
   register: cgroup_kubelet
 
-- name: Keep both cgroup drivers
+- name: Store the cgroup drivers of the runtime and the kubelet
   set_fact: { cgroup_effective: { runtime: <%= cgroup_driver_now %>, kubelet: <%= cgroup_kubelet_now %> } }

@@ -1,4 +1,4 @@
-- name: Check that the kernel accounts for memory
+- name: Check that the memory cgroup controller is enabled
   assert:
     that: facts.cgroup.controllers.includes('memory')
     fail_msg: >-

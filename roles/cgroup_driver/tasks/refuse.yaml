@@ -1,5 +1,5 @@
 # Rejects changes that would orphan the pods of a running node. Preflight also runs this file, before any host is changed.
-- name: Check that the init supports the cgroup driver
+- name: Check that the init system supports the cgroup driver
   assert:
     that: kube_cgroup_driver !== 'systemd' || facts.init === 'systemd'
     fail_msg: 'cgroup_driver is systemd, but the init of this host is <%= facts.init %>: use auto or cgroupfs'
@@ -7,7 +7,7 @@
 - include_role: { name: kube_distribution, tasks_from: runtime-in-use }
 
 # A distribution sets the same driver for its bundled containerd and its kubelet, unless a containerd template overrides it.
-- name: Check the cgroup driver of the distribution's own containerd
+- name: Check the cgroup driver of the embedded containerd
   assert:
     that: cgroup_own.length === 0 || cgroup_driver === 'auto' || cgroup_own.includes('runtime ' + (kube_cgroup_driver === 'systemd'))
     fail_msg: >-

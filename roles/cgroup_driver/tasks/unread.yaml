@@ -1,5 +1,5 @@
 # Files newer than the socket were changed after the runtime started. Callers can add files in cgroup_runtime_files.
-- name: Find settings that the runtime has not read
+- name: Find configuration files changed since the runtime started
   inspect:
     script: 'socket=$1; shift; find "$@" -newer "$socket" 2>/dev/null; exit 0'
     argv: <%= [...cgroup_socket_and_file[container_runtime], ...vars.cgroup_runtime_files ?? []] %>

@@ -1,6 +1,6 @@
 - import_tasks: guard.yaml
 
-- name: Move the pods away and stop the service
+- name: Evict the pods and stop the service
   when: kube_installed.service === 'active' && vars.kube_drained_before !== true
   block:
     - include_role: { name: kube_node, tasks_from: before }
@@ -14,5 +14,5 @@
       service: { name: <%= kube_unit %>, state: stopped }
 
     # The distribution uncordons the node once its service has started again and the node is Ready.
-    - name: Uncordon the node after the next start
+    - name: Mark the node to be uncordoned after the next start
       set_fact: { kube_drained_before: true }

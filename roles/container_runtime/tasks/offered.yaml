@@ -1,5 +1,5 @@
 # Preflight runs this file, because Enterprise Linux lacks some of the default packages.
-- name: Ask dnf for the default packages
+- name: Check that dnf provides the default packages
   script: offered.sh <%= container_runtime_asked.map(quote).join(' ') %>
   vars:
     container_runtime_asked:

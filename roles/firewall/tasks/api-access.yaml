@@ -7,7 +7,7 @@
   failed_when: false
   register: firewall_api_access
 
-- name: Read the address that this machine connects from
+- name: Detect the source address of this machine
   shell: echo "${SSH_CONNECTION%% *}"
   become: false
   check_mode: false

@@ -6,14 +6,14 @@
   systemd: { name: firewalld, state: started, enabled: true }
   when: firewall_starts === 'firewalld'
 
-- name: Read the policies of firewalld
+- name: Read the firewalld policies
   command: firewall-cmd --list-all-policies
   check_mode: false
   changed_when: false
   failed_when: firewall_policies.rc !== 0 && !(ansible_check_mode && firewall_starts === 'firewalld')
   register: firewall_policies
 
-- name: Plan the policies of firewalld
+- name: Plan the firewalld policies
   kube_firewall_plan:
     cluster: <%= firewall_cluster %>
     comment: <%= firewall_comment %>
@@ -21,7 +21,7 @@
   register: firewall_plan
 
 # These separate policies apply before all zones and only accept traffic, so the zones need no changes.
-- name: Write the policies of firewalld
+- name: Write the firewalld policies
   template: { src: policy.xml.ejs, dest: '/etc/firewalld/policies/<%= item %>.xml', mode: '0644' }
   loop: <%= Object.keys(firewall_plan.firewalld.policies) %>
   vars: { firewall_policy: <%= item %> }

@@ -1,8 +1,8 @@
-- name: Read the rules of nftables
+- name: Read the nftables rules
   nftables: { state: info, table: <%= firewall_nft_table %>, dest: <%= firewall_nft_file %> }
   register: firewall_nft_now
 
-- name: Plan the rules of nftables
+- name: Plan the nftables rules
   kube_firewall_plan:
     cluster: <%= firewall_cluster %>
     comment: <%= firewall_comment %>
@@ -10,7 +10,7 @@
     nftables: <%= firewall_nft_now.rules %>
   register: firewall_plan
 
-- name: Close the ports that only nodes may use
+- name: Restrict the cluster ports to the nodes
   nftables:
     table: <%= firewall_nft_table %>
     dest: <%= firewall_nft_file %>

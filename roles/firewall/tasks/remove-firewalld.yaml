@@ -1,4 +1,4 @@
-- name: Delete the policies of firewalld
+- name: Delete the firewalld policies
   file: { path: '/etc/firewalld/policies/<%= item %>', state: absent }
   loop: [tsplay-k3s.xml, tsplay-k3s.xml.old, tsplay-k3s-fwd.xml, tsplay-k3s-fwd.xml.old]
   register: firewall_deleted

@@ -1,19 +1,19 @@
 # Removes this role's rules from every firewall on the host. The SSH rule and unrelated rules are kept.
-- name: Read the rules of ufw
+- name: Read the ufw rules
   ufw: { state: "<%= facts.firewall.ufw === 'active' ? 'enabled' : 'disabled' %>" }
   check_mode: true
   changed_when: false
   register: firewall_now
   when: facts.firewall.ufw !== 'absent'
 
-- name: Find the rules of ufw to delete
+- name: Find the ufw rules to delete
   kube_firewall_plan:
     comment: <%= firewall_comment %>
     ssh_port: <%= firewall_ssh_port %>
     ufw: <%= firewall_now.rules ?? [] %>
   register: firewall_plan
 
-- name: Delete the rules of ufw
+- name: Delete the ufw rules
   script: ufw.sh <%= [firewall_comment, ...firewall_plan.ufw].map(word => quote(word)).join(' ') %>
   when: firewall_plan.ufw.length > 0
 

@@ -1,11 +1,11 @@
 # Requests the current state, so the module changes nothing and only reports the rules.
-- name: Read the rules of ufw
+- name: Read the ufw rules
   ufw: { state: "<%= firewall_starts === 'ufw' ? 'disabled' : 'enabled' %>" }
   check_mode: true
   changed_when: false
   register: firewall_now
 
-- name: Plan the rules of ufw
+- name: Plan the ufw rules
   kube_firewall_plan:
     cluster: <%= firewall_cluster %>
     comment: <%= firewall_comment %>
@@ -22,7 +22,7 @@
     insert: 1
   when: "!kubeAllowsSsh({ firewall_now, firewall_ssh_port })"
 
-- name: Update the rules of ufw
+- name: Update the ufw rules
   script: ufw.sh <%= [firewall_comment, ...firewall_plan.ufw].map(word => quote(word)).join(' ') %>
   when: firewall_plan.ufw.length > 0
 

@@ -1,8 +1,8 @@
 # Runs before tsplay replaces any file written by another installer.
-- name: Keep the files of the former installer
+- name: Back up the files of the previous installer
   script: keep.sh <%= quote(k3s_config_dir) %> <%= quote(facts.k3s.unit) %> <%= quote(systemd_dir) %> <%= quote(facts.k3s.data_dir) %>
   register: k3s_former_files
 
-- name: Show where the former files are
+- name: Show the location of the backed-up files
   debug: { msg: "the former service and configuration are in <%= k3s_former_files.stdout %>" }
   when: "!ansible_check_mode"

@@ -17,7 +17,7 @@
   copy: { content: "<%= toJson(k3s_backup_manifest, 2) + '\\n' %>", dest: '<%= k3s_backup_part %>/manifest.json', mode: '0600' }
 
 # Two backups can have the same timestamp, so the later one gets a numeric suffix.
-- name: Name the complete backup
+- name: Give the backup its final name
   shell: |
     name=$time count=2
     while [ -e "$folder/$name" ]; do name=$time-$count count=$((count + 1)); done

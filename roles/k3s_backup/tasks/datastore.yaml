@@ -5,7 +5,7 @@
   timeout: <%= k3s_snapshot_timeout %>
   when: k3s_is_backup_server && k3s_backup_kind === 'etcd'
 
-- name: Copy the data of SQLite, and start k3s again in any case
+- name: Back up the SQLite database while k3s is stopped
   when: k3s_is_backup_server && k3s_backup_kind === 'sqlite'
   block:
     - name: Stop k3s

@@ -14,7 +14,7 @@
   changed_when: false
   register: k3s_datastore
 
-- name: Check that a server with data answers
+- name: Check that a server with a datastore is running
   assert:
     that: k3s_backup_server !== null
     fail_msg: >-
@@ -31,20 +31,20 @@
     quiet: true
 
 # The backup contains the token, so an incomplete one is always deleted.
-- name: Make the backup
+- name: Create the backup
   block:
-    - name: Create the directory of the backup on the controller
+    - name: Create the backup directory on the controller
       file: { path: <%= item %>, state: directory, mode: '0700' }
       loop: <%= [kubeControllerPath(backup_dir), k3s_backup_folder, k3s_backup_part] %>
       delegate_to: localhost
       become: false
       run_once: true
 
-    - name: Find what interrupted backups have left on the server
+    - name: Find leftovers of interrupted backups on the server
       find: { paths: <%= k3s_data_dir %>, patterns: tsplay-backup.*, file_type: directory }
       register: k3s_backup_leftovers
 
-    - name: Remove what interrupted backups have left on the server
+    - name: Remove leftovers of interrupted backups from the server
       file: { path: <%= item %>, state: absent }
       loop: <%= k3s_backup_leftovers.files.map(file => file.path) %>
 

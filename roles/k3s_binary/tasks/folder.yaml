@@ -1,7 +1,7 @@
 - include_tasks: files.yaml
   when: vars.k3s_files_of_release?.release !== k3s_release_asked
 
-- name: Create the directory of the images
+- name: Create the image directory
   file: { path: '<%= k3s_data_dir %>/agent/images', state: directory, mode: '0755' }
   when: k3s_images.length > 0
 
@@ -18,7 +18,7 @@
   when: k3s_copies.stdout !== 'same'
   register: k3s_copied
 
-- name: Record the copies
+- name: Record the copied files
   script: copies.sh record <%= k3s_copies_words.map(quote).join(' ') %>
   changed_when: false
   when: k3s_copies.stdout !== 'same' && !ansible_check_mode

@@ -5,6 +5,6 @@
   when: "!ansible_check_mode"
   register: k3s_imported
 
-- name: Warn of images that the container runtime does not get
+- name: Warn about images that were not imported
   debug: { msg: "<%= k3s_imported.stdout.split('\\n').filter(line => line.startsWith('warning: ')).join('; ') %>" }
   when: "!ansible_check_mode && k3s_imported.stdout.includes('warning: ')"

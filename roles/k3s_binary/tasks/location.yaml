@@ -2,7 +2,7 @@
   file: { path: <%= k3s_server_location %>, state: directory, mode: '0755' }
   when: k3s_server_location !== '/var/lib/rancher/k3s'
 
-- name: Link the usual data directory to it
+- name: Link the default data directory to the custom one
   file: { path: <%= item.path %>, state: <%= item.state %>, src: <%= item.src ?? omit %> }
   loop:
     - { path: /var/lib/rancher, state: directory }

@@ -1,6 +1,6 @@
 - import_tasks: location.yaml
 
-- name: Create the directory of the binary
+- name: Create the binary directory
   file: { path: <%= k3s_bin_dir %>, state: directory }
   when: facts.k3s.installed === null
 
@@ -12,7 +12,7 @@
   when: airgap_dir === null && (k3s_release === null || facts.k3s.installed !== k3s_release)
 
 # If another release is already installed, k3s_service switches to the new one when it restarts the node.
-- name: Make this release the installed one
+- name: Activate the release
   file: { path: <%= k3s_binary_path %>, src: <%= k3s_release_path %>, state: hard, force: true }
   when: facts.k3s.installed === null && k3s_release_path !== k3s_binary_path
 

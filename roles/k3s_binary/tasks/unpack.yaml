@@ -7,7 +7,7 @@
   failed_when: false
   when: k3s_is_first_server
 
-- name: Begin to unpack k3s
+- name: Unpack k3s in the background
   command: { argv: "<%= ['systemd-run', '--no-block', ...k3s_unpack_arguments] %>" }
   changed_when: false
   failed_when: false

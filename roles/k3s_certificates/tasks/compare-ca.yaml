@@ -6,7 +6,7 @@
   become: false
   register: k3s_ca_new
 
-- name: Read the present CAs
+- name: Read the current CAs
   slurp: { src: "<%= kube_is_server ? k3s_data_dir + '/server/tls' : k3s_data_dir + '/agent' %>/<%= item %>" }
   loop: <%= k3s_ca_certificates %>
   register: k3s_ca_present
@@ -15,7 +15,7 @@
   k3s_ca_changes: { files: <%= k3s_ca_pairs %> }
   register: k3s_ca_changes
 
-- name: Read the new key of the service accounts
+- name: Read the new service account key
   slurp: { src: <%= k3s_ca_folder %>/service.key }
   delegate_to: localhost
   become: false
@@ -23,7 +23,7 @@
   when: kube_is_server && k3s_ca_names.includes('service.key')
   register: k3s_service_key_given
 
-- name: Compute the checksum of the present key
+- name: Compute the checksum of the current key
   stat: { path: <%= k3s_data_dir %>/server/tls/service.key, get_checksum: true }
   when: kube_is_server
   register: k3s_service_key_stat

@@ -1,8 +1,8 @@
-- name: Remove the record of the rotation
+- name: Remove the rotation marker
   file: { path: <%= k3s_rotation_file %>, state: absent }
 
 # Old kubeconfigs keep working until their client certificate expires.
-- name: Show what is left to do
+- name: Show the next steps
   debug:
     msg: >-
       all hosts have new certificates. Fetch other copies of the kubeconfig again (kubeconfig.yaml)

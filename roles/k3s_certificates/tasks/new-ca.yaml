@@ -1,4 +1,4 @@
-- name: Remember the server that gets the new files first
+- name: Select the server to update first
   set_fact: { k3s_ca_chosen: "<%= k3s_answering[0] ?? null %>" }
 
 - name: Check that a server answers
@@ -16,7 +16,7 @@
   when: ca_dir !== null
   register: k3s_ca_files
 
-- name: Check that there are new CAs
+- name: Check that ca_dir contains CA files
   assert:
     that: ca_dir === null || k3s_ca_names.length > 0
     fail_msg: >-
@@ -30,7 +30,7 @@
 
 - import_tasks: compare-ca.yaml
 
-- name: Refuse CAs that disconnect the nodes without confirmation
+- name: Require confirmation for CAs that disconnect the nodes
   assert:
     that: "!k3s_ca_disrupts || (force && (confirm === cluster_context || ansible_check_mode))"
     fail_msg: >-

@@ -1,7 +1,7 @@
 - name: Stop k3s
   service: { name: <%= k3s_unit %>, state: stopped, timeout: <%= k3s_stop_timeout %> }
 
-- name: Start the servers that have the data
+- name: Start the datastore servers
   k3s_start: { timeout: <%= k3s_start_timeout %> }
   when: k3s_server_role !== 'control-plane'
 

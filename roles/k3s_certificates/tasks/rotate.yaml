@@ -1,8 +1,8 @@
-- name: Check whether an interrupted run has finished this host
+- name: Check whether an interrupted run already rotated the certificates
   stat: { path: <%= k3s_rotation_file %> }
   register: k3s_rotation_stat
 
-- name: Make new keys and certificates
+- name: Generate new keys and certificates
   when: k3s_rotation_stat.stat?.exists !== true
   block:
     - include_role: { name: kube_node, tasks_from: before }
@@ -11,7 +11,7 @@
 
     - include_role: { name: k3s_power, tasks_from: spare.yaml }
 
-    - name: Rotate the certificates, and start k3s in any case
+    - name: Rotate the certificates while k3s is stopped
       block:
         - name: Stop k3s
           service: { name: <%= k3s_unit %>, state: stopped, timeout: <%= k3s_stop_timeout %> }
@@ -30,7 +30,7 @@
       vars: { cluster_node_action: restart }
       when: cluster_after_node !== null
 
-    - name: Record that this host is finished
+    - name: Write the rotation marker
       copy: { content: '', dest: <%= k3s_rotation_file %>, mode: '0600' }
 
 - include_role: { name: k3s_server, tasks_from: kubeconfigs }

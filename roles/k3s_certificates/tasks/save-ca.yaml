@@ -14,7 +14,7 @@
       loop: <%= k3s_ca_names.filter(name => !k3s_ca_unchanged.includes(name.replace(/\.key$/, '.crt'))) %>
       no_log: true
 
-    - name: Copy the new key of the service accounts
+    - name: Copy the new service account key
       copy: { content: <%= k3s_service_key_text %>, dest: <%= k3s_ca_temporary.path %>/tls/service.key, mode: '0600' }
       no_log: true
       when: service_account_key

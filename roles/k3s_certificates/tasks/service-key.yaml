@@ -1,15 +1,15 @@
 # The new key is saved until all servers have it, so an interrupted rotation resumes with the same key.
-- name: Read the new key of an interrupted rotation
+- name: Read the key saved by an interrupted rotation
   slurp: { src: <%= k3s_service_key_file %> }
   no_log: true
   failed_when: false
   register: k3s_service_key_begun
 
-- name: Make a new key
+- name: Create a new service account key
   when: inventory_hostname === k3s_ca_first && k3s_service_key_kept === null
   no_log: true
   block:
-    - name: Read the present keys
+    - name: Read the current keys
       slurp: { src: <%= k3s_server_data_dir %>/server/tls/service.key }
       register: k3s_service_key_present
 

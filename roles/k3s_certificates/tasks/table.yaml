@@ -1,4 +1,4 @@
-- name: Compare the certificates with the date
+- name: Check the expiry of the certificates
   k3s_certificates: { nodes: <%= k3s_certificate_nodes %>, min_days: <%= min_days %>, all: <%= all %> }
   register: k3s_expiry
 

@@ -1,6 +1,6 @@
 - include_role: { name: kube_node, tasks_from: check }
 
-- name: Look for variables without effect
+- name: Check for unused variables
   k3s_unused_variables:
     names: <%= unique(ansible_play_hosts.flatMap(host => Object.getOwnPropertyNames(hostvars[host]))) %>
 

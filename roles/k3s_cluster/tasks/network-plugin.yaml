@@ -4,7 +4,7 @@
   delegate_to: <%= k3s_kubectl_host %>
   when: k3s_is_node && !k3sReadyNodes({ k3s_seen_nodes }).includes(k3s_node_name) && k3s_may_install_network
 
-- name: Show that the cluster needs a network plugin
+- name: Report that the cluster needs a network plugin
   debug: { msg: "flannel-backend is none, so the nodes are NotReady until you install a network plugin, for example with cluster_charts" }
   run_once: true
   when: "!k3s_may_install_network && k3s_awaits_network"

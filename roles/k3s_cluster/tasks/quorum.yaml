@@ -1,5 +1,5 @@
 # With three servers, etcd loses its quorum if one stops while another is down.
-- name: Wait until the other members of etcd work
+- name: Wait until the other etcd members are healthy
   k3s_cluster_info:
     without: <%= k3s_node_name %>
     kubectl: <%= k3s_kubectl %>

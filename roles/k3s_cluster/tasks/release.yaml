@@ -1,5 +1,5 @@
 # Determines k3s_release. Every role that checks or installs a release includes this file first. It runs once per host.
-- name: Read the releases of the servers that this run does not change
+- name: Read the releases of the servers outside this run
   inspect:
     script: '[ ! -e "$1" ] || exec "$1" --version'
     argv: ['<%= hostvars[item].k3s_binary_path %>']

@@ -5,5 +5,5 @@
   when: facts.k3s.role === 'server' && facts.k3s.service !== 'active'
   failed_when: false
 
-- name: Gather the facts of k3s again
+- name: Refresh the k3s facts
   setup: { gather_subset: ['!all', '!min', k3s] }

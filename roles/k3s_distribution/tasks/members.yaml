@@ -1,4 +1,4 @@
-- name: Read the members of etcd that are not nodes
+- name: List the agentless etcd members
   k3s_cluster_info: { kubectl: <%= k3s_kubectl %>, port: <%= k3s_listen_port %>, agentless: true, timeout: 10 }
   delegate_to: <%= k3s_api_servers.find(host => kube_status_running.includes(host)) ?? k3s_kubectl_host %>
   run_once: true

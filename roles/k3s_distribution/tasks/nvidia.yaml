@@ -1,5 +1,5 @@
 # k3s detects a newly installed runtime only after a restart, and only in the directories listed below.
-- name: Check whether the running k3s has found it
+- name: Check whether k3s has detected the NVIDIA runtime
   shell: |
     config=<%= quote(k3s_data_dir) %>/agent/etc/containerd/config.toml
     if [ -f "$config" ] && ! grep -q nvidia-container-runtime "$config"; then

@@ -1,9 +1,9 @@
-- name: Find the repository of k3s-selinux
+- name: Find the k3s-selinux repository
   k3s_selinux_repository: { os: <%= node_prep_os %> }
   when: node_prep_is_selinux
   register: k3s_selinux_found
 
-- name: Add the repository of k3s-selinux
+- name: Add the k3s-selinux repository
   yum_repository:
     name: rancher-k3s-common
     description: Rancher K3s Common

@@ -15,18 +15,18 @@
 - include_role: { name: k3s_adopt, tasks_from: keep }
   when: k3s_is_adopted && vars.k3s_former_files === undefined
 
-- name: Create the directories of the configuration
+- name: Create the configuration directories
   file: { path: <%= item.path %>, state: directory, mode: <%= item.mode %> }
   loop: <%= container_runtime_folders %>
   loop_control: { label: <%= item.path %> }
 
-- name: Copy the certificates of registries
+- name: Copy the registry certificates
   copy: { src: <%= item %>, dest: '<%= k3s_config_dir %>/registries.d/<%= basename(item) %>', mode: '0600', owner: root, group: root }
   loop: <%= registry_files %>
   register: container_runtime_certificates
 
 # Registries may hold passwords.
-- name: Write registries.yaml, settings and the template of containerd
+- name: Write registries.yaml, the runtime settings and the containerd template
   copy: { content: <%= item.content %>, dest: <%= item.dest %>, mode: '0600', owner: root, group: root }
   loop: <%= container_runtime_files %>
   loop_control: { label: <%= item.dest %> }

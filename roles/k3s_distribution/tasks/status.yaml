@@ -5,9 +5,9 @@
   changed_when: false
   register: kube_status_probe
 
-- name: Compare the files with what the running k3s has read
+- name: Check for configuration changes since k3s started
   include_role: { name: k3s_service, tasks_from: state }
   vars: { k3s_config: {}, k3s_release_path: <%= k3s_binary_path %> }
 
-- name: Keep the digests of the files
+- name: Store the configuration digests
   set_fact: { kube_digests: "<%= k3s_state.digest ? [k3s_state.digest, k3s_state.loaded_digest ?? 'nothing'] : [] %>" }

@@ -1,4 +1,4 @@
-- name: Find an image that the cluster has
+- name: Find an image that the cluster already uses
   command:
     argv: "<%= [...kube_verify_kubectl, '-n', 'kube-system', 'get', 'configmap', 'local-path-config', '-o', 'yaml'] %>"
   check_mode: false
@@ -6,6 +6,6 @@
   failed_when: false
   register: k3s_verify_storage
 
-- name: Choose the image of the test
+- name: Choose the test image
   set_fact:
     kube_test_image: "<%= k3sVerifyImage({ k3s_server_settings, k3s_verify_storage, kube_verify_nodes }) %>"

@@ -1,12 +1,12 @@
 # Runs on each remaining node. If the node joined through a server that is being removed, points its config to another server.
 # A running k3s already has the addresses of all servers, so the changed file is recorded as loaded, without a restart.
-- name: Gather the facts of k3s
+- name: Gather the k3s facts
   setup: {}
 
 - include_role: { name: k3s_service, tasks_from: state }
   vars: { k3s_config: {} }
 
-- name: Replace the server that leaves
+- name: Point the node at a remaining server
   replace:
     path: <%= item %>
     regexp: <%= k3s_leaving_url %>
@@ -20,12 +20,12 @@
   systemd: { daemon_reload: true }
   when: (k3s_server_url.results ?? []).some(({ changed, item }) => changed && /\.(service|conf)$/.test(item))
 
-- name: Remember what k3s had loaded
+- name: Store the digest of the loaded configuration
   set_fact:
     k3s_loaded_before: >-
       <%= k3s_server_url.changed && !k3s_state.outdated ? k3s_state.digest : '' %>
 
-- name: Count the new configuration as loaded
+- name: Update the digest of the loaded configuration
   when: k3s_loaded_before !== '' && !ansible_check_mode
   block:
     - include_role: { name: k3s_service, tasks_from: state }

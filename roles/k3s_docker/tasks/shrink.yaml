@@ -17,7 +17,7 @@
       k3s_docker_cluster: { cluster: <%= k3s_docker_request %>, shrink: true, timeout: <%= k3s_docker_timeout %> }
       register: k3s_docker_shrunk
   always:
-    - name: Uncordon the nodes that stay
+    - name: Uncordon the nodes that were not removed
       k8s_node: { name: <%= item %>, schedulable: true, kubectl: <%= k3s_docker.kubectl %> }
       loop: <%= k3s_docker.to_cordon %>
       when: vars.k3s_docker_shrunk === undefined

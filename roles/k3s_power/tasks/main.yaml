@@ -1,4 +1,4 @@
-- name: Check that an action is given
+- name: Check that an action is set
   assert:
     that: power !== null
     fail_msg: "power is not set: use stopped, started, restarted or rebooted"

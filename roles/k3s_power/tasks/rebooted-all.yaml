@@ -1,3 +1,3 @@
-- name: Remove the record of the reboot
+- name: Remove the reboot marker
   file: { path: <%= k3s_reboot_file %>, state: absent }
   changed_when: false

@@ -1,7 +1,7 @@
 - include_role: { name: k3s_health, tasks_from: outside }
   when: k3s_api_host === null
 
-- name: Check that the cluster works and knows the node
+- name: Check that the cluster is up and the node is registered
   assert:
     that: k3s_api_host !== null && (k3s_known_node !== null || !k3s_is_node)
     fail_msg: "<%= k3s_api_host === null ? k3s_no_server : 'the cluster has no node ' + k3s_node_name %>"
@@ -26,7 +26,7 @@
 - import_tasks: spare.yaml
   when: k3s_has_turn
 
-- name: Reboot the host, and uncordon its node whatever happens
+- name: Reboot the host, and always uncordon its node
   block:
     - name: Cordon the node
       k8s_node:
@@ -55,7 +55,7 @@
         test_command: "<%= facts.init === 'openrc' ? 'rc-service ' + k3s_unit + ' status' : 'systemctl is-active --quiet ' + k3s_unit %>"
       when: k3s_reboots
 
-    - name: Read when the host booted
+    - name: Read the boot time
       shell: echo "$(($(date +%s) - $(cut -d . -f 1 /proc/uptime)))"
       check_mode: false
       changed_when: false

@@ -3,7 +3,7 @@
   include_role: { name: k3s_service, tasks_from: state }
   vars: { k3s_config: {}, k3s_release_path: <%= k3s_binary_path %> }
 
-- name: Record them as loaded
+- name: Record the files as loaded
   copy:
     content: "<%= k3s_state.digest + '\\nready\\n' %>"
     dest: <%= k3s_config_dir %>/.tsplay-loaded

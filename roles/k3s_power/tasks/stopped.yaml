@@ -4,7 +4,7 @@
 - include_role: { name: k3s_cluster, tasks_from: pods }
   when: kill
 
-- name: Find containers that still run
+- name: Find running containers
   script: containers.sh look <%= quote(k3s_data_dir) %>
   check_mode: false
   changed_when: false

@@ -1,7 +1,7 @@
 - import_tasks: switches.yaml
 
 # With --limit, a part of the cluster may remain. A server that is only wiped stays a member of its etcd, and counts as failed.
-- name: Ask the remaining servers for their nodes
+- name: Read the nodes from the remaining servers
   command:
     argv:
       - <%= k3s_bin_dir %>/k3s
@@ -21,7 +21,7 @@
   ignore_unreachable: true
   register: k3s_outside
 
-- name: Refuse to wipe nodes of a cluster that remains
+- name: Refuse to wipe hosts that are still cluster members
   assert:
     that: k3s_reset_members.length === 0 || k3s_reset_force
     fail_msg: >-

@@ -1,6 +1,6 @@
 - import_tasks: switches.yaml
 
-- name: Refuse a host of another distribution
+- name: Refuse a host with another Kubernetes distribution
   fail: { msg: "this host has <%= kube_other_distribution %>, so it is not reset: set distribution in the inventory" }
   when: kube_other_distribution !== null
 
@@ -42,6 +42,6 @@
     fail_msg: "not removed from this host: <%= k3s_reset_left_by_kind %>"
   when: k3s_reset_ours.length > 0 && !ansible_check_mode
 
-- name: Show what was not removed because k3s does not own it
+- name: List the kept items that k3s does not own
   debug: { msg: "not removed: <%= k3s_reset_others.join(', ') %>. To remove an item, add its first word to k3s_reset_also" }
   when: k3s_reset_others.length > 0

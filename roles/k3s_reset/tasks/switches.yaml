@@ -1,5 +1,5 @@
 # A typo could cause the removal of something that the user meant to keep.
-- name: Check the words of k3s_reset_keep and k3s_reset_also
+- name: Validate k3s_reset_keep and k3s_reset_also
   assert:
     that: k3s_reset_unknown.length === 0
     fail_msg: "unknown items in k3s_reset_keep or k3s_reset_also: <%= k3s_reset_unknown.join(', ') %>. Nothing was removed"

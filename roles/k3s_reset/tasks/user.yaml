@@ -1,8 +1,8 @@
-- name: Check whether the host has a kubeconfig of k3s
+- name: Check for the k3s kubeconfig
   stat: { path: /etc/rancher/k3s/k3s.yaml }
   register: k3s_admin_stat
 
-- name: Remove the copies of the login user
+- name: Clean up the kubeconfig of the login user
   vars: { ansible_become: false }
   become: false
   when: k3s_admin_stat.stat.exists

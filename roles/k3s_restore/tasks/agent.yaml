@@ -13,5 +13,5 @@
 
 - include_role: { name: k3s_power, tasks_from: remember.yaml }
 
-- name: Remember the name of the node
+- name: Store the node name
   set_fact: { k3s_called: <%= k3s_node_name %> }

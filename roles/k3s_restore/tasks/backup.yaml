@@ -14,7 +14,7 @@
   when: k3s_is_restore_server
   register: k3s_backup_stats
 
-- name: Check that the backup is complete and of this cluster
+- name: Check that the backup is complete and belongs to this cluster
   assert:
     that:
       - k3s_restore_manifest.cluster === cluster_context

@@ -15,7 +15,7 @@
   when: k3s_bucket_request.url !== null && inventory_hostname === k3s_restore_servers[0]
   register: k3s_bucket_listing
 
-- name: Show that S3 could not be listed
+- name: Warn that the S3 snapshots could not be listed
   debug:
     msg: >-
       the snapshots in S3 are not listed: <%= k3s_bucket_request.url === null ? 'the inventory has no bucket or keys for it' : k3s_bucket_answer %>. You can still restore one by its name

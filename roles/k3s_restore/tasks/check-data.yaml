@@ -8,7 +8,7 @@
   diff: false
   when: backup !== null
 
-- name: Examine the data
+- name: Validate the data to restore
   script:
     cmd: check-data.sh <%= quote(k3s_restore_file_path) %> <%= quote(k3s_data_dir) %>
     stdin: <%= k3s_restore_password %>

@@ -5,7 +5,7 @@
 
     - import_tasks: password.yaml
 
-- name: List the nodes of the restored data
+- name: List the nodes of the restored cluster
   command: { argv: [<%= k3s_binary_path %>, kubectl, get, nodes, -o, json] }
   delegate_to: <%= k3s_restore_api_host %>
   run_once: true
@@ -38,15 +38,15 @@
     exit 0
   when: "!ansible_check_mode"
 
-- name: Remove the record of an interrupted token change
+- name: Remove the state files of an interrupted token change
   file: { path: '<%= k3s_server_data_dir %>/server/<%= item %>', state: absent }
   loop: [.tsplay-token-next, .tsplay-token-before]
 
-- name: Remove the record of the restore
+- name: Remove the restore state files
   file: { path: <%= item %>, state: absent }
   loop: <%= [k3s_restore_upload, k3s_kept_token, k3s_restore_file] %>
 
-- name: Show what is left to do
+- name: Show the next steps
   debug:
     msg: <%= k3s_restore_report %>
   run_once: true

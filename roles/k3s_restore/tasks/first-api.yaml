@@ -1,14 +1,14 @@
 # A reinstalled machine's node password differs from the one in the restored data, so this start cannot complete until the
 # stored password is deleted.
-- name: Begin to start k3s
+- name: Start k3s in the background
   command: { argv: [systemctl, start, --no-block, k3s] }
   when: facts.init === 'systemd'
 
-- name: Begin to start k3s (OpenRC)
+- name: Start k3s with OpenRC
   service: { name: <%= k3s_unit %>, state: started, timeout: <%= k3s_start_timeout %> }
   when: facts.init !== 'systemd'
 
-- name: Delete the node password that the data has of this server
+- name: Delete the restored node password of this server
   command:
     argv: [<%= k3s_binary_path %>, kubectl, -n, kube-system, delete, secret, <%= k3s_node_name %>.node-password.k3s, --ignore-not-found, --request-timeout=10s]
   timeout: 30

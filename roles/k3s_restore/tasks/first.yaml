@@ -1,7 +1,7 @@
 - name: Restore the data
   when: k3s_restore_stage !== 'reset'
   block:
-    - name: Record the present token
+    - name: Save the current token
       copy: { content: "<%= k3s_replaced_tokens.join('\\n') + '\\n' %>", dest: <%= k3s_kept_token %>, mode: '0600' }
       no_log: true
       when: k3s_restore_stage === 'none' && k3s_present_token !== null
@@ -20,12 +20,12 @@
       script: aside.sh <%= quote(k3s_data_dir) %> <%= quote(k3s_restore_suffix) %> tls cred
       when: k3s_other_ca || k3s_restore_kind === 'sqlite'
 
-    - name: Write the token of the data
+    - name: Write the token that decrypts the restored data
       copy: { content: "<%= k3s_restore_token + '\\n' %>", dest: <%= k3s_data_dir %>/server/token, mode: '0600' }
       no_log: true
       when: k3s_restore_token !== null
 
-    - name: Replace the data of SQLite
+    - name: Replace the SQLite database
       script: replace-sqlite.sh <%= [k3s_data_dir, k3s_restore_file_path, k3s_restore_suffix].map(quote).join(' ') %>
       timeout: <%= k3s_reset_timeout %>
       when: k3s_restore_kind === 'sqlite'

@@ -11,7 +11,7 @@
     quiet: true
   run_once: true
 
-- name: Check that every server that is not lost can be stopped
+- name: Check that all surviving servers are reachable
   assert:
     that: k3s_restore_silent.length === 0
     fail_msg: >-
@@ -20,7 +20,7 @@
     quiet: true
   run_once: true
 
-- name: Read how far an earlier run came
+- name: Read the progress of an interrupted restore
   slurp: { src: <%= k3s_restore_file %> }
   failed_when: false
   register: k3s_restore_state
@@ -60,12 +60,12 @@
     quiet: true
   run_once: true
 
-- name: Look for the data of etcd
+- name: Look for the etcd data directory
   stat: { path: <%= k3s_data_dir %>/server/db/etcd/member }
   when: from !== null && k3s_is_restore_server
   register: k3s_survivor_data
 
-- name: Check that there is data to continue with
+- name: Check that the server has etcd data
   assert:
     that: k3s_survivor_data.stat.exists
     fail_msg: <%= inventory_hostname %> has no etcd data; use another server, or restore a backup
@@ -79,7 +79,7 @@
 - include_tasks: check-data.yaml
   when: k3s_is_restore_server && k3s_restore_stage !== 'reset' && k3s_restore_source === 'file'
 
-- name: Remember the name of the node, and when the restore began
+- name: Store the node name and the start time of the restore
   set_fact:
     k3s_called: <%= k3s_node_name %>
     k3s_restore_since: "<%= (k3s_restore_resumes ? k3s_restore_states[k3s_restore_server][2] : undefined) ?? facts.time.epoch %>"

@@ -21,7 +21,7 @@
         mode: '0600'
       no_log: true
 
-    - name: Record that the old data is aside
+    - name: Record that the old data was moved aside
       copy: { content: "<%= k3s_restore_id + ' aside ' + k3s_restore_since + '\\n' %>", dest: <%= k3s_restore_file %>, mode: '0600' }
       diff: false
 
@@ -38,7 +38,7 @@
 - import_tasks: ready.yaml
   when: "!k3s_starts_before_api"
 
-- name: Remove the configuration for joining
+- name: Remove the temporary join configuration
   file: { path: <%= k3s_rejoin_file %>, state: absent }
 
 - include_role: { name: k3s_power, tasks_from: remember.yaml }

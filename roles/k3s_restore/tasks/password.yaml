@@ -1,5 +1,5 @@
 # A reinstalled machine's node password differs from the one in the restored data, so the cluster would reject the node.
-- name: Delete the node password that the data has of this host
+- name: Delete the restored node password of this host
   command:
     argv: [<%= k3s_binary_path %>, kubectl, -n, kube-system, delete, secret, <%= k3s_node_name %>.node-password.k3s, --ignore-not-found]
   delegate_to: <%= k3s_restore_api_host %>
@@ -12,7 +12,7 @@
   when: k3s_is_node
 
 # k3s rejects a kubelet certificate whose node does not exist. Without the certificate, the host can join with the token.
-- name: Check whether the restored data has the node
+- name: Check whether the node exists in the restored cluster
   command:
     argv: [<%= k3s_binary_path %>, kubectl, get, node, <%= k3s_node_name %>, --ignore-not-found, -o, name]
   delegate_to: <%= k3s_restore_api_host %>

@@ -5,7 +5,7 @@
     hidden: true
   register: k3s_snapshot_files
 
-- name: Find what upgrades have kept
+- name: Find the pre-upgrade backups
   find: { paths: <%= k3s_server_data_dir %>/server/tsplay, file_type: any }
   register: k3s_kept_files
 
@@ -20,7 +20,7 @@
 - import_tasks: bucket.yaml
   when: k3s_uses_s3 && k3s_answering.length === 0
 
-- name: Compare the snapshots
+- name: Merge the snapshot lists
   k3s_snapshots:
     servers: <%= k3s_snapshot_servers %>
     s3: <%= hostvars[k3s_answering[0]]?.k3s_snapshots_s3?.stdout ?? '' %>

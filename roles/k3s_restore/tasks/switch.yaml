@@ -1,7 +1,7 @@
 - import_tasks: release.yaml
 
-- name: Remove the record of an interrupted upgrade
+- name: Remove the marker of an interrupted upgrade
   file: { path: <%= k3s_config_dir %>/.tsplay-left, state: absent }
 
-- name: Switch to the release of the data
+- name: Switch to the k3s release that wrote the data
   file: { path: <%= k3s_binary_path %>, src: '<%= k3s_binary_path %>-<%= k3s_restore_release %>', state: hard, force: true }

@@ -6,7 +6,7 @@
   when: backup !== null && k3s_is_restore_server
   register: k3s_backup_token
 
-- name: Read the given token of the snapshot
+- name: Read snapshot_token_file
   slurp: { src: <%= kubeControllerPath(snapshot_token_file) %> }
   delegate_to: localhost
   become: false
@@ -27,7 +27,7 @@
   when: from !== null && k3s_is_restore_server
   register: k3s_next_token
 
-- name: Read the present token
+- name: Read the current token
   slurp: { src: <%= k3s_server_data_dir %>/server/token }
   no_log: true
   failed_when: false

@@ -1,4 +1,4 @@
-- name: Ask who logs in
+- name: Detect the login user
   command: { argv: [id, -un] }
   become: false
   vars: { ansible_become: false }
@@ -7,7 +7,7 @@
   when: k3s_rootless_user === null
   register: k3s_login
 
-- name: Read what rootless k3s needs
+- name: Check the prerequisites for rootless k3s
   script: probe.sh <%= quote(k3s_rootless_user) %>
   changed_when: false
   check_mode: false

@@ -2,7 +2,7 @@
   become: true
   become_user: <%= k3s_rootless_user %>
   block:
-    - name: Create the directories of the unit and the configuration
+    - name: Create the unit and configuration directories
       file: { path: <%= item %>, state: directory }
       loop: [~/.config/systemd/user, ~/.config/k3s]
 
@@ -14,7 +14,7 @@
       template: { src: k3s-rootless.service.ejs, dest: ~/.config/systemd/user/k3s-rootless.service, mode: '0644' }
 
     # Also detects a run that was interrupted before the restart. Uses microseconds, because both events may fall in one second.
-    - name: Find files that the running k3s has not read
+    - name: Find files changed since k3s started
       shell: |
         export XDG_RUNTIME_DIR="/run/user/$(id -u)" LC_ALL=C
         since=$(systemctl --user show --timestamp=us+utc -P ActiveEnterTimestamp k3s-rootless 2>/dev/null) && [ -n "$since" ] || exit 0

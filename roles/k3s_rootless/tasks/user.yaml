@@ -1,8 +1,8 @@
 # The setup steps that require root.
-- name: Install newuidmap, FUSE and a systemd for users
+- name: Install newuidmap, FUSE and systemd user session support
   package: { name: <%= k3s_rootless_packages %>, state: present }
 
-- name: Reserve user and group ids for namespaces
+- name: Allocate subordinate user and group IDs
   lineinfile:
     path: /etc/<%= item.kind %>
     line: <%= k3s_rootless_user %>:<%= item.first %>:65536
@@ -20,7 +20,7 @@
   loop: <%= k3s_rootless_sysctls %>
   loop_control: { label: <%= item.name %> }
 
-- name: Create the directory of the delegation
+- name: Create the drop-in directory for cgroup delegation
   file: { path: /etc/systemd/system/user@.service.d, state: directory, mode: '0755' }
 
 - name: Delegate control groups to users
@@ -33,15 +33,15 @@
 - name: Reload systemd
   systemd: { daemon_reload: true }
 
-- name: Let services of the user run without a login
+- name: Enable lingering for the user
   command:
     argv: [loginctl, enable-linger, <%= k3s_rootless_user %>]
     creates: /var/lib/systemd/linger/<%= k3s_rootless_user %>
 
-- name: Start the systemd of the user
+- name: Start the systemd user manager
   systemd: { name: user@<%= k3s_rootless_uid %>.service, state: started }
 
-- name: Read the delegation again
+- name: Read the delegated cgroup controllers again
   script: probe.sh <%= quote(k3s_rootless_user) %> 5
   changed_when: false
   register: k3s_rootless_look

@@ -1,4 +1,4 @@
-- name: Create the directory of the scripts
+- name: Create the script directory
   file: { path: <%= k3s_scripts_dir %>, state: directory, mode: '0755' }
 
 - name: Copy the scripts that stop and remove k3s

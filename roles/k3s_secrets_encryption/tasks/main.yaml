@@ -11,7 +11,7 @@
 
 - import_tasks: status.yaml
 
-- name: Check whether a run that turned encryption on was interrupted
+- name: Check for an interrupted attempt to enable encryption
   stat: { path: <%= k3s_encryption_file %> }
   when: inventory_hostname === k3s_encryption_first
   register: k3s_encryption_marker

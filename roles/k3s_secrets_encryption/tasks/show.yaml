@@ -1,10 +1,10 @@
 - import_tasks: status.yaml
 
-- name: Remove the record of turning encryption on
+- name: Remove the marker for enabling encryption
   file: { path: <%= k3s_encryption_file %>, state: absent }
   when: inventory_hostname === k3s_encryption_first && enable && k3s_encryption_on && k3s_encryption_equal
 
-- name: Show how Secrets are stored
+- name: Show the encryption status
   debug: { msg: "<%= k3s_encryption.stdout_lines.filter(line => line.trim() !== '') %>" }
   when: inventory_hostname === k3s_encryption_first
 

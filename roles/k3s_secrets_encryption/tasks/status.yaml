@@ -11,7 +11,7 @@
   register: k3s_encryption_config
 
 # Retry, because the status is unavailable for a few seconds after k3s starts.
-- name: Read the status of the encryption
+- name: Read the encryption status
   k3s_command: { argv: [secrets-encrypt, status], installation: <%= k3s_installation %> }
   timeout: 30
   check_mode: false

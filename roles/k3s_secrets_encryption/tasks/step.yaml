@@ -13,7 +13,7 @@
   failed_when: k3s_encryption_done.failed && !/deadline exceeded|Client\.Timeout/.test(k3s_encryption_done.stderr ?? '')
   register: k3s_encryption_done
 
-- name: Wait until every Secret is encrypted again
+- name: Wait until all Secrets are re-encrypted
   k3s_command: { argv: [secrets-encrypt, status], installation: <%= k3s_installation %> }
   timeout: 30
   changed_when: false

@@ -1,5 +1,5 @@
 # An empty first server with cluster-init creates a new cluster, even if the other servers already form one.
-- name: Check that the server does not make a second cluster
+- name: Check that the server would not create a second cluster
   assert:
     that: "!k3s_is_first_server || facts.k3s.role === 'server' || kube_running_servers.length === 0"
     fail_msg: >-

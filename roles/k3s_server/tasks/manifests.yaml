@@ -1,4 +1,4 @@
-- name: Create the directory of the manifests
+- name: Create the manifest directory
   file: { path: <%= k3s_data_dir %>/server/manifests, state: directory, mode: '0700' }
 
 - name: Copy the manifests

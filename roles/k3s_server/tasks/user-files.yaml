@@ -1,4 +1,4 @@
-- name: Ask who logs in
+- name: Detect the login user
   command: { argv: [id, -u] }
   become: false
   vars: { ansible_become: false }
@@ -13,7 +13,7 @@
   when: k3s_login.stdout !== '0'
   register: k3s_admin_file
 
-- name: Give kubectl to the user who logs in
+- name: Set up kubectl for the login user
   vars: { ansible_become: false }
   become: false
   no_log: true
@@ -25,7 +25,7 @@
       changed_when: false
       register: k3s_user_copies
 
-    - name: Create the directory of the kubeconfig
+    - name: Create the kubeconfig directory
       file: { path: ~/.kube, state: directory, mode: '0750' }
 
         # Back up the existing kubeconfig, unless it is an earlier copy from k3s.
@@ -36,7 +36,7 @@
         mode: '0600'
         backup: <%= !k3s_user_copies.stdout_lines.some(path => path.endsWith('/.kube/config')) %>
 
-    - name: Let kubectl read it
+    - name: Set KUBECONFIG in .bashrc
       lineinfile:
         path: ~/.bashrc
         create: true

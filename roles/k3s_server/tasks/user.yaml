@@ -1,5 +1,5 @@
 # Compare as root first. Usually nothing has changed, which saves opening a session as the login user.
-- name: Compare the kubeconfig of the user with that of k3s
+- name: Check whether the kubeconfig of the user is up to date
   inspect: { src: user-config.sh, argv: [<%= k3s_bashrc_line %>] }
   register: k3s_user_config_state
 

@@ -1,5 +1,5 @@
 # Ignore errors logged before this run, which cannot be the cause.
-- name: Find out why k3s fails
+- name: Read the errors from the k3s log
   k3s_log: { unit: <%= k3s_unit %>, since: <%= facts.time.epoch %> }
   failed_when: false
   register: k3s_said
@@ -7,7 +7,7 @@
 - include_role: { name: k3s_upgrade, tasks_from: rollback }
   when: k3s_upgrade_rollback && k3s_changes_release && (vars.k3s_forgotten !== undefined || !k3s_starts)
 
-- name: Start the k3s that was stopped for a copy
+- name: Start k3s again after the database backup
   service: { name: <%= k3s_unit %>, state: started, timeout: <%= k3s_start_timeout %> }
   when: vars.k3s_stopped?.changed === true && vars.k3s_switched?.changed !== true
 

@@ -13,7 +13,7 @@
 - include_role: { name: k3s_adopt, tasks_from: keep }
   when: k3s_is_adopted && vars.k3s_former_files === undefined
 
-- name: Create the directories of the configuration
+- name: Create the configuration directories
   file: { path: <%= item.path %>, state: <%= item.state ?? 'directory' %>, mode: '0755' }
   loop:
     - { path: <%= k3s_config_dir %> }
@@ -33,7 +33,7 @@
     diff_mask: <%= kubeSecretPatterns() %>
   register: k3s_config_file
 
-- name: Write the service
+- name: Write the service files
   template: &file
     src: <%= item.src %>
     dest: <%= item.dest %>
@@ -46,21 +46,21 @@
   register: k3s_unit_files
 
 # These files, and the versions that they replace, may contain secrets anywhere, so their output is hidden entirely.
-- name: Write the environment of the service, and k3s_files
+- name: Write the environment file and k3s_files
   template: *file
   loop: <%= k3s_service_files.filter(file => k3s_secret_templates.includes(file.src)) %>
   loop_control: { label: <%= item.dest %> }
   no_log: true
   register: k3s_secret_files
 
-- name: Clean up the directory of k3s_files
+- name: Clean up the k3s_files directory
   when: Object.keys(k3s_files).length > 0
   block:
-    - name: Find files of k3s_files
+    - name: List the k3s_files directory
       find: { paths: <%= k3s_files_dir %>, hidden: true }
       register: k3s_user_files
 
-    - name: Delete files that k3s_files no longer has
+    - name: Delete files that are no longer in k3s_files
       file: { path: <%= item %>, state: absent }
       loop: <%= k3s_user_files.files.map(file => file.path).filter(path => !Object.keys(k3s_files).includes(basename(path))) %>
 

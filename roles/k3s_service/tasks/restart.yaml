@@ -6,7 +6,7 @@
     - include_role: { name: kube_node, tasks_from: drain }
       when: k3s_drains
 
-    - name: Change the binary
+    - name: Replace the binary
       when: k3s_release_path !== k3s_binary_path && (facts.k3s.installed !== k3s_release || k3s_folder_given)
       block:
         - name: Keep the previous release

@@ -1,5 +1,5 @@
 # Checked only for new nodes: a node that has joined before can start without the endpoint.
-- name: Check that the cluster answers where this node joins it
+- name: Check that the join endpoint is reachable
   wait_for:
     host: <%= k3s_joined_at[0] %>
     port: <%= k3s_joined_at[1] %>

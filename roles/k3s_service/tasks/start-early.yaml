@@ -10,7 +10,7 @@
     - import_tasks: failed.yaml
 
 # A virtual address may not work until a server is Ready. In that case, the node is started later, in the normal order.
-- name: Check whether the cluster answers already
+- name: Check whether the join endpoint is already reachable
   wait_for: { host: "<%= k3s_joined_at[0] %>", port: "<%= k3s_joined_at[1] %>", timeout: 2, msg: no answer }
   failed_when: false
   when: k3s_joined_at !== null
@@ -28,5 +28,5 @@
       changed_when: false
       diff: false
 
-    - name: Remember that k3s has the files of this run
+    - name: Mark the node as started early
       set_fact: { k3s_started_early: true }

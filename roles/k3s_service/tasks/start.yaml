@@ -9,10 +9,10 @@
 - name: Replace the service of another installer
   when: facts.k3s.unit !== null && facts.k3s.unit !== k3s_unit
   block:
-    - name: Stop the former service
+    - name: Stop the old service
       service: { name: <%= facts.k3s.unit %>, state: stopped, enabled: false }
 
-    - name: Delete the former service
+    - name: Delete the old service
       file: { path: <%= item %>, state: absent }
       loop: >-
         <%= k3s_openrc ? ['/etc/init.d/' + facts.k3s.unit] : ['', '.env', '.d'].map(suffix => `${systemd_dir}/${facts.k3s.unit}.service${suffix}`) %>

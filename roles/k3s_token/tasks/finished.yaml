@@ -1,4 +1,4 @@
-- name: Prove the token change
+- name: Verify the token change
   when: k3s_token_begins && !ansible_check_mode
   block:
     - import_tasks: try.yaml
@@ -11,7 +11,7 @@
           then run the same command again
         quiet: true
 
-- name: Remove the record of the token change
+- name: Remove the state files of the token change
   file: { path: <%= item %>, state: absent }
   loop: <%= [k3s_token_next_file, k3s_token_before_file] %>
   loop_control: { label: <%= basename(item) %> }
@@ -24,7 +24,7 @@
   no_log: true
   when: save_token !== null
 
-- name: Show what is left to do
+- name: Show the next steps
   debug:
     msg: <%= k3s_token_report %>
   run_once: true

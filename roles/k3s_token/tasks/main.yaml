@@ -1,4 +1,4 @@
-- name: Check that all servers take part
+- name: Check that the run includes all servers
   assert:
     that: k3s_servers.every(host => ansible_play_hosts.includes(host))
     fail_msg: >-
@@ -20,7 +20,7 @@
   stat: { path: <%= k3s_token_next_file %> }
   register: k3s_token_next_stat
 
-- name: Remember the server that changes the token
+- name: Select the server that rotates the token
   set_fact: { k3s_token_made_on: <%= k3s_token_server %> }
 
 - include_tasks: rotate.yaml

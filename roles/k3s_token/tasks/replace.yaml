@@ -1,4 +1,4 @@
-- name: Keep the old token for earlier snapshots
+- name: Save the old token for earlier snapshots
   copy:
     content: <%= hostvars[k3s_token_server].k3s_token_before.text %>
     dest: <%= k3s_server_data_dir %>/server/token-until-<%= k3s_token_until %>

@@ -12,17 +12,17 @@
     fail_msg: the new token must have 16 or more letters, digits, dots, dashes and underscores, without the prefix K10…
     quiet: true
 
-- name: Read the present token
+- name: Read the current token
   slurp: { src: <%= k3s_token_newest_file %> }
   no_log: true
   register: k3s_token_first
 
-- name: Keep the old token
+- name: Save the old token
   copy: { src: <%= k3s_server_data_dir %>/server/token, dest: <%= k3s_token_before_file %>, remote_src: true, force: false, mode: '0600' }
   diff: false
   when: k3s_token_begins
 
-- name: Read when the old token was kept
+- name: Read the timestamp of the saved token
   stat: { path: <%= k3s_token_before_now %> }
   when: k3s_token_begins
   register: k3s_token_before_time

@@ -1,5 +1,5 @@
 # Tests each token with a read-only request that requires the server token.
-- name: Try the old and the new token
+- name: Test the old and the new token
   k3s_command: { argv: [secrets-encrypt, status], installation: <%= k3s_installation %> }
   environment: { K3S_TOKEN: "<%= item === 'old' ? k3s_token_old : k3s_token_new %>" }
   loop: [old, new]

@@ -3,7 +3,7 @@
   service: { name: <%= k3s_unit %>, state: stopped }
   register: k3s_stopped
 
-- name: Create the directory of what an upgrade keeps
+- name: Create the backup directory
   file: { path: <%= k3s_kept_dir %>, state: directory, mode: '0700' }
 
 - name: Copy the database

@@ -18,7 +18,7 @@
 - include_tasks: check-restore.yaml
   when: kube_is_server && k3s_running !== null && k3s_running !== k3s_release
 
-- name: Check that the change is possible
+- name: Validate the release and configuration changes
   k3s_upgrade_check:
     node: <%= k3s_upgrade_node %>
     place: <%= k3s_upgrade_place %>
@@ -28,7 +28,7 @@
     problems: "<%= [...k3s_token_problems, ...k3s_unknown_releases] %>"
   register: k3s_upgrade_check
 
-- name: Show what to know about the new release
+- name: Show the upgrade warnings
   debug:
     msg: "<%= unique(ansible_play_hosts.flatMap(host => hostvars[host].k3s_upgrade_check?.warnings ?? [])) %>"
   run_once: true

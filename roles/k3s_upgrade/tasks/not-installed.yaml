@@ -3,9 +3,9 @@
   fail: { msg: "k3s is not installed on the server <%= inventory_hostname %>: add it with cluster.yaml, or remove it from the inventory. Nothing was changed" }
   when: kube_is_server
 
-- name: Show that the host is not upgraded
+- name: Report that the host is skipped
   debug: { msg: "k3s is not installed, so this host is skipped. To add it, run scale.yaml" }
 
-- name: Leave the host out
+- name: Exclude the host from the upgrade
   group_by: { key: kube_spare }
   changed_when: false

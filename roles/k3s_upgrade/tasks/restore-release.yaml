@@ -1,8 +1,8 @@
 # Remove this record, or the next run would assume that the new release is running.
-- name: Remove the record of what the new release has loaded
+- name: Delete the record of the loaded files
   file: { path: <%= k3s_loaded_file %>, state: absent }
 
-- name: Put the old release back
+- name: Restore the previous release
   file: { path: <%= k3s_binary_path %>, src: '<%= k3s_binary_path %>-<%= k3s_from_release %>', state: hard, force: true }
   register: k3s_rolled_back
 
@@ -19,5 +19,5 @@
   delegate_to: <%= k3s_kubectl_host %>
   when: k3s_is_node
 
-- name: Record that the upgrade was undone
+- name: Remove the upgrade marker
   file: { path: <%= k3s_left_file %>, state: absent }

@@ -1,8 +1,8 @@
-- name: Check that the old release can run again
+- name: Check whether a rollback is possible
   k3s_rollback_check: { server: <%= kube_is_server %>, from: <%= k3s_release %>, to: <%= k3s_from_release %> }
   register: k3s_rollback
 
-- name: Explain why the new release stays
+- name: Report why a rollback is not possible
   debug: { msg: <%= k3s_rollback.reason %> }
   when: "!k3s_rollback.possible"
 

@@ -20,7 +20,7 @@
         - name: Create the backup directory
           file: { path: <%= dirname(k3s_saved_token) %>, state: directory, mode: '0700' }
 
-        - name: Keep the token that decrypts the snapshot
+        - name: Save the token that decrypts the snapshot
           copy: { src: <%= k3s_saver_dir %>/token, remote_src: true, dest: <%= k3s_saved_token %>, mode: '0600' }
           no_log: true
 

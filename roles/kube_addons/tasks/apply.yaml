@@ -6,7 +6,7 @@
   run_once: true
   when: k3s_addons_lines.length > 0
 
-- name: Apply namespaces and kinds of objects
+- name: Apply namespaces and CRDs
   k8s_manifest: { definition: <%= k3s_addons.batches.bases %>, kubectl: <%= kube_kubectl %>, timeout: <%= cluster_addons_timeout %> }
   when: k3s_addons.bases.length > 0
   delegate_to: <%= k3s_addons_speaker %>
@@ -33,13 +33,13 @@
   run_once: true
   when: k3s_addons.deleted.length > 0
 
-- name: Show what was not deleted because it holds data
+- name: List the objects kept because they hold data
   debug:
     msg: <%= k3s_addons.kept.map(line => line + ' is no longer requested. It is kept with its content; to delete it, set state absent') %>
   run_once: true
   when: k3s_addons.kept.length > 0
 
-- name: Record the present objects
+- name: Record the applied objects
   k8s_manifest:
     definition: <%= k3s_addons_note %>
     state: "<%= k3s_addons_lines.length > 0 ? 'present' : 'absent' %>"

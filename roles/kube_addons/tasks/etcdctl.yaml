@@ -9,7 +9,7 @@
   when: "!(k3s_etcdctl_seen.stdout ?? '').split('\\n').includes('etcdctl version: ' + k3s_etcdctl_version.replace(/^v/, ''))"
 
 # Only root may read the keys of etcd, so only root may run this.
-- name: Configure etcdctl for the etcd of k3s
+- name: Configure etcdctl for the embedded etcd
   template: { src: <%= item.src %>, dest: <%= item.dest %>, mode: <%= item.mode %>, owner: root, group: root }
   loop:
     - { src: etcdctl.env.ejs, dest: '<%= k3s_config_dir %>/etcdctl.env', mode: '0600' }

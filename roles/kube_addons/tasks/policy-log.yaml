@@ -2,7 +2,7 @@
 - name: Install ulogd
   package: { name: "<%= facts.os.family === 'debian' ? 'ulogd2' : 'ulogd' %>", update_cache: true }
 
-- name: Configure ulogd to log refused packets
+- name: Configure ulogd to log rejected packets
   ini_file: { path: /etc/ulogd.conf, section: log1, option: group, value: '100', no_extra_spaces: true, backup: true }
   register: k3s_policy_log_conf
 

@@ -6,7 +6,7 @@
   no_log: true
   register: kube_ca_read
 
-- name: Create the directories of the CAs
+- name: Create the CA directories
   file: { path: <%= item %>, state: directory, mode: '0700' }
   loop: <%= unique(kube_ca_read.files.map(file => dirname(file.dest))) %>
 

@@ -4,7 +4,7 @@
   become: false
   no_log: true
   block:
-    - name: Check whether there is a kubeconfig
+    - name: Check whether the kubeconfig exists
       stat: { path: <%= k3s_kubeconfig_path %>, follow: true }
       register: k3s_kubeconfig_stat
 

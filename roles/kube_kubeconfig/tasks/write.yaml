@@ -4,7 +4,7 @@
   become: false
   no_log: true
   block:
-    - name: Create the directory of the kubeconfig
+    - name: Create the kubeconfig directory
       file: { path: <%= dirname(k3s_kubeconfig_path) %>, state: directory }
 
     - name: Write the kubeconfig

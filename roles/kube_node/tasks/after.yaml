@@ -1,2 +1,2 @@
-- name: Run the tasks of cluster_after_node
+- name: Run the cluster_after_node hook
   include_tasks: <%= kube_hooks.cluster_after_node %>

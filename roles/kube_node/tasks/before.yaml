@@ -1,2 +1,2 @@
-- name: Run the tasks of cluster_before_node
+- name: Run the cluster_before_node hook
   include_tasks: <%= kube_hooks.cluster_before_node %>

@@ -1,3 +1,3 @@
-- name: Record that the turn has ended
+- name: Remove the patching marker
   file: { path: /var/lib/tsplay-patching, state: absent }
   changed_when: false

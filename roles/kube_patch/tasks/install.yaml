@@ -1,5 +1,5 @@
 # Runs on a drained node. Afterwards, kube_patch_reboot.stdout is empty unless the host needs a reboot.
-- name: Record that the turn has begun
+- name: Write the patching marker
   copy: { content: '', dest: /var/lib/tsplay-patching, mode: '0644' }
   changed_when: false
 
@@ -12,7 +12,7 @@
   when: facts.package_manager !== 'apt' && kube_patch_names.length > 0 && !ansible_check_mode
 
 # In check mode, the package lists are not refreshed, so the package modules cannot predict the updates.
-- name: Predict the updates
+- name: Report the updates that would be installed
   debug: { msg: "update <%= kube_patch_names.join(', ') %>" }
   changed_when: true
   when: kube_patch_names.length > 0 && ansible_check_mode

@@ -18,11 +18,11 @@
 
 - import_tasks: reboot-reason.yaml
 
-- name: Look for an unfinished turn
+- name: Check for an interrupted patch run
   stat: { path: /var/lib/tsplay-patching }
   register: kube_patch_mark
 
-- name: Keep the updates for the turn of the node
+- name: Store the pending updates
   set_fact:
     kube_patch: <%= kubePendingUpdates(kube_patch_pending.stdout_lines, kube_patch_reboot.stdout, kube_patch_mark.stat.exists) %>
 

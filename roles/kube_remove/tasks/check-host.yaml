@@ -8,7 +8,7 @@
   register: kube_leaving_facts
 
 # A cluster shows a node as Ready for almost a minute after its host has gone down.
-- name: Wait until the cluster knows that the host is down
+- name: Wait until the node is NotReady
   k8s_wait: { node: <%= kube_leaving_node.name %>, ready: false, kubectl: <%= kube_kubectl %>, timeout: 90 }
   delegate_to: <%= kube_removal.api_host %>
   failed_when: false

@@ -1,4 +1,4 @@
-- name: Prepare the leaving hosts
+- name: Prepare the hosts for removal
   any_errors_fatal: true
   block:
     - include_tasks: await-successors.yaml
@@ -43,7 +43,7 @@
     - include_tasks: await-successors.yaml
       when: kube_remove_successors.length > 0
 
-    - name: Stop the service on the leaving hosts
+    - name: Stop the service on the hosts being removed
       script: "service.sh <%= kube_removal.stop_first ? 'stop' : 'hold' %> <%= kube_units.map(quote).join(' ') %>"
       when: kube_leaving_node !== null && !kube_not_drained.includes(kube_leaving_node.name)
       ignore_unreachable: true

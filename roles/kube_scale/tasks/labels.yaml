@@ -1,4 +1,4 @@
-- name: Set the labels that a node cannot register with
+- name: Set the labels that the kubelet may not set
   k8s_node:
     name: <%= kube_scale.nodes.find(node => node.host === inventory_hostname)?.name ?? vars.kube_node_name %>
     labels: <%= kubeApiLabels({ kube_wanted_labels }) %>

@@ -1,11 +1,11 @@
 - include_role: { name: kube_kubeconfig, tasks_from: read }
   vars: { kubeconfig: <%= k3s_person_file %> }
 
-- name: Keep the certificate of the kubeconfig, or create a key
+- name: Reuse the existing certificate, or generate a key
   set_fact: { k3s_person_key: "<%= k3sPersonKey(k3s_person, k3s_person_objects, fromYaml(k3s_kubeconfig_now.text ?? '') ?? {}, k3s_person_context) %>" }
   no_log: true
 
-- name: Show that a certificate would be requested
+- name: Report that a certificate would be requested
   debug: { msg: "<%= k3s_person.user %> would get a new certificate" }
   changed_when: true
   when: k3s_person_key.object !== null && ansible_check_mode
@@ -32,7 +32,7 @@
       delay: 1
       register: k3s_person_signed
 
-    - name: Check that the cluster has signed it
+    - name: Check that the certificate was issued
       assert:
         that: k3s_person_signed.stdout !== ''
         fail_msg: the cluster has not signed the request in time, so no access was given. Check kube-controller-manager with status.yaml

@@ -28,7 +28,7 @@
   # In check mode the old binding is not deleted, and the API would reject a change of its role.
   when: k3s_person_plan.applied.length > 0 && !(ansible_check_mode && k3s_person_plan.deleted.length > 0)
 
-- name: Show the access
+- name: Show the granted access
   debug: { msg: "<%= [`kubeconfig: ${k3s_person_file}`, ...k3sPersonReport(k3s_person, k3s_person_plan.access, k3s_person_certificate)] %>" }
   when: "!k3s_person.revoke"
 
@@ -45,6 +45,6 @@
     quiet: true
   when: k3s_person.revoke
 
-- name: Show that the access is withdrawn
+- name: Report that access is revoked
   debug: { msg: "no binding gives <%= k3s_person.user %> access<%= k3s_person_scope %>. <%= k3s_person_validity %>" }
   when: k3s_person.revoke

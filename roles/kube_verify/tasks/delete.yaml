@@ -1,4 +1,4 @@
-- name: Delete the namespace of the test
+- name: Delete the test namespace
   command:
     argv: "<%= [...kube_kubectl_argv, 'delete', 'namespace', cluster_verify_namespace, '--ignore-not-found', '--timeout=60s', `--wait=${!vars.kube_verify_done}`] %>"
   timeout: 90

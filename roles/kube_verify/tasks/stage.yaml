@@ -1,4 +1,4 @@
-- name: Plan the next pods, or judge the result
+- name: Plan the next test pods, or evaluate the results
   kube_verify:
     stage: <%= kube_verify_stage %>
     namespace: <%= cluster_verify_namespace %>
@@ -35,7 +35,7 @@
   delay: 2
   register: kube_verify_state
 
-- name: Ask the kubelets for logs, commands and cgroup drivers
+- name: Test logs and exec, and read the kubelet cgroup drivers
   script:
     cmd: ask-kubelets.sh <%= [cluster_verify_namespace, ...kube_kubectl_argv].map(word => quote(word)).join(' ') %>
     stdin: <%= kube_verify_plan.questions.join('\n') %>

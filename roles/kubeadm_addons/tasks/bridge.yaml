@@ -1,4 +1,4 @@
-- name: Wait until every node has a pod network
+- name: Wait until every node has a pod CIDR
   command:
     argv: <%= [...kubeadm_kubectl_argv, 'get', 'nodes', '-o', kubeadm_columns] %>
     expand_argument_vars: false
@@ -13,11 +13,11 @@
   delay: 1
   register: kubeadm_pod_subnets
 
-- name: Ask the plugin for its versions of CNI
+- name: Read the CNI versions that the bridge plugin supports
   inspect: { script: 'CNI_COMMAND=VERSION /opt/cni/bin/bridge </dev/null 2>/dev/null || true' }
   register: kubeadm_cni_versions
 
-- name: Create the directory of the CNI configuration
+- name: Create the CNI configuration directory
   file: { path: /etc/cni/net.d, state: directory }
 
 - name: Write the routes and the CNI configuration
@@ -26,7 +26,7 @@
   loop_control: { label: <%= item.dest %> }
   register: kubeadm_routes
 
-- name: Install the service that keeps the routes
+- name: Install the pod route service
   copy: { src: <%= item.src %>, dest: <%= item.dest %>, mode: '0644' }
   loop:
     - { src: routes.sh, dest: /etc/kubernetes/tsplay/routes.sh }

@@ -1,5 +1,5 @@
 # This file also runs as a check before any host is changed.
-- name: Download the manifest of the pod network
+- name: Download the pod network manifest
   uri: { url: <%= kubeadm_manifest_source %>, return_content: true, timeout: 60 }
   delegate_to: localhost
   become: false
@@ -8,7 +8,7 @@
   when: kubeadm_is_download
   register: kubeadm_network_download
 
-- name: Read the manifest of the pod network
+- name: Validate the pod network manifest
   assert:
     that: kubeadmNetworkObjects(kubeadm_manifest_text, kubeadm_pod_subnet).length > 0
     quiet: true

@@ -2,7 +2,7 @@
   when: vars.kubeadm_network_download === undefined
 
 # Keep the current mode: Calico reads it only when it creates its IP pool, and a new value would only restart Calico.
-- name: Read the mode of a running Calico
+- name: Read the current Calico VXLAN mode
   command:
     argv: <%= [...kubeadm_kubectl_argv, 'get', 'daemonset', 'calico-node', '--namespace=kube-system', '--ignore-not-found', '-o', kubeadm_columns] %>
     expand_argument_vars: false

@@ -13,7 +13,7 @@
   kubeadm_node_settings: { cluster: <%= kubeadm_cluster_reading %> }
   register: kubeadm_node_reading
 
-- name: Compare them with the inventory
+- name: Compare the node settings with the inventory
   kubeadm_adoption:
     mode: <%= kubeadm_mode %>
     candidates: <%= kubeadmCandidates({ ansible_play_hosts, hostvars }) %>

@@ -2,7 +2,7 @@
   kube_plan_step: { action: adopt, settings: "<%= kubeadm_adoption.changes[inventory_hostname] %>" }
   when: ansible_check_mode
 
-- name: Keep the files of the node, and adopt it
+- name: Back up the node configuration and adopt the node
   kubeadm_step:
     src: adopt.sh
     argv: ["<%= kubeadmAdoptedConfig({ kubeadm_settings, kubeadm_state }) %>"]

@@ -1,7 +1,7 @@
 - import_tasks: verify.yaml
   vars: { kubeadm_verified: <%= kubeadm_backup_part %> }
 
-- name: Name the complete backup
+- name: Give the backup its final name
   shell: '[ ! -e "$target" ] && chmod 600 "$part"/* && mv -- "$part" "$target"'
   environment: { part: <%= kubeadm_backup_part %>, target: '<%= kubeadm_backup_folder %>/<%= kubeadm_backup_name %>' }
 

@@ -7,12 +7,12 @@
 - include_role: { name: kubeadm_adopt, tasks_from: read-cluster }
   when: facts.kubeadm.foreign
 
-- name: Make the backup
+- name: Create the backup
   block:
     - import_tasks: save.yaml
       vars: { kubeadm_saved_in: /var/lib/tsplay-kubeadm/backup }
 
-    - name: Create the directory of the backup on the controller
+    - name: Create the backup directory on the controller
       file: { path: <%= item %>, state: directory, mode: '0700' }
       loop: <%= [kubeControllerPath(backup_dir), kubeadm_backup_folder, kubeadm_backup_part] %>
       delegate_to: localhost

@@ -2,7 +2,7 @@
   slurp: { src: <%= kubeadm_verified %>/SHA256SUMS }
   register: kubeadm_sums
 
-- name: Compute the checksums of its files
+- name: Compute the checksums of the backup files
   stat: { path: '<%= kubeadm_verified %>/<%= item %>', get_checksum: true, checksum_algorithm: sha256 }
   loop: [manifest.json, snapshot, kubernetes.tar]
   register: kubeadm_files_found

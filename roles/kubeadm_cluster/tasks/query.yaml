@@ -10,7 +10,7 @@
   failed_when: false
   register: kubeadm_info
 
-- name: Read them from the servers outside this run
+- name: Query the servers outside this run
   kubeadm_cluster_info: *query
   delegate_to: <%= item %>
   loop: <%= kubeadm_servers.filter(host => !ansible_play_hosts_all.includes(host)) %>

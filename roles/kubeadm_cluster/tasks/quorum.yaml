@@ -1,4 +1,4 @@
-- name: Wait until the other members of etcd work
+- name: Wait until the other etcd members are healthy
   kubeadm_quorum: { name: <%= kubeadm_node_name %>, addresses: "<%= kubeadm_node_ip.split(',') %>", local: <%= kubeadm_asked === inventory_hostname %> }
   delegate_to: <%= kubeadm_asked %>
   vars: { kubeadm_asked: <%= vars.kubeadm_quorum_host ?? inventory_hostname %> }

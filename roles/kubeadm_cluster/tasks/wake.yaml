@@ -1,11 +1,11 @@
 # Waits for unfinished steps, starts stopped kubelets, and then reads the cluster state.
-- name: Wait for the step of an earlier run
+- name: Wait for a step still running from an earlier run
   command: { argv: [flock, -w, '<%= kubeadm_timeout * 10 %>', /run/tsplay-kubeadm/lock, 'true'] }
   check_mode: false
   changed_when: false
   when: facts.kubeadm.busy
 
-- name: Gather the facts of kubeadm again
+- name: Refresh the kubeadm facts
   setup: { gather_subset: ['!all', '!min', kubeadm] }
   when: facts.kubeadm.busy
 

@@ -1,9 +1,9 @@
-- name: Look for data in another directory of etcd
+- name: Look for existing data in the custom etcd directory
   stat: { path: <%= kubeadm_etcd_dir %>/member }
   when: kube_ports.etcd && facts.kubeadm.role === null && kubeadm_etcd_dir !== '/var/lib/etcd'
   register: kubeadm_etcd_data
 
-- name: Check the host for kubeadm
+- name: Check the kubeadm prerequisites
   set_fact:
     kube_check: >-
       <%= kubeadmHostCheck({

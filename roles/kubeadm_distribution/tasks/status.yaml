@@ -1,4 +1,4 @@
-- name: Gather the facts of kubeadm
+- name: Gather the kubeadm facts
   setup: { gather_subset: ['!all', '!min', firewall, network, kubeadm] }
 
 - include_role: { name: kubeadm_certificates }

@@ -1,2 +1,2 @@
-- name: Choose the image of the test
+- name: Choose the test image
   set_fact: { kube_test_image: 'docker.io/library/busybox:1.37.0' }

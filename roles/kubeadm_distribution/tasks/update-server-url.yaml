@@ -1,8 +1,8 @@
 # The API endpoint of a kubeadm node cannot change, so this step only checks that the endpoint's server is not being removed.
-- name: Gather the facts of kubeadm
+- name: Gather the kubeadm facts
   setup: { gather_subset: ['!all', '!min', kubeadm] }
 
-- name: Check that the node does not need the server that leaves
+- name: Check that the server being removed is not the API endpoint
   assert:
     that: kubeadmLeavingEndpoint({ facts, kube_removal }) === null
     fail_msg: >-

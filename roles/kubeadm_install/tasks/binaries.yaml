@@ -19,9 +19,9 @@
   loop: <%= kubeadm_offered.programs.filter(program => kubeadm_missing_programs.includes(program.name)) %>
   loop_control: { label: <%= item.name %> }
 
-- name: Write the unit of the kubelet
+- name: Write the kubelet unit
   copy: { src: kubelet.service, dest: /etc/systemd/system/kubelet.service, mode: '0644' }
   when: "!kubeadm_state.adopted"
 
-- name: Create the directory of the links
+- name: Create the symlink directory
   file: { path: <%= kubeadm_bin_dir %>, state: directory }

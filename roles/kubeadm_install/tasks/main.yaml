@@ -3,7 +3,7 @@
   kubeadm_step: { after: { role: <%= kubeadm_wanted.role %> }, installation: <%= kubeadm_installation %> }
   when: facts.kubeadm.role !== kubeadm_wanted.role
 
-- name: Create the directories of the programs
+- name: Create the binary directories
   file: { path: <%= item %>, state: directory, mode: '0755' }
   loop: [<%= kubeadm_release_dir %>, /opt/cni/bin]
 

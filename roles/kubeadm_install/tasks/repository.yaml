@@ -6,7 +6,7 @@
   when: facts.package_manager === 'apt'
   register: kubeadm_other_sources
 
-- name: Delete the key of the former release, which may have expired
+- name: Delete the apt signing key of the previous release
   file: { path: /etc/apt/keyrings/tsplay-kubernetes.gpg, state: absent }
   when: kubeadm_other_sources.stdout === '0' && ![null, kubeadm_release].includes(facts.kubeadm.installed)
 

@@ -1,10 +1,10 @@
 # kubespray creates the k8s_cluster group at run time. Add it here too, so that group_vars/k8s_cluster applies.
-- name: Put the hosts into the groups of tsplay
+- name: Add the hosts to the tsplay groups
   add_host: { name: <%= item.name %>, groups: <%= item.groups %> }
   loop: <%= kubeadmKubesprayGroups({ groups }) %>
   loop_control: { label: <%= item.name %> }
 
-- name: Translate the variables of kubespray
+- name: Translate the kubespray variables
   set_fact: { kubeadm_translation: "<%= kubeadmFromKubespray({ groups, hostvars }) %>" }
   run_once: true
 
@@ -20,7 +20,7 @@
   run_once: true
   when: kubeadm_translation.warnings.length > 0
 
-- name: Set the variables of tsplay
+- name: Set the tsplay variables
   add_host: <%= item %>
   loop: <%= kubeadm_translation.hosts %>
   loop_control: { label: <%= item.name %> }

@@ -12,7 +12,7 @@
   run_once: true
   register: kubeadm_ca
 
-- name: Create the directory of the token
+- name: Create the token directory
   file: { path: /run/tsplay-kubeadm, state: directory, mode: '0700' }
 
 - name: Write the token

@@ -1,9 +1,9 @@
-- name: Ask kubeadm for its images
+- name: List the kubeadm images
   command: { argv: ['<%= kubeadm_paths.bin %>/kubeadm', config, images, list, --config=/etc/kubernetes/tsplay/init.yaml] }
   changed_when: false
   register: kubeadm_images
 
-- name: Check that the members can change to the new etcd
+- name: Check that the etcd version change is supported
   assert:
     that: kubeadm_etcd_problem === null
     fail_msg: <%= kubeadm_etcd_problem ?? '' %>. No node was changed

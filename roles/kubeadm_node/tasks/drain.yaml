@@ -1,4 +1,4 @@
-- name: Drain the node, or leave it as it was
+- name: Drain the node, and uncordon it on failure
   block:
     - include_role: { name: kube_node, tasks_from: drain }
       vars: &asked { kube_other_api_host: <%= kubeadm_other_server %> }
@@ -6,5 +6,5 @@
     - include_role: { name: kube_node, tasks_from: uncordon }
       vars: *asked
 
-    - name: Stop at the node that cannot be drained
+    - name: Report the drain failure
       fail: { msg: <%= ansible_failed_result.msg %> }

@@ -5,7 +5,7 @@
 - include_role: { name: kube_ca }
   when: kube_has_own_cas
 
-- name: Plan the creation
+- name: Plan the cluster creation
   kube_plan_step: { action: create, note: <%= kubeadm_release %> }
   when: ansible_check_mode
 

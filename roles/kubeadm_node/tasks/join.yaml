@@ -2,7 +2,7 @@
   vars: { kubeadm_quorum_host: <%= kubeadm_api_host %> }
 
 # An unfinished join, or a former host with this name or address, may have left an etcd member. Remove it before its data.
-- name: Remove a former member and node of this host
+- name: Remove any stale etcd member and node for this host
   kubeadm_leave:
     nodes: [{ name: <%= kubeadm_node_name %>, addresses: "<%= kubeadm_node_ip.split(',') %>", server: <%= kube_is_server %> }]
     kubectl: <%= hostvars[kubeadm_api_host].kubeadm_kubectl %>
@@ -11,7 +11,7 @@
   when: "!ansible_check_mode"
   register: kubeadm_former
 
-- name: Check that they are gone
+- name: Check that the stale member and node were removed
   assert:
     that: "!kubeadm_former.stdout_lines[0].startsWith('kept ')"
     fail_msg: "the host cannot join, and keeps its data: <%= kubeadm_former.stdout_lines[0] %>"

@@ -20,7 +20,7 @@
     - name: Restart the container runtime
       service: { name: <%= container_runtime %>, state: restarted }
 
-- name: Update kubeadm's settings of the kubelet
+- name: Update the kubelet configuration with kubeadm
   kubeadm_step: { src: kubelet-config.sh, installation: <%= kubeadm_installation %> }
   when: kubeadm_upgrades || kubeadm_state.kubelet_patches !== kubeadm_wanted.kubelet_patches
 

@@ -12,7 +12,7 @@
 - include_tasks: plan-settings.yaml
   when: ansible_check_mode && facts.kubeadm.state.joined !== undefined
 
-- name: Create the directories of the configuration
+- name: Create the configuration directories
   file: { path: <%= item %>, state: directory, mode: '0700' }
   loop: [/etc/kubernetes/tsplay/patches, /etc/kubernetes/tsplay/kubelet]
 

@@ -1,4 +1,4 @@
-- name: Create the directory of kubeadm_files
+- name: Create the kubeadm_files directory
   file: { path: /etc/kubernetes/pki/tsplay, state: directory, mode: '0700' }
 
 - import_tasks: write.yaml

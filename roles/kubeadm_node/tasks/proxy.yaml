@@ -1,9 +1,9 @@
 # Set the proxy only for the runtime, because kubeadm would copy it into the control plane pods.
 # If the proxy is removed, the environment file is emptied but not deleted.
-- name: Create the directory of the runtime's drop-in
+- name: Create the runtime drop-in directory
   file: { path: '/etc/systemd/system/<%= container_runtime %>.service.d', state: directory, mode: '0755' }
 
-- name: Write the drop-in of the runtime
+- name: Write the systemd drop-in for the runtime
   copy:
     content: "[Service]\nEnvironmentFile=-/etc/kubernetes/tsplay/runtime.env\n"
     dest: /etc/systemd/system/<%= container_runtime %>.service.d/tsplay-proxy.conf
@@ -13,7 +13,7 @@
   systemd: { daemon_reload: true }
 
 # A proxy URL may contain a password.
-- name: Write the proxy of the runtime
+- name: Write the proxy settings for the runtime
   copy: { content: <%= kubeadm_runtime_environment %>, dest: /etc/kubernetes/tsplay/runtime.env, mode: '0600' }
   no_log: true
   register: kubeadm_proxy_written

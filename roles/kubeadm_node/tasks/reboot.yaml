@@ -31,7 +31,7 @@
       kubeadm_step: { src: rebooted.sh, installation: <%= kubeadm_installation %> }
       changed_when: false
 
-    - name: Read when the host booted
+    - name: Read the boot time
       inspect: { script: 'echo "$(($(date +%s) - $(cut -d . -f 1 /proc/uptime)))"' }
       register: kubeadm_boot
 

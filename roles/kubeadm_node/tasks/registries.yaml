@@ -1,5 +1,5 @@
 # containerd reads these files on every pull, so it needs no restart.
-- name: Check that no file of a registry is overwritten
+- name: Check that no unmanaged registry file would be overwritten
   assert:
     that: kubeadm_foreign_files.length === 0
     fail_msg: "tsplay has not written <%= kubeadm_foreign_files.join(', ') %>: move the settings to registries_config_yaml, and delete the file"
@@ -7,21 +7,21 @@
   vars:
     kubeadm_foreign_files: <%= kubeadm_registry_files.map(file => file.dest).filter(path => kubeadm_runtime_files.stdout_lines.includes(path + ' 0')) %>
 
-- name: Create the directories of the registries
+- name: Create the registry directories
   file: { path: <%= item %>, state: directory, mode: '0755' }
   loop: <%= ['/etc/kubernetes/tsplay/registries.d', ...kubeadm_registry_files.map(file => dirname(file.dest))] %>
 
-- name: Copy the certificates of registries
+- name: Copy the registry certificates
   copy: { src: <%= item %>, dest: '/etc/kubernetes/tsplay/registries.d/<%= basename(item) %>', mode: '0600' }
   loop: <%= vars.registry_files ?? [] %>
   diff: false
 
-- name: Write the mirrors of registries
+- name: Write the registry mirror configuration
   copy: { content: <%= item.content %>, dest: <%= item.dest %>, mode: '0644' }
   loop: <%= kubeadm_registry_files %>
   loop_control: { label: <%= item.dest %> }
 
-- name: Delete the files of other registries
+- name: Delete outdated registry files
   file: { path: <%= item %>, state: absent }
   loop: <%= kubeadm_written_files.filter(path => !kubeadm_registry_files.some(file => file.dest === path)) %>
   vars:

@@ -6,11 +6,11 @@
 - include_role: { name: cgroup_driver }
 
 # containerd starts even if its CRI plugin rejects the settings.
-- name: Check that containerd serves the kubelet
+- name: Check the containerd CRI plugin
   inspect: { script: "ctr plugins list | grep -E '(\\.cri\\.| cri ).* error'; exit 0" }
   when: container_runtime === 'containerd'
   register: kubeadm_failed_plugins
 
-- name: Stop at a runtime that does not work
+- name: Fail if the CRI plugin did not start
   fail: { msg: 'the CRI plugin of containerd did not start: see journalctl -u containerd' }
   when: (kubeadm_failed_plugins.stdout ?? '') !== ''

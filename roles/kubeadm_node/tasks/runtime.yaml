@@ -1,12 +1,12 @@
 # Configures the runtime of a new host. An existing node is added to kubeadm_outdated_runtimes for a later rolling restart.
-- name: Ask kubeadm for its pause image
+- name: Look up the kubeadm pause image
   command:
     argv: ['<%= kubeadm_paths.bin %>/kubeadm', config, images, list, '--kubernetes-version=<%= kubeadm_release %>', '--image-repository=<%= kubeadm_image_repository %>']
   changed_when: false
   when: kubeadm_upgrades && !ansible_check_mode
   register: kubeadm_listed_images
 
-- name: Find the files of the proxy and of registries
+- name: Find the proxy and registry files
   inspect:
     script: ls /etc/kubernetes/tsplay/runtime.env /etc/containerd/certs.d/*/hosts.toml 2>/dev/null | while read -r file; do echo "$file $(grep -cx '# Written by tsplay.' "$file")"; done
   register: kubeadm_runtime_files
@@ -28,6 +28,6 @@
   block:
     - include_role: { name: cgroup_driver, tasks_from: due }
 
-    - name: Select the nodes whose runtime restarts
+    - name: Select the nodes that need a runtime restart
       group_by: { key: kubeadm_outdated_runtimes }
       when: cgroup_restart_due || (vars.kubeadm_proxy_written?.changed ?? false)

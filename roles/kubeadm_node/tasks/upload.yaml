@@ -1,5 +1,5 @@
 # Joins and upgrades read the settings from the ConfigMaps.
-- name: Upload the settings of the cluster
+- name: Upload the cluster configuration
   kubeadm_step:
     src: upload.sh
     argv: <%= kubeadmAddons({ kubeadm_cluster_config, kubeadm_restarts_proxy }) %>

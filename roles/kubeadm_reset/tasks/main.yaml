@@ -24,7 +24,7 @@
     - include_tasks: packages.yaml
       when: kubeadm_install === 'packages'
 
-    - name: Remove the programs, the network and the settings
+    - name: Remove the binaries, pod network and configuration
       kubeadm_step: { src: uninstall.sh, argv: [<%= kubeadm_bin_dir %>], installation: <%= kubeadm_installation %> }
 
 - include_role: { name: firewall, tasks_from: remove }

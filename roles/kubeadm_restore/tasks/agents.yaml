@@ -1,7 +1,7 @@
 - include_role: { name: kubeadm_node, tasks_from: bootstrap }
   when: "!ansible_check_mode"
 
-- name: Let the kubelet ask the restored cluster for a certificate
+- name: Bootstrap the kubelet against the restored cluster
   kubeadm_step:
     src: rejoin.sh
     argv: [<%= vars.kubeadm_ca?.stdout ?? '' %>]

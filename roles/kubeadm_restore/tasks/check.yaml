@@ -12,7 +12,7 @@
     fail_msg: "a restore needs all servers: run it without --limit. Nothing was changed"
     quiet: true
 
-- name: Check that this is a backup of kubeadm
+- name: Check that this is a kubeadm backup
   assert: { that: kubeadm_restore_manifest.distribution === 'kubeadm', fail_msg: this is a backup of k3s, quiet: true }
 
 - import_role: { name: kubeadm_backup, tasks_from: verify }

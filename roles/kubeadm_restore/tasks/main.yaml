@@ -2,7 +2,7 @@
 
 - include_role: { name: kubeadm_cluster, tasks_from: wake }
 
-- name: Check that the backup fits the host
+- name: Check that the backup is compatible with the host
   assert:
     that: kubeadm_restore_problems.length === 0
     fail_msg: <%= kubeadm_restore_problems.join('; ') %>. Nothing was changed
@@ -14,7 +14,7 @@
   block:
     - include_role: { name: kubeadm_node }
 
-    - name: Ask kubeadm for its images
+    - name: List the kubeadm images
       command: { argv: ['<%= kubeadm_paths.bin %>/kubeadm', config, images, list, --config=/etc/kubernetes/tsplay/init.yaml] }
       check_mode: false
       changed_when: false
@@ -26,7 +26,7 @@
       loop_control: { label: <%= item.src %> }
       diff: false
 
-    - name: Turn the snapshot into the data of a member
+    - name: Restore the snapshot into a new etcd data directory
       kubeadm_step:
         src: unpack.sh
         argv: ['<%= kubeadmRestorePod({ kubeadm_settings, kubeadm_restore_members, kubeadm_images }) %>']

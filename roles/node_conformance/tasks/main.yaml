@@ -15,7 +15,7 @@
   when: "!ansible_check_mode"
   block:
     # Create it first, so that an invalid path fails before the test runs.
-    - name: Create the directory of the results
+    - name: Create the results directory
       file: { path: <%= conformance_saved %>, state: directory }
       delegate_to: localhost
       become: false

@@ -1,4 +1,4 @@
-- name: Create the directories of the settings
+- name: Create the configuration directories
   file: { path: <%= item %>, state: directory, mode: '0755' }
   loop: <%= unique(node_prep_files.map(file => dirname(file.path))).filter(path => !['/etc/modules-load.d', '/etc/sysctl.d'].includes(path)) %>
 

@@ -1,4 +1,4 @@
-- name: Look for a first boot that cloud-init has not finished
+- name: Check whether cloud-init is still running
   inspect: { script: 'cd /run/cloud-init 2>/dev/null && [ -e status.json ] && [ ! -e result.json ] && echo running; exit 0' }
   when: kube_installed.role === null
   register: node_prep_cloud_init
@@ -26,7 +26,7 @@
 - include_tasks: raspberry.yaml
   when: node_prep_is_pi && !node_prep_counts_memory
 
-- name: Enable the cgroups of OpenRC
+- name: Enable the OpenRC cgroups service
   service: { name: cgroups, state: started, enabled: true }
   when: facts.init === 'openrc'
 

@@ -1,4 +1,4 @@
-- name: Refuse a host of another distribution
+- name: Refuse a host with another Kubernetes distribution
   fail: { msg: "this host has <%= kube_other_distribution %>, but the inventory is for <%= kube_distribution %>: set distribution, or reset the host with its former inventory" }
   when: kube_other_distribution !== null
 

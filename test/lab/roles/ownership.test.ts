@@ -164,7 +164,7 @@ describe('with k3s', () => {
       ...optionsOf('agent-1')[playbook]!,
     )
     const plays = run.events.flatMap((event) => (event.type === 'play_started' ? [event.play] : []))
-    expect(plays.slice(0, -1)).toContain('Find out whose installation each host has')
+    expect(plays.slice(0, -1)).toContain('Detect which cluster each host belongs to')
     expect(run.output).not.toContain('so it is left alone')
   })
 

@@ -200,7 +200,7 @@ export const replacement: Steps = {
     writeFileSync(join(bench.dir, 'hook.yaml'), JSON.stringify(hook))
     const vars = { old: 'green', cluster_before_node: 'hook.yaml', cluster_successor_timeout: 30 }
     const output = await bench.tsplay(2, ...command, '-e', JSON.stringify(vars))
-    assert.match(output, /Drain the nodes.*Wait until the nodes that take over are Ready .*failed/)
+    assert.match(output, /Drain the nodes.*Wait until the replacement nodes are Ready .*failed/)
     assert.deepEqual(await pool(bench), ['agent-1 Ready', 'agent-2 NotReady', ...ready(green)])
   },
 }

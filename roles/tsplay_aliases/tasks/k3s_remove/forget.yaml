@@ -2,5 +2,5 @@
 - import_tasks: remove-nodes.yaml
   run_once: false
 
-- name: Set the former variables of the result
+- name: Set the legacy result variables
   set_fact: { k3s_left: <%= kube_removed_nodes %>, k3s_kept: <%= kube_not_removed %> }

@@ -2,7 +2,7 @@
 - import_role: { name: kube_scale }
   run_once: false
 
-- name: Set the former variables of the plan
+- name: Set the legacy plan variables
   set_fact:
     k3s_view: { answering: <%= kube_scale.answering %>, nodes: <%= kube_scale.nodes %> }
     k3s_scaling:

@@ -1,6 +1,6 @@
 - include_role: { name: k3s_service, tasks_from: state }
 
-- name: Set the former result
+- name: Set the legacy result variable
   set_fact:
     k3s_loaded:
       stdout_lines:
