@@ -86,13 +86,13 @@ export const kubeContainerdConfig = pure(
 /** Renders the CRI-O drop-in. Keeps the current pause image if no new one is set. */
 export const kubeCrioConfig = pure(
   (input: {
-    cgroup_crio_now: string
+    cgroup_crio_current: string
     kube_cgroup_driver: string
     containerd_cni_bin_dir: string
     containerd_cni_conf_dir: string
     cgroup_pause_image: string
   }) => {
-    const image = input.cgroup_pause_image || /^pause_image = "(.*)"$/m.exec(input.cgroup_crio_now)?.[1]
+    const image = input.cgroup_pause_image || /^pause_image = "(.*)"$/m.exec(input.cgroup_crio_current)?.[1]
     return `# Kept by tsplay from the inventory.
 [crio.runtime]
 cgroup_manager = "${input.kube_cgroup_driver}"

@@ -1,6 +1,6 @@
 # The driver is empty if the runtime is missing or does not respond.
 - name: Read the cgroup driver of the runtime
-  command: { argv: <%= cgroup_ask %> }
+  command: { argv: <%= cgroup_query_argv %> }
   timeout: 30
   check_mode: false
   changed_when: false

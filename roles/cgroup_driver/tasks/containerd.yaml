@@ -3,7 +3,7 @@
 - import_tasks: ask.yaml
 
 - include_tasks: vacate.yaml
-  when: "!['', kube_cgroup_driver].includes(cgroup_driver_now)"
+  when: "!['', kube_cgroup_driver].includes(cgroup_current_driver)"
 
 - include_tasks: containerd-change.yaml
   when: cgroup_containerd_wanted !== cgroup_containerd_now
@@ -12,7 +12,7 @@
 
 - name: Restart containerd
   service: { name: containerd, state: restarted }
-  when: "!ansible_check_mode && cgroup_unread.stdout !== ''"
+  when: "!ansible_check_mode && cgroup_changed_files.stdout !== ''"
   register: cgroup_containerd_restarted
 
 - include_tasks: verify.yaml

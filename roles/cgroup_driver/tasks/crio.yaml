@@ -3,7 +3,7 @@
 - import_tasks: ask.yaml
 
 - include_tasks: vacate.yaml
-  when: "!['', kube_cgroup_driver].includes(cgroup_driver_now)"
+  when: "!['', kube_cgroup_driver].includes(cgroup_current_driver)"
 
 - name: Create the CRI-O drop-in directory
   file: { path: /etc/crio/crio.conf.d, state: directory, mode: '0755' }
@@ -17,7 +17,7 @@
 
 - name: Restart CRI-O
   service: { name: crio, state: restarted }
-  when: cgroup_crio_written.changed || cgroup_unread.stdout !== '' || (!ansible_check_mode && cgroup_driver_now !== kube_cgroup_driver)
+  when: cgroup_crio_written.changed || cgroup_changed_files.stdout !== '' || (!ansible_check_mode && cgroup_current_driver !== kube_cgroup_driver)
   register: cgroup_crio_restarted
 
 - include_tasks: verify.yaml

@@ -7,4 +7,4 @@
 - import_tasks: ask.yaml
 
 - include_tasks: docker-change.yaml
-  when: cgroup_driver_now !== kube_cgroup_driver
+  when: cgroup_current_driver !== kube_cgroup_driver

@@ -10,5 +10,5 @@
 - name: Decide whether the runtime must restart
   set_fact:
     cgroup_restart_due: >-
-      <%= cgroup_unread.stdout !== '' ||
-        (container_runtime === 'crio' ? cgroup_crio_wanted !== cgroup_crio_now : cgroup_containerd_wanted !== cgroup_containerd_now) %>
+      <%= cgroup_changed_files.stdout !== '' ||
+        (container_runtime === 'crio' ? cgroup_crio_wanted !== cgroup_crio_current : cgroup_containerd_wanted !== cgroup_containerd_now) %>

@@ -17,4 +17,4 @@
   register: cgroup_kubelet
 
 - name: Store the cgroup drivers of the runtime and the kubelet
-  set_fact: { cgroup_effective: { runtime: <%= cgroup_driver_now %>, kubelet: <%= cgroup_kubelet_now %> } }
+  set_fact: { cgroup_effective: { runtime: <%= cgroup_current_driver %>, kubelet: <%= cgroup_current_kubelet_driver %> } }

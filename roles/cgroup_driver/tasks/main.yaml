@@ -9,7 +9,7 @@
   when: vars.cgroup_look === undefined
 
 - include_tasks: vacate.yaml
-  when: cgroup_switches
+  when: cgroup_runtime_changes
 
 - include_tasks: docker.yaml
   when: container_runtime === 'docker'

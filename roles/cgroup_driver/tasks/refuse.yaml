@@ -9,7 +9,7 @@
 # A distribution sets the same driver for its bundled containerd and its kubelet, unless a containerd template overrides it.
 - name: Check the cgroup driver of the embedded containerd
   assert:
-    that: cgroup_own.length === 0 || cgroup_driver === 'auto' || cgroup_own.includes('runtime ' + (kube_cgroup_driver === 'systemd'))
+    that: cgroup_embedded_runtime_lines.length === 0 || cgroup_driver === 'auto' || cgroup_embedded_runtime_lines.includes('runtime ' + (kube_cgroup_driver === 'systemd'))
     fail_msg: >-
       cgroup_driver is <%= cgroup_driver %>, but the template of <%= kube_distribution %>'s containerd sets another driver: change
       containerd_config_template, or use cgroup_driver: auto
@@ -20,4 +20,4 @@
 
 - include_tasks: guard.yaml
   when: >-
-    cgroup_switches || (kube_installed.service === 'active' && !kube_own_runtime && !['', kube_cgroup_driver].includes(cgroup_driver_now))
+    cgroup_runtime_changes || (kube_installed.service === 'active' && !kube_own_runtime && !['', kube_cgroup_driver].includes(cgroup_current_driver))

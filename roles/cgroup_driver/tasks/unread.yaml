@@ -3,7 +3,7 @@
   inspect:
     script: 'socket=$1; shift; find "$@" -newer "$socket" 2>/dev/null; exit 0'
     argv: <%= [...cgroup_socket_and_file[container_runtime], ...vars.cgroup_runtime_files ?? []] %>
-  register: cgroup_unread
+  register: cgroup_changed_files
   vars:
     cgroup_socket_and_file:
       containerd: [/run/containerd/containerd.sock, /etc/containerd/config.toml]

@@ -1,16 +1,16 @@
 # Some init systems, such as OpenRC, report a service as started before the runtime responds.
 - name: Wait until the runtime reports its cgroup driver
-  command: { argv: <%= cgroup_ask %> }
+  command: { argv: <%= cgroup_query_argv %> }
   timeout: 30
   changed_when: false
-  until: cgroup_driver_now !== ''
+  until: cgroup_current_driver !== ''
   retries: 15
   delay: 1
   register: cgroup_answer
 
 - name: Check the cgroup driver of the restarted runtime
   assert:
-    that: cgroup_driver_now === kube_cgroup_driver
+    that: cgroup_current_driver === kube_cgroup_driver
     fail_msg: >-
-      <%= container_runtime %> was restarted, but still uses the cgroup driver <%= cgroup_driver_now %>, not <%= kube_cgroup_driver %>:
+      <%= container_runtime %> was restarted, but still uses the cgroup driver <%= cgroup_current_driver %>, not <%= kube_cgroup_driver %>:
       look for another file or option of the service that sets the driver

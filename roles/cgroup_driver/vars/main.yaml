@@ -5,23 +5,23 @@ cgroup_pause_image: >-
   }) %>
 
 # The command that queries the runtime, its stdout, and the parsed cgroup driver (empty if the runtime does not respond).
-cgroup_ask: <%= kubeRuntimeQuery({ container_runtime, kube_runtime }) %>
+cgroup_query_argv: <%= kubeRuntimeQuery({ container_runtime, kube_runtime }) %>
 cgroup_said: "<%= vars.cgroup_answer?.rc === 0 ? vars.cgroup_answer.stdout : '' %>"
-cgroup_driver_now: <%= kubeRuntimeDriver({ container_runtime, cgroup_said }) %>
+cgroup_current_driver: <%= kubeRuntimeDriver({ container_runtime, cgroup_said }) %>
 # The kubelet's cgroup driver, read through the Kubernetes API; empty if the request failed.
-cgroup_kubelet_now: >-
+cgroup_current_kubelet_driver: >-
   <%= vars.cgroup_kubelet?.rc === 0 ? fromJson(vars.cgroup_kubelet.stdout).kubeletconfig?.cgroupDriver ?? '' : '' %>
 
 # The current and the wanted runtime are each docker, a socket path, or empty for the distribution's bundled runtime.
-cgroup_look_lines: <%= vars.cgroup_look?.stdout_lines ?? [] %>
-cgroup_own: <%= cgroup_look_lines.filter(line => line.startsWith('runtime ')) %>
-cgroup_uses: <%= cgroup_look_lines.find(line => line.startsWith('uses '))?.slice('uses '.length) ?? '' %>
+cgroup_runtime_probe_lines: <%= vars.cgroup_look?.stdout_lines ?? [] %>
+cgroup_embedded_runtime_lines: <%= cgroup_runtime_probe_lines.filter(line => line.startsWith('runtime ')) %>
+cgroup_current_runtime: <%= cgroup_runtime_probe_lines.find(line => line.startsWith('uses '))?.slice('uses '.length) ?? '' %>
 cgroup_sockets: >-
-  <%= [cgroup_uses, kube_runtime_wanted].map(name => name.replace(/^unix:\/\//, '').replace(/^\/var\/run\//, '/run/')) %>
-cgroup_switches: <%= kube_installed.service === 'active' && vars.cgroup_look?.rc === 0 && cgroup_sockets[0] !== cgroup_sockets[1] %>
-cgroup_change: >-
-  the <%= cgroup_switches ? 'runtime would change from ' + cgroup_names.join(' to ') : 'cgroup driver of ' + container_runtime + ' would change' %>
-cgroup_names: <%= [cgroup_uses, kube_runtime_wanted].map(name => name || kube_distribution + "'s own containerd") %>
+  <%= [cgroup_current_runtime, kube_runtime_wanted].map(name => name.replace(/^unix:\/\//, '').replace(/^\/var\/run\//, '/run/')) %>
+cgroup_runtime_changes: <%= kube_installed.service === 'active' && vars.cgroup_look?.rc === 0 && cgroup_sockets[0] !== cgroup_sockets[1] %>
+cgroup_change_description: >-
+  the <%= cgroup_runtime_changes ? 'runtime would change from ' + cgroup_runtime_names.join(' to ') : 'cgroup driver of ' + container_runtime + ' would change' %>
+cgroup_runtime_names: <%= [cgroup_current_runtime, kube_runtime_wanted].map(name => name || kube_distribution + "'s own containerd") %>
 
 # Use `vars.`, because these variables are also in scope in preflight, which does not read the file.
 cgroup_docker_now: <%= fromJson(vars.cgroup_docker_file.text?.trim() || '{}') %>
@@ -37,6 +37,6 @@ cgroup_containerd_wanted: >-
   }) %>
 
 cgroup_crio_path: /etc/crio/crio.conf.d/99-tsplay-<%= kube_distribution %>.conf
-cgroup_crio_now: <%= vars.cgroup_crio_file?.text ?? '' %>
+cgroup_crio_current: <%= vars.cgroup_crio_file?.text ?? '' %>
 cgroup_crio_wanted: >-
-  <%= kubeCrioConfig({ cgroup_crio_now, kube_cgroup_driver, containerd_cni_bin_dir, containerd_cni_conf_dir, cgroup_pause_image }) %>
+  <%= kubeCrioConfig({ cgroup_crio_current, kube_cgroup_driver, containerd_cni_bin_dir, containerd_cni_conf_dir, cgroup_pause_image }) %>

@@ -1,8 +1,8 @@
 # Preflight runs this file, because Enterprise Linux lacks some of the default packages.
 - name: Check that dnf provides the default packages
-  script: offered.sh <%= container_runtime_asked.map(quote).join(' ') %>
+  script: offered.sh <%= container_runtime_query_args.map(quote).join(' ') %>
   vars:
-    container_runtime_asked:
+    container_runtime_query_args:
       - "<%= container_runtime_is_default && container_runtime_repository === null ? container_runtime_default.package : '' %>"
       - <%= container_runtime_default?.program ?? '' %>
       - <%= kube_host_packages.find(name => name === 'containernetworking-plugins') ?? '' %>

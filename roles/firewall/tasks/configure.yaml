@@ -16,8 +16,8 @@
   register: firewall_resolved
 
 - name: Install the firewall
-  package: { name: <%= firewall_starts %>, update_cache: true }
-  when: firewall_starts !== null && facts.firewall[firewall_starts] === 'absent'
+  package: { name: <%= firewall_to_enable %>, update_cache: true }
+  when: firewall_to_enable !== null && facts.firewall[firewall_to_enable] === 'absent'
 
 - include_tasks: ufw.yaml
   when: firewall_kinds.includes('ufw')

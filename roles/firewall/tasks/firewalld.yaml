@@ -1,16 +1,16 @@
 - name: Allow SSH before firewalld starts
   command: { argv: [firewall-offline-cmd, --add-port=<%= firewall_ssh_port %>/tcp] }
-  when: firewall_starts === 'firewalld'
+  when: firewall_to_enable === 'firewalld'
 
 - name: Enable firewalld
   systemd: { name: firewalld, state: started, enabled: true }
-  when: firewall_starts === 'firewalld'
+  when: firewall_to_enable === 'firewalld'
 
 - name: Read the firewalld policies
   command: firewall-cmd --list-all-policies
   check_mode: false
   changed_when: false
-  failed_when: firewall_policies.rc !== 0 && !(ansible_check_mode && firewall_starts === 'firewalld')
+  failed_when: firewall_policies.rc !== 0 && !(ansible_check_mode && firewall_to_enable === 'firewalld')
   register: firewall_policies
 
 - name: Plan the firewalld policies

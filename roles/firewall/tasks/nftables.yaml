@@ -32,13 +32,13 @@
 # The service loads the other tables, so it starts before they are read.
 - name: Enable nftables
   systemd: { name: nftables, state: started, enabled: true }
-  when: firewall_starts === 'nftables'
+  when: firewall_to_enable === 'nftables'
 
 - name: Find cluster traffic that other tables block
   script: nftables.sh look <%= firewall_open_arguments %>
   check_mode: false
   changed_when: false
-  failed_when: firewall_blocked.rc !== 0 && !(ansible_check_mode && firewall_starts === 'nftables')
+  failed_when: firewall_blocked.rc !== 0 && !(ansible_check_mode && firewall_to_enable === 'nftables')
   register: firewall_blocked
 
 - name: Allow cluster traffic in other tables

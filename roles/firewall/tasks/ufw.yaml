@@ -1,6 +1,6 @@
 # Requests the current state, so the module changes nothing and only reports the rules.
 - name: Read the ufw rules
-  ufw: { state: "<%= firewall_starts === 'ufw' ? 'disabled' : 'enabled' %>" }
+  ufw: { state: "<%= firewall_to_enable === 'ufw' ? 'disabled' : 'enabled' %>" }
   check_mode: true
   changed_when: false
   register: firewall_now
@@ -28,4 +28,4 @@
 
 - name: Enable ufw
   ufw: { state: enabled }
-  when: firewall_starts === 'ufw'
+  when: firewall_to_enable === 'ufw'

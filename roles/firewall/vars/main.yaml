@@ -6,13 +6,13 @@ firewall_nft_table: tsplay-k3s
 firewall_nft_file: /etc/nftables.d/tsplay-k3s.nft
 firewall_open_file: /etc/nftables.d/tsplay-open.nft
 
-# firewall_starts is the firewall to enable; firewall_kinds lists the firewalls to configure.
+# firewall_to_enable is the firewall to enable; firewall_kinds lists the firewalls to configure.
 firewall_active: <%= ['ufw', 'firewalld', 'nftables'].filter(kind => facts.firewall[kind] === 'active') %>
 firewall_installed: <%= ['ufw', 'firewalld', 'nftables'].find(kind => facts.firewall[kind] !== 'absent') %>
-firewall_usual: "<%= { debian: 'ufw', redhat: 'firewalld', suse: 'firewalld' }[facts.os.family] ?? 'nftables' %>"
-firewall_starts: >-
-  <%= !firewall_enable || firewall_active.length > 0 ? null : firewall_kind ?? firewall_installed ?? firewall_usual %>
-firewall_kinds: "<%= firewall_starts === null ? firewall_active : [firewall_starts] %>"
+firewall_os_default: "<%= { debian: 'ufw', redhat: 'firewalld', suse: 'firewalld' }[facts.os.family] ?? 'nftables' %>"
+firewall_to_enable: >-
+  <%= !firewall_enable || firewall_active.length > 0 ? null : firewall_kind ?? firewall_installed ?? firewall_os_default %>
+firewall_kinds: "<%= firewall_to_enable === null ? firewall_active : [firewall_to_enable] %>"
 
 # This host's addresses, from the inventory or the kubelet configuration.
 firewall_node_ips: <%= [cluster_node_ip ?? kube_kubelet.node_ip ?? []].flat().flatMap(each => each.split(',')) %>

@@ -6,8 +6,8 @@ import { describeCluster, type ReadNode } from '../lib/describe.js'
 import { type ListedNode, listedNodes } from '../lib/listed-nodes.js'
 
 export const k3sListedNodes = pure(
-  (input: { k3s_found_list: TaskResult; inventory_hostname: string; k3s_node_name: string }) =>
-    listedNodes(JSON.parse(input.k3s_found_list.stdout!).items, {
+  (input: { k3s_node_list_result: TaskResult; inventory_hostname: string; k3s_node_name: string }) =>
+    listedNodes(JSON.parse(input.k3s_node_list_result.stdout!).items, {
       name: input.k3s_node_name,
       host: input.inventory_hostname,
     }),

@@ -4,12 +4,12 @@
     script: K3S_DATA_DIR=$2 exec "$1" kubectl get nodes -o json --request-timeout=30s
     argv: [<%= k3s_binary_path %>, <%= k3s_data_dir %>]
   failed_when: false
-  register: k3s_found_list
+  register: k3s_node_list_result
 
 - name: Check that the server answers
   assert:
-    that: k3s_found_list.rc === 0
-    fail_msg: "k3s does not answer on <%= inventory_hostname %>: start it, or name another server. <%= k3s_found_list.stderr.trim().split('\\n').at(-1) %>"
+    that: k3s_node_list_result.rc === 0
+    fail_msg: "k3s does not answer on <%= inventory_hostname %>: start it, or name another server. <%= k3s_node_list_result.stderr.trim().split('\\n').at(-1) %>"
     quiet: true
 
 - name: Add the other nodes to this run

@@ -9,9 +9,9 @@ k3s_config: >-
 
 # The batches of a rolling change. Agents are processed in the order of k3s_agents_by_zone.
 k3s_agent_zone: <%= kube_wanted_labels[cluster_zone_label] ?? '' %>
-k3s_agent_runs: <%= facts.k3s.service === 'active' %>
+k3s_agent_is_running: <%= facts.k3s.service === 'active' %>
 k3s_agent_zones: <%= unique(k3s_agents.map(host => hostvars[host].k3s_agent_zone)).toSorted() %>
 k3s_agents_by_zone: <%= k3s_agent_zones.flatMap(zone => k3s_agents.filter(host => hostvars[host].k3s_agent_zone === zone)) %>
-k3s_agent_places: >-
-  <%= ansible_play_hosts.map(host => ({ zone: hostvars[host].k3s_agent_zone, runs: hostvars[host].k3s_agent_runs })) %>
-k3s_agent_batches: <%= k3sBatches(k3s_agent_places, cluster_agents_at_once, k3s_agents.length) %>
+k3s_agent_placements: >-
+  <%= ansible_play_hosts.map(host => ({ zone: hostvars[host].k3s_agent_zone, runs: hostvars[host].k3s_agent_is_running })) %>
+k3s_agent_batches: <%= k3sBatches(k3s_agent_placements, cluster_agents_at_once, k3s_agents.length) %>

@@ -1,6 +1,6 @@
 - name: Take a snapshot of etcd
   k3s_command:
-    argv: [etcd-snapshot, save, --name, snapshot, '--etcd-snapshot-dir=<%= k3s_backup_temporary.path %>']
+    argv: [etcd-snapshot, save, --name, snapshot, '--etcd-snapshot-dir=<%= k3s_backup_temp_dir.path %>']
     installation: <%= k3s_installation %>
   timeout: <%= k3s_snapshot_timeout %>
   when: k3s_is_backup_server && k3s_backup_kind === 'etcd'
@@ -13,7 +13,7 @@
 
     - name: Copy the data
       command:
-        argv: [tar, -C, <%= k3s_data_dir %>/server, -cf, <%= k3s_backup_temporary.path %>/db.tar, --exclude=db/snapshots, db]
+        argv: [tar, -C, <%= k3s_data_dir %>/server, -cf, <%= k3s_backup_temp_dir.path %>/db.tar, --exclude=db/snapshots, db]
       timeout: <%= k3s_snapshot_timeout %>
   always:
     - name: Start k3s

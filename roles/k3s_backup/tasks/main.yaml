@@ -19,7 +19,7 @@
     that: k3s_backup_server !== null
     fail_msg: >-
       no server answers, but a snapshot needs a running server: run status.yaml. snapshots.yaml lists the snapshots that k3s has
-      taken, and earlier backups are in <%= k3s_backup_folder %>
+      taken, and earlier backups are in <%= k3s_backup_cluster_dir %>
     quiet: true
 
 - name: Refuse to stop the only server without permission
@@ -35,7 +35,7 @@
   block:
     - name: Create the backup directory on the controller
       file: { path: <%= item %>, state: directory, mode: '0700' }
-      loop: <%= [kubeControllerPath(backup_dir), k3s_backup_folder, k3s_backup_part] %>
+      loop: <%= [kubeControllerPath(backup_dir), k3s_backup_cluster_dir, k3s_backup_staging_dir] %>
       delegate_to: localhost
       become: false
       run_once: true
@@ -52,13 +52,13 @@
       block:
         - name: Create a temporary directory
           tempfile: { state: directory, prefix: tsplay-backup., path: <%= k3s_data_dir %> }
-          register: k3s_backup_temporary
+          register: k3s_backup_temp_dir
 
         - import_tasks: datastore.yaml
 
         - name: Collect token, configuration and certificates
           script: >-
-            collect.sh <%= quote(k3s_backup_temporary.path) %> <%= quote(k3s_data_dir) %> <%= quote(inventory_hostname) %>
+            collect.sh <%= quote(k3s_backup_temp_dir.path) %> <%= quote(k3s_data_dir) %> <%= quote(inventory_hostname) %>
             <%= k3s_is_backup_server ? 'token' : 'no-token' %>
             <%= k3s_is_backup_server && with_tls ? 'tls' : 'no-tls' %>
             <%= quote(systemd_dir) %>
@@ -67,14 +67,14 @@
           register: k3s_collected
 
         - name: Copy the files to the controller
-          fetch: { src: '<%= k3s_backup_temporary.path %>/<%= item.name %>', dest: '<%= k3s_backup_part %>/<%= item.name %>', flat: true }
+          fetch: { src: '<%= k3s_backup_temp_dir.path %>/<%= item.name %>', dest: '<%= k3s_backup_staging_dir %>/<%= item.name %>', flat: true }
           loop: <%= k3s_backup_sums %>
           loop_control: { label: <%= item.name %> }
           diff: false
       always:
         - name: Remove the temporary directory
-          file: { path: <%= k3s_backup_temporary.path %>, state: absent }
-          when: vars.k3s_backup_temporary?.path !== undefined
+          file: { path: <%= k3s_backup_temp_dir.path %>, state: absent }
+          when: vars.k3s_backup_temp_dir?.path !== undefined
           changed_when: false
 
         # After a snapshot to a custom directory, the cluster lists only that snapshot. A prune that matches nothing refreshes the list.
@@ -94,7 +94,7 @@
     - name: Delete an incomplete backup from the controller
       file:
         path: >-
-          <%= k3s_backup_part + (k3s_is_backup_server || !ansible_play_hosts.includes(k3s_backup_server) ? '' : '/config-' + inventory_hostname + '.tar') %>
+          <%= k3s_backup_staging_dir + (k3s_is_backup_server || !ansible_play_hosts.includes(k3s_backup_server) ? '' : '/config-' + inventory_hostname + '.tar') %>
         state: absent
       delegate_to: localhost
       become: false

@@ -6,9 +6,9 @@ k3s_backup_kind: <%= k3s_backup_kinds[k3s_backup_server] ?? 'none' %>
 k3s_is_backup_server: <%= inventory_hostname === k3s_backup_server %>
 
 k3s_backup_time: <%= new Date(hostvars[k3s_backup_server].facts.time.epoch * 1000).toISOString().slice(0, 19) %>Z
-k3s_backup_folder: <%= kubeControllerPath(backup_dir) %>/<%= cluster_context %>
+k3s_backup_cluster_dir: <%= kubeControllerPath(backup_dir) %>/<%= cluster_context %>
 k3s_backup_name: <%= k3s_backup_time.replaceAll(':', '') %>
-k3s_backup_part: <%= k3s_backup_folder %>/.<%= k3s_backup_name %>.part
+k3s_backup_staging_dir: <%= k3s_backup_cluster_dir %>/.<%= k3s_backup_name %>.part
 k3s_backup_hosts: <%= k3s_servers.filter(host => ansible_play_hosts.includes(host)) %>
 
 # The names and checksums of the collected files, parsed from the output of sha256sum.

@@ -5,18 +5,18 @@ import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 /** Returns the source, destination and mode of each release file to copy. */
 export const k3sReleaseCopies = pure(
   (input: {
-    k3s_files_of_release: { binary: string; scripts: readonly string[] }
+    k3s_airgap_files: { binary: string; scripts: readonly string[] }
     k3s_release_path: string
-    k3s_is_release: string
+    k3s_validate_command: string
     k3s_images: readonly string[]
     k3s_data_dir: string
     k3s_bin_dir: string
   }) => {
-    const { binary, scripts } = input.k3s_files_of_release
+    const { binary, scripts } = input.k3s_airgap_files
     const copies = (files: readonly string[], directory: string, mode: string) =>
       files.map((src) => ({ src, dest: `${directory}/${basename(src)}`, mode }))
     return [
-      { src: binary, dest: input.k3s_release_path, mode: '0755', validate: input.k3s_is_release },
+      { src: binary, dest: input.k3s_release_path, mode: '0755', validate: input.k3s_validate_command },
       ...copies(input.k3s_images, `${input.k3s_data_dir}/agent/images`, '0644'),
       ...copies(scripts, input.k3s_bin_dir, '0755'),
     ]

@@ -9,13 +9,13 @@
 
 - name: Download k3s
   get_url:
-    url: <%= k3s_release_url %>/<%= k3s_file %>
+    url: <%= k3s_release_url %>/<%= k3s_binary_name %>
     checksum: sha256:<%= k3s_release_url %>/<%= k3s_checksums %>
     via: "<%= k3s_downloader.stdout === '' ? 'controller' : 'host' %>"
     dest: <%= k3s_release_path %>
     mode: '0755'
     timeout: 30
-    validate: <%= k3s_is_release %>
+    validate: <%= k3s_validate_command %>
   environment: <%= extra_install_envs %>
   register: k3s_fetched
     # Retry a failed transfer, but not HTTP 401, 403 or 404, or a file that fails validation.

@@ -1,5 +1,5 @@
 - include_tasks: files.yaml
-  when: vars.k3s_files_of_release?.release !== k3s_release_asked
+  when: vars.k3s_airgap_files?.release !== k3s_release_asked
 
 - name: Create the image directory
   file: { path: '<%= k3s_data_dir %>/agent/images', state: directory, mode: '0755' }
@@ -15,13 +15,13 @@
     validate: <%= item.validate ?? omit %>
   loop: <%= k3s_release_copies %>
   loop_control: { label: <%= item.dest %> }
-  when: k3s_copies.stdout !== 'same'
+  when: k3s_copy_status.stdout !== 'same'
   register: k3s_copied
 
 - name: Record the copied files
-  script: copies.sh record <%= k3s_copies_words.map(quote).join(' ') %>
+  script: copies.sh record <%= k3s_copies_args.map(quote).join(' ') %>
   changed_when: false
-  when: k3s_copies.stdout !== 'same' && !ansible_check_mode
+  when: k3s_copy_status.stdout !== 'same' && !ansible_check_mode
 
 - include_tasks: images.yaml
   when: k3s_images.length > 0 && container_runtime !== 'k3s'

@@ -1,6 +1,6 @@
 # A node loads new CAs only when it starts. Agents have only the server CA and the client CA.
 - name: Read the new CAs
-  slurp: { src: '<%= k3s_ca_folder %>/<%= item %>' }
+  slurp: { src: '<%= k3s_ca_source_dir %>/<%= item %>' }
   loop: <%= k3s_ca_certificates %>
   delegate_to: localhost
   become: false
@@ -9,19 +9,19 @@
 - name: Read the current CAs
   slurp: { src: "<%= kube_is_server ? k3s_data_dir + '/server/tls' : k3s_data_dir + '/agent' %>/<%= item %>" }
   loop: <%= k3s_ca_certificates %>
-  register: k3s_ca_present
+  register: k3s_ca_current
 
 - name: Compare the CAs
   k3s_ca_changes: { files: <%= k3s_ca_pairs %> }
   register: k3s_ca_changes
 
 - name: Read the new service account key
-  slurp: { src: <%= k3s_ca_folder %>/service.key }
+  slurp: { src: <%= k3s_ca_source_dir %>/service.key }
   delegate_to: localhost
   become: false
   no_log: true
   when: kube_is_server && k3s_ca_names.includes('service.key')
-  register: k3s_service_key_given
+  register: k3s_service_key_supplied
 
 - name: Compute the checksum of the current key
   stat: { path: <%= k3s_data_dir %>/server/tls/service.key, get_checksum: true }

@@ -2,25 +2,25 @@ k3s_certificate_nodes: <%= k3sCertificateNodes({ k3s_nodes, hostvars }) %>
 k3s_rotation_file: <%= k3s_config_dir %>/.tsplay-rotated
 
 # The CA and key files that can be replaced, relative to server/tls.
-k3s_ca_known: >-
+k3s_ca_supported_files: >-
   <%= [...['server-ca', 'client-ca', 'request-header-ca', 'etcd/server-ca', 'etcd/peer-ca'].flatMap(name => [name + '.crt', name + '.key']), 'service.key'] %>
 k3s_ca_dir: <%= kubeControllerPath(ca_dir ?? '.') %>
 k3s_ca_paths: <%= (hostvars[k3s_servers[0]].k3s_ca_files?.files ?? []).map(file => file.path) %>
-k3s_ca_folder: >-
-  <%= k3s_ca_known.some(name => k3s_ca_paths.includes(k3s_ca_dir + '/tls/' + name)) ? k3s_ca_dir + '/tls' : k3s_ca_dir %>
-k3s_ca_names: <%= k3s_ca_known.filter(name => k3s_ca_paths.includes(k3s_ca_folder + '/' + name)) %>
+k3s_ca_source_dir: >-
+  <%= k3s_ca_supported_files.some(name => k3s_ca_paths.includes(k3s_ca_dir + '/tls/' + name)) ? k3s_ca_dir + '/tls' : k3s_ca_dir %>
+k3s_ca_names: <%= k3s_ca_supported_files.filter(name => k3s_ca_paths.includes(k3s_ca_source_dir + '/' + name)) %>
 k3s_ca_certificates: >-
   <%= k3s_ca_names.filter(name => name.endsWith('.crt') && (kube_is_server || ['server-ca.crt', 'client-ca.crt'].includes(name))) %>
 k3s_ca_pairs: >-
-  <%= k3s_ca_new.results.map((read, index) => ({ name: read.item, next: read.text, present: k3s_ca_present.results[index].text })) %>
+  <%= k3s_ca_new.results.map((read, index) => ({ name: read.item, next: read.text, present: k3s_ca_current.results[index].text })) %>
 # The server that saves the new files to the datastore and restarts first.
-k3s_ca_first: <%= k3s_servers.map(host => hostvars[host].k3s_ca_chosen).find(host => (host ?? null) !== null) ?? null %>
+k3s_ca_first_server: <%= k3s_servers.map(host => hostvars[host].k3s_ca_selected_server).find(host => (host ?? null) !== null) ?? null %>
 
 # Stores the new service account keys until all servers have them.
 k3s_service_key_file: <%= k3s_config_dir %>/.tsplay-service-key
-k3s_service_key_kept: <%= k3s_servers.map(host => hostvars[host].k3s_service_key_begun?.text).find(text => text !== undefined) ?? null %>
+k3s_service_key_pending: <%= k3s_servers.map(host => hostvars[host].k3s_service_key_pending_file?.text).find(text => text !== undefined) ?? null %>
 k3s_service_key_text: >-
-  <%= vars.k3s_service_key_given?.text ?? k3s_service_key_kept ?? hostvars[k3s_ca_first].k3s_service_key_made?.text ?? null %>
+  <%= vars.k3s_service_key_supplied?.text ?? k3s_service_key_pending ?? hostvars[k3s_ca_first_server].k3s_service_key_generated?.text ?? null %>
 k3s_service_key_differs: >-
   <%= kube_is_server && k3s_service_key_text !== null && k3s_service_key_stat.stat?.checksum !== sha256(k3s_service_key_text) %>
 
@@ -30,5 +30,5 @@ k3s_ca_outdated: >-
 k3s_ca_unchanged: <%= k3s_ca_certificates.filter(name => !k3s_ca_outdated.includes(name)) %>
 k3s_ca_differs: <%= k3s_ca_outdated.length > 0 %>
 # The new CAs that nodes would not trust. Collected from all servers, because an updated server no longer reports them.
-k3s_ca_foreign: <%= unique(k3s_servers.flatMap(host => hostvars[host].k3s_ca_changes?.foreign ?? [])) %>
-k3s_ca_disrupts: <%= k3s_ca_foreign.length > 0 %>
+k3s_ca_untrusted: <%= unique(k3s_servers.flatMap(host => hostvars[host].k3s_ca_changes?.foreign ?? [])) %>
+k3s_ca_is_disruptive: <%= k3s_ca_untrusted.length > 0 %>

@@ -8,13 +8,13 @@ const prefix = 'svccontroller.k3s.cattle.io'
  */
 export const k3sServicelbLabels = pure(
   (input: {
-    k3s_servicelb_chosen: boolean
+    k3s_servicelb_has_selection: boolean
     k3s_servicelb: boolean | null
     k3s_servicelb_used: boolean
     k3s_servicelb_pools: readonly string[]
     k3s_servicelb_shared: readonly string[]
   }) => {
-    if (!input.k3s_servicelb_chosen && input.k3s_servicelb !== false) return {}
+    if (!input.k3s_servicelb_has_selection && input.k3s_servicelb !== false) return {}
     const { k3s_servicelb_used: isUsed, k3s_servicelb_pools: pools } = input
     const shared = input.k3s_servicelb_shared.map((pool) => [
       `lbpool.${prefix}/${pool}`,

@@ -49,13 +49,13 @@ export const k3sRuntimeSettings = pure(
 /** Returns the files that earlier runs wrote and that are no longer needed. */
 export const k3sRuntimeUnwanted = pure(
   (input: {
-    container_runtime_places: readonly string[]
+    container_runtime_managed_paths: readonly string[]
     container_runtime_files: readonly { dest: string; content: string }[]
     container_runtime_found?: TaskResult
   }) => {
     const wanted = new Set(input.container_runtime_files.map(({ dest }) => dest))
     return (input.container_runtime_found?.stdout_lines ?? []).filter(
-      (path) => input.container_runtime_places.includes(path) && !wanted.has(path),
+      (path) => input.container_runtime_managed_paths.includes(path) && !wanted.has(path),
     )
   },
 )

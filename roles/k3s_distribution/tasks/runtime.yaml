@@ -17,7 +17,7 @@
 
 - name: Create the configuration directories
   file: { path: <%= item.path %>, state: directory, mode: <%= item.mode %> }
-  loop: <%= container_runtime_folders %>
+  loop: <%= container_runtime_directories %>
   loop_control: { label: <%= item.path %> }
 
 - name: Copy the registry certificates
@@ -36,11 +36,11 @@
 - name: Find files that this role has written
   inspect:
     script: grep -lF -e "$@" 2>/dev/null || true
-    argv: "<%= [container_runtime_header, '--', ...container_runtime_places] %>"
+    argv: "<%= [container_runtime_header, '--', ...container_runtime_managed_paths] %>"
   when: facts.k3s.role !== null
   register: container_runtime_found
 
 - name: Delete outdated files
   file: { path: <%= item %>, state: absent }
-  loop: <%= container_runtime_unwanted %>
+  loop: <%= container_runtime_obsolete_files %>
   register: k3s_runtime_gone

@@ -9,7 +9,7 @@
 - name: Point the node at a remaining server
   replace:
     path: <%= item %>
-    regexp: <%= k3s_leaving_url %>
+    regexp: <%= k3s_removed_server_pattern %>
     replace: \g<before><%= k3s_new_server_address %>
   loop: <%= facts.k3s.sources %>
   diff: false

@@ -22,7 +22,7 @@ container_runtime_template_file: >-
 container_runtime_header: '# Written by tsplay.'
 container_runtime_registries_file: <%= k3s_config_dir %>/registries.yaml
 container_runtime_class_file: <%= k3s_data_dir %>/server/manifests/tsplay-runtime-class.yaml
-container_runtime_places: >-
+container_runtime_managed_paths: >-
   <%= [container_runtime_registries_file, container_runtime_drop_in, ...container_runtime_templates, container_runtime_class_file] %>
 # Files with empty content are not written.
 container_runtime_all_files:
@@ -38,9 +38,9 @@ container_runtime_all_files:
 container_runtime_used_files: <%= container_runtime_all_files.filter(file => file.content.trim() !== '') %>
 container_runtime_files: >-
   <%= container_runtime_used_files.map(file => ({ content: container_runtime_header + '\n' + file.content, dest: file.dest })) %>
-container_runtime_unwanted: >-
-  <%= k3sRuntimeUnwanted({ container_runtime_places, container_runtime_files, container_runtime_found: vars.container_runtime_found }) %>
-container_runtime_folders: <%= k3sRuntimeFolders({ container_runtime_files, registry_files, k3s_config_dir }) %>
+container_runtime_obsolete_files: >-
+  <%= k3sRuntimeUnwanted({ container_runtime_managed_paths, container_runtime_files, container_runtime_found: vars.container_runtime_found }) %>
+container_runtime_directories: <%= k3sRuntimeFolders({ container_runtime_files, registry_files, k3s_config_dir }) %>
 
 # Since v1.29, k3s includes a RuntimeClass for every runtime that it can detect: https://github.com/k3s-io/k3s/issues/8700
 container_runtime_class: <%= k3sNvidiaClass({ k3s_is_first_server, k3s_nodes, hostvars, k3s_release }) %>

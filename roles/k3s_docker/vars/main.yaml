@@ -1,5 +1,5 @@
-k3s_docker_own_host: <%= ['localhost', '127.0.0.1', '::1'].includes(inventory_hostname) && !vars.ansible_host %>
-k3s_docker_local: "<%= vars.ansible_connection ? vars.ansible_connection.endsWith('local') : k3s_docker_own_host %>"
+k3s_docker_is_localhost: <%= ['localhost', '127.0.0.1', '::1'].includes(inventory_hostname) && !vars.ansible_host %>
+k3s_docker_local: "<%= vars.ansible_connection ? vars.ansible_connection.endsWith('local') : k3s_docker_is_localhost %>"
 k3s_docker_context: "docker-<%= k3s_docker_name %><%= k3s_docker_local ? '' : '-' + inventory_hostname %>"
 
 k3s_docker_request:

@@ -4,9 +4,9 @@
 - name: Check that the cluster is up and the node is registered
   assert:
     that: k3s_api_host !== null && (k3s_known_node !== null || !k3s_is_node)
-    fail_msg: "<%= k3s_api_host === null ? k3s_no_server : 'the cluster has no node ' + k3s_node_name %>"
+    fail_msg: "<%= k3s_api_host === null ? k3s_no_server_message : 'the cluster has no node ' + k3s_node_name %>"
   vars:
-    k3s_no_server: >-
+    k3s_no_server_message: >-
       no server answers: a reboot could stop the rest of the cluster. Look at status.yaml, and start the servers with start.yaml
 
 # Only the boot of a run that was interrupted in the last twelve hours counts.
@@ -21,10 +21,10 @@
 
 - include_role: { name: kube_node, tasks_from: before }
   vars: { cluster_node_action: reboot }
-  when: cluster_before_node !== null && k3s_has_turn
+  when: cluster_before_node !== null && k3s_maintenance_due
 
 - import_tasks: spare.yaml
-  when: k3s_has_turn
+  when: k3s_maintenance_due
 
 - name: Reboot the host, and always uncordon its node
   block:
@@ -35,7 +35,7 @@
         schedulable: false
         kubectl: <%= k3s_kubectl %>
       delegate_to: <%= k3s_api_host %>
-      when: k3s_is_node && k3s_has_turn && !k3s_cordoned_by_others
+      when: k3s_is_node && k3s_maintenance_due && !k3s_cordoned_by_others
 
     - name: Drain the node
       k8s_node:
@@ -44,7 +44,7 @@
           <%= kubeDrainOptions({ k3s_drain: cluster_drain, k3s_drain_timeout: cluster_drain_timeout }) %>
         kubectl: <%= k3s_kubectl %>
       delegate_to: <%= k3s_api_host %>
-      when: k3s_is_node && k3s_has_turn && drain
+      when: k3s_is_node && k3s_maintenance_due && drain
 
     - include_role: { name: kube_patch, tasks_from: install }
       when: vars.kube_patch?.due === true
@@ -53,7 +53,7 @@
       reboot:
         reboot_timeout: <%= cluster_reboot_timeout %>
         test_command: "<%= facts.init === 'openrc' ? 'rc-service ' + k3s_unit + ' status' : 'systemctl is-active --quiet ' + k3s_unit %>"
-      when: k3s_reboots
+      when: k3s_should_reboot
 
     - name: Read the boot time
       shell: echo "$(($(date +%s) - $(cut -d . -f 1 /proc/uptime)))"
@@ -68,7 +68,7 @@
       shell: umask 077; cat /proc/sys/kernel/random/boot_id >"$file"
       environment: { file: <%= k3s_reboot_file %> }
       changed_when: false
-      when: k3s_reboots
+      when: k3s_should_reboot
   always:
     - name: Uncordon the node
       k8s_node:
@@ -85,7 +85,7 @@
 
 - include_role: { name: kube_node, tasks_from: after }
   vars: { cluster_node_action: reboot }
-  when: cluster_after_node !== null && (k3s_has_turn || k3s_rebooted_before.stdout !== '')
+  when: cluster_after_node !== null && (k3s_maintenance_due || k3s_rebooted_before.stdout !== '')
 
 - include_role: { name: kube_patch, tasks_from: finish }
   when: vars.kube_patch?.due === true

@@ -12,14 +12,14 @@
       - -o
       - 'jsonpath={range .items[*]}{.metadata.name}{" "}{range .status.addresses[*]}{.address}{" "}{end}{"\n"}{end}'
   delegate_to: <%= item %>
-  loop: <%= k3s_reset_outside %>
+  loop: <%= k3s_reset_remaining_servers %>
   run_once: true
   timeout: 30
   check_mode: false
   changed_when: false
   failed_when: false
   ignore_unreachable: true
-  register: k3s_outside
+  register: k3s_reset_node_queries
 
 - name: Refuse to wipe hosts that are still cluster members
   assert:
@@ -31,8 +31,8 @@
 
 - name: Refuse to wipe hosts if no remaining server answers
   assert:
-    that: k3s_reset_outside.length === 0 || k3s_reset_answers.length > 0 || !ansible_play_hosts_all.some(host => k3s_servers.includes(host)) || k3s_reset_force
+    that: k3s_reset_remaining_servers.length === 0 || k3s_reset_responses.length > 0 || !ansible_play_hosts_all.some(host => k3s_servers.includes(host)) || k3s_reset_force
     fail_msg: >-
-      none of <%= k3s_reset_outside.join(', ') %> answers, so it is unknown whether their cluster needs
+      none of <%= k3s_reset_remaining_servers.join(', ') %> answers, so it is unknown whether their cluster needs
       <%= ansible_play_hosts_all.join(', ') %>. To reset them anyway, add -e force=true. Nothing was changed
   run_once: true

@@ -11,7 +11,7 @@
   script: host.sh look <%= k3s_reset_arguments %>
   check_mode: false
   changed_when: false
-  register: k3s_found
+  register: k3s_reset_scan
 
 - import_tasks: user.yaml
   when: "!k3s_reset_keep.includes('user')"
@@ -19,18 +19,18 @@
 - name: Stop k3s
   service: { name: <%= item %>, state: stopped, enabled: false, timeout: <%= k3s_stop_timeout %> }
   loop: <%= k3s_reset_services %>
-  when: k3s_reset_ours.length > 0
+  when: k3s_reset_owned_items.length > 0
 
 - import_role: { name: k3s_cluster, tasks_from: pods }
-  when: k3s_reset_ours.length > 0 && !k3s_reset_others.some(item => item.startsWith('kubelet '))
+  when: k3s_reset_owned_items.length > 0 && !k3s_reset_unowned_items.some(item => item.startsWith('kubelet '))
 
 - name: Plan the wipe
   kube_plan_step: { action: wipe }
-  when: ansible_check_mode && k3s_reset_ours.length > 0
+  when: ansible_check_mode && k3s_reset_owned_items.length > 0
 
 - name: Remove k3s
   script: host.sh remove <%= k3s_reset_arguments %>
-  when: k3s_reset_ours.length > 0
+  when: k3s_reset_owned_items.length > 0
   register: k3s_reset_result
 
 - import_role: { name: firewall, tasks_from: remove }
@@ -38,10 +38,10 @@
 
 - name: Check that nothing is left
   assert:
-    that: k3s_reset_left.length === 0
-    fail_msg: "not removed from this host: <%= k3s_reset_left_by_kind %>"
-  when: k3s_reset_ours.length > 0 && !ansible_check_mode
+    that: k3s_reset_leftovers.length === 0
+    fail_msg: "not removed from this host: <%= k3s_reset_leftovers_by_kind %>"
+  when: k3s_reset_owned_items.length > 0 && !ansible_check_mode
 
 - name: List the kept items that k3s does not own
-  debug: { msg: "not removed: <%= k3s_reset_others.join(', ') %>. To remove an item, add its first word to k3s_reset_also" }
-  when: k3s_reset_others.length > 0
+  debug: { msg: "not removed: <%= k3s_reset_unowned_items.join(', ') %>. To remove an item, add its first word to k3s_reset_also" }
+  when: k3s_reset_unowned_items.length > 0

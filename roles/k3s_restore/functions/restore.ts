@@ -50,7 +50,7 @@ export const k3sSnapshotServers = pure(
     hostvars: HostVars<{
       k3s_snapshot_files?: { files: readonly unknown[] }
       k3s_restore_state?: TaskResult
-      k3s_kept_files?: { files: readonly unknown[] }
+      k3s_upgrade_backup_files?: { files: readonly unknown[] }
     }>
     k3s_snapshot_dir: string
   }) =>
@@ -58,7 +58,7 @@ export const k3sSnapshotServers = pure(
       const {
         k3s_snapshot_files: found,
         k3s_restore_state: state,
-        k3s_kept_files: kept,
+        k3s_upgrade_backup_files: kept,
       } = input.hostvars[host]!
       if (found === undefined) return []
       return [
@@ -113,11 +113,11 @@ export const k3sGivenToken = pure(
   ({
     hostvars,
     k3s_restore_server: server,
-    k3s_present_token: present,
+    k3s_current_token: present,
   }: {
     hostvars: HostVars<{ k3s_snapshot_token_given?: TaskResult }>
     k3s_restore_server: string
-    k3s_present_token: Text
+    k3s_current_token: Text
   }) => {
     const given = textOf(hostvars[server]!.k3s_snapshot_token_given)
     if (given === undefined || given.startsWith('K10')) return given ?? null
@@ -134,12 +134,12 @@ export const k3sPresentToken = pure(
     k3s_servers: servers,
   }: {
     k3s_restore_resumes: boolean
-    hostvars: HostVars<{ k3s_kept_token_file?: TaskResult; k3s_present_token_file?: TaskResult }>
+    hostvars: HostVars<{ k3s_pre_restore_token_file?: TaskResult; k3s_current_token_file?: TaskResult }>
     k3s_restore_server: string
     k3s_servers: Hosts
   }) => {
-    const kept = resumes ? textOf(hostvars[server]!.k3s_kept_token_file)?.split('\n')[0] : undefined
-    const present = [server, ...servers].map((host) => textOf(hostvars[host]!.k3s_present_token_file))
+    const kept = resumes ? textOf(hostvars[server]!.k3s_pre_restore_token_file)?.split('\n')[0] : undefined
+    const present = [server, ...servers].map((host) => textOf(hostvars[host]!.k3s_current_token_file))
     return kept ?? present.find((text) => text !== undefined && text !== '') ?? null
   },
 )
@@ -147,20 +147,24 @@ export const k3sPresentToken = pure(
 /** Returns all tokens that nodes may have, the current one first. An interrupted rotation or restore leaves several. */
 export const k3sReplacedTokens = pure(
   (input: {
-    k3s_present_token: Text
+    k3s_current_token: Text
     k3s_servers: Hosts
     hostvars: HostVars<{
-      k3s_kept_token_file?: TaskResult
-      k3s_present_token_file?: TaskResult
+      k3s_pre_restore_token_file?: TaskResult
+      k3s_current_token_file?: TaskResult
       k3s_previous_token_file?: TaskResult
     }>
   }) => {
     const others = input.k3s_servers.flatMap((name) => {
       const host = input.hostvars[name]!
-      const files = [host.k3s_kept_token_file, host.k3s_present_token_file, host.k3s_previous_token_file]
+      const files = [
+        host.k3s_pre_restore_token_file,
+        host.k3s_current_token_file,
+        host.k3s_previous_token_file,
+      ]
       return files.flatMap((file) => textOf(file)?.split('\n') ?? [])
     })
-    return [...new Set([input.k3s_present_token ?? '', ...others])].filter((token) => token !== '')
+    return [...new Set([input.k3s_current_token ?? '', ...others])].filter((token) => token !== '')
   },
 )
 
@@ -168,11 +172,11 @@ export const k3sReplacedTokens = pure(
 export const k3sTokenChanges = pure(
   (input: {
     k3s_restore_token: Text
-    k3s_present_token: Text
+    k3s_current_token: Text
     k3s_servers: Hosts
     hostvars: HostVars<{
-      k3s_kept_token_file?: TaskResult
-      k3s_present_token_file?: TaskResult
+      k3s_pre_restore_token_file?: TaskResult
+      k3s_current_token_file?: TaskResult
       k3s_previous_token_file?: TaskResult
     }>
   }): (readonly [string, string])[] => {

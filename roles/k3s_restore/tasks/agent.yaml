@@ -1,5 +1,5 @@
 - include_tasks: switch.yaml
-  when: k3s_restore_switches
+  when: k3s_restore_changes_release
 
 - import_tasks: token.yaml
 
@@ -14,4 +14,4 @@
 - include_role: { name: k3s_power, tasks_from: remember.yaml }
 
 - name: Store the node name
-  set_fact: { k3s_called: <%= k3s_node_name %> }
+  set_fact: { k3s_restore_node_name: <%= k3s_node_name %> }

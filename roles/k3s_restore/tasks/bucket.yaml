@@ -18,6 +18,6 @@
 - name: Warn that the S3 snapshots could not be listed
   debug:
     msg: >-
-      the snapshots in S3 are not listed: <%= k3s_bucket_request.url === null ? 'the inventory has no bucket or keys for it' : k3s_bucket_answer %>. You can still restore one by its name
-  vars: { k3s_bucket_answer: the bucket answered with <%= k3s_bucket_listing.status ?? 'nothing' %> }
+      the snapshots in S3 are not listed: <%= k3s_bucket_request.url === null ? 'the inventory has no bucket or keys for it' : k3s_bucket_error %>. You can still restore one by its name
+  vars: { k3s_bucket_error: the bucket answered with <%= k3s_bucket_listing.status ?? 'nothing' %> }
   when: inventory_hostname === k3s_restore_servers[0] && k3s_bucket_listing.status !== 200

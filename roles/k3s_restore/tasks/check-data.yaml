@@ -1,16 +1,16 @@
 # Runs while the cluster is still up, so that a full disk, a corrupt snapshot or a wrong token does not cause an outage.
 - name: Create a directory for the backup
-  file: { path: <%= k3s_restore_upload %>, state: directory, mode: '0700' }
+  file: { path: <%= k3s_restore_upload_dir %>, state: directory, mode: '0700' }
   when: backup !== null
 
 - name: Copy the backup to the server
-  copy: { src: '<%= k3s_backup_path %>/<%= k3s_restore_data %>', dest: <%= k3s_restore_file_path %>, mode: '0600' }
+  copy: { src: '<%= k3s_backup_path %>/<%= k3s_restore_data %>', dest: <%= k3s_restore_source_path %>, mode: '0600' }
   diff: false
   when: backup !== null
 
 - name: Validate the data to restore
   script:
-    cmd: check-data.sh <%= quote(k3s_restore_file_path) %> <%= quote(k3s_data_dir) %>
+    cmd: check-data.sh <%= quote(k3s_restore_source_path) %> <%= quote(k3s_data_dir) %>
     stdin: <%= k3s_restore_password %>
   timeout: <%= k3s_reset_timeout %>
   check_mode: false
@@ -22,7 +22,7 @@
   when: (k3s_data_problem.stdout ?? '') !== ''
   block:
     - name: Remove the copy of the backup
-      file: { path: <%= k3s_restore_upload %>, state: absent }
+      file: { path: <%= k3s_restore_upload_dir %>, state: absent }
 
     - name: Report the problem
       fail: { msg: '<%= backup ?? k3s_snapshot.name %> <%= k3s_data_problem.stdout %>. No node was stopped' }

@@ -33,7 +33,7 @@
     rm -rf -- *.<%= quote(k3s_restore_suffix) %> db/etcd-old-*
     # k3s copies the old certificates when it resets etcd.
     for copy in tls-[0-9]*; do
-      if [ "${copy#tls-}" -ge <%= Number(k3s_restore_since) %> ]; then rm -rf -- "$copy"; fi
+      if [ "${copy#tls-}" -ge <%= Number(k3s_restore_started_at) %> ]; then rm -rf -- "$copy"; fi
     done 2>/dev/null
     exit 0
   when: "!ansible_check_mode"
@@ -44,7 +44,7 @@
 
 - name: Remove the restore state files
   file: { path: <%= item %>, state: absent }
-  loop: <%= [k3s_restore_upload, k3s_kept_token, k3s_restore_file] %>
+  loop: <%= [k3s_restore_upload_dir, k3s_kept_token, k3s_restore_progress_file] %>
 
 - name: Show the next steps
   debug:

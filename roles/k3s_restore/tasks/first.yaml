@@ -4,21 +4,21 @@
     - name: Save the current token
       copy: { content: "<%= k3s_replaced_tokens.join('\\n') + '\\n' %>", dest: <%= k3s_kept_token %>, mode: '0600' }
       no_log: true
-      when: k3s_restore_stage === 'none' && k3s_present_token !== null
+      when: k3s_restore_stage === 'none' && k3s_current_token !== null
 
     - name: Record that the restore has begun
-      copy: { content: "<%= k3s_restore_id + ' begun ' + k3s_restore_since + '\\n' %>", dest: <%= k3s_restore_file %>, mode: '0600' }
+      copy: { content: "<%= k3s_restore_id + ' begun ' + k3s_restore_started_at + '\\n' %>", dest: <%= k3s_restore_progress_file %>, mode: '0600' }
       diff: false
 
     - import_tasks: token.yaml
 
     - include_tasks: switch.yaml
-      when: k3s_restore_switches
+      when: k3s_restore_changes_release
 
         # k3s recreates these files from the restored data. With SQLite, it rejects files that are newer than the data.
     - name: Move the certificates and keys aside
       script: aside.sh <%= quote(k3s_data_dir) %> <%= quote(k3s_restore_suffix) %> tls cred
-      when: k3s_other_ca || k3s_restore_kind === 'sqlite'
+      when: k3s_restore_changes_ca || k3s_restore_kind === 'sqlite'
 
     - name: Write the token that decrypts the restored data
       copy: { content: "<%= k3s_restore_token + '\\n' %>", dest: <%= k3s_data_dir %>/server/token, mode: '0600' }
@@ -26,19 +26,19 @@
       when: k3s_restore_token !== null
 
     - name: Replace the SQLite database
-      script: replace-sqlite.sh <%= [k3s_data_dir, k3s_restore_file_path, k3s_restore_suffix].map(quote).join(' ') %>
+      script: replace-sqlite.sh <%= [k3s_data_dir, k3s_restore_source_path, k3s_restore_suffix].map(quote).join(' ') %>
       timeout: <%= k3s_reset_timeout %>
       when: k3s_restore_kind === 'sqlite'
 
     - name: Reset etcd to the restored data
       script:
-        cmd: reset-etcd.sh <%= k3s_reset_words.map(quote).join(' ') %> <%= k3sResetArgs(facts.k3s, k3s_args) %>
+        cmd: reset-etcd.sh <%= k3s_etcd_reset_args.map(quote).join(' ') %> <%= k3sResetArgs(facts.k3s, k3s_args) %>
         stdin: <%= toYaml(k3s_restore_s3_settings) %>
       timeout: <%= k3s_reset_timeout %>
       when: k3s_restore_kind === 'etcd'
 
     - name: Record that the data is restored
-      copy: { content: "<%= k3s_restore_id + ' reset ' + k3s_restore_since + '\\n' %>", dest: <%= k3s_restore_file %>, mode: '0600' }
+      copy: { content: "<%= k3s_restore_id + ' reset ' + k3s_restore_started_at + '\\n' %>", dest: <%= k3s_restore_progress_file %>, mode: '0600' }
       diff: false
 
 - include_tasks: first-api.yaml

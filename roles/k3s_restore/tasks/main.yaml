@@ -13,15 +13,15 @@
 
 - name: Check that all surviving servers are reachable
   assert:
-    that: k3s_restore_silent.length === 0
+    that: k3s_restore_unreachable.length === 0
     fail_msg: >-
-      no answer from <%= k3s_restore_silent.join(', ') %>. If k3s still runs there, there would be two clusters. Repair the host, or
-      make sure that it is off and add -e lost=<%= k3s_restore_silent.join(',') %>
+      no answer from <%= k3s_restore_unreachable.join(', ') %>. If k3s still runs there, there would be two clusters. Repair the host, or
+      make sure that it is off and add -e lost=<%= k3s_restore_unreachable.join(',') %>
     quiet: true
   run_once: true
 
 - name: Read the progress of an interrupted restore
-  slurp: { src: <%= k3s_restore_file %> }
+  slurp: { src: <%= k3s_restore_progress_file %> }
   failed_when: false
   register: k3s_restore_state
 
@@ -81,5 +81,5 @@
 
 - name: Store the node name and the start time of the restore
   set_fact:
-    k3s_called: <%= k3s_node_name %>
-    k3s_restore_since: "<%= (k3s_restore_resumes ? k3s_restore_states[k3s_restore_server][2] : undefined) ?? facts.time.epoch %>"
+    k3s_restore_node_name: <%= k3s_node_name %>
+    k3s_restore_started_at: "<%= (k3s_restore_resumes ? k3s_restore_states[k3s_restore_server][2] : undefined) ?? facts.time.epoch %>"

@@ -1,5 +1,5 @@
 - include_tasks: switch.yaml
-  when: k3s_restore_switches
+  when: k3s_restore_changes_release
 
 - import_tasks: token.yaml
 
@@ -22,7 +22,7 @@
       no_log: true
 
     - name: Record that the old data was moved aside
-      copy: { content: "<%= k3s_restore_id + ' aside ' + k3s_restore_since + '\\n' %>", dest: <%= k3s_restore_file %>, mode: '0600' }
+      copy: { content: "<%= k3s_restore_id + ' aside ' + k3s_restore_started_at + '\\n' %>", dest: <%= k3s_restore_progress_file %>, mode: '0600' }
       diff: false
 
 - import_tasks: password.yaml

@@ -4,9 +4,9 @@
   inspect:
     script: '[ ! -x "$1" ] || "$1" --version 2>/dev/null || :'
     argv: ['<%= k3s_binary_path %>-<%= k3s_restore_release %>']
-  when: k3s_restore_switches
+  when: k3s_restore_changes_release
   register: k3s_restore_binary
 
 - include_role: { name: k3s_binary }
   vars: { k3s_version: <%= k3s_restore_release %>, k3s_release: <%= k3s_restore_release %> }
-  when: k3s_restore_switches && k3s_restore_binary.stdout.split(/\s/)[2] !== k3s_restore_release
+  when: k3s_restore_changes_release && k3s_restore_binary.stdout.split(/\s/)[2] !== k3s_restore_release

@@ -7,7 +7,7 @@
 
 - name: Find the pre-upgrade backups
   find: { paths: <%= k3s_server_data_dir %>/server/tsplay, file_type: any }
-  register: k3s_kept_files
+  register: k3s_upgrade_backup_files
 
 - name: List the snapshots in S3
   k3s_command: { argv: [etcd-snapshot, ls, --output, json], installation: <%= k3s_installation %> }

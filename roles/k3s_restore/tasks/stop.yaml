@@ -1,4 +1,4 @@
 - include_role: { name: kube_ownership, tasks_from: remember-ca }
 
 - include_role: { name: k3s_power, tasks_from: stopped.yaml }
-  when: k3s_restore_stops
+  when: k3s_restore_needs_stop

@@ -31,14 +31,14 @@
   slurp: { src: <%= k3s_server_data_dir %>/server/token }
   no_log: true
   failed_when: false
-  register: k3s_present_token_file
+  register: k3s_current_token_file
 
 - name: Read the token that the nodes had before an interrupted restore
   slurp: { src: <%= k3s_kept_token %> }
   no_log: true
   failed_when: false
   when: k3s_is_restore_server
-  register: k3s_kept_token_file
+  register: k3s_pre_restore_token_file
 
 - name: Read the old token of an interrupted token change
   slurp: { src: <%= k3s_server_data_dir %>/server/.tsplay-token-before }

@@ -6,7 +6,7 @@ k3s_is_restore_server: <%= inventory_hostname === k3s_restore_server %>
 # The first server whose API comes back up. etcd-only servers may start before it.
 k3s_restore_api_host: <%= [k3s_restore_server, ...k3s_restore_servers].find(host => k3s_api_servers.includes(host)) ?? null %>
 k3s_starts_before_api: <%= k3s_server_role === 'etcd' && k3s_restore_api_host !== k3s_restore_server %>
-k3s_restore_silent: <%= k3s_restore_servers.filter(host => !ansible_play_hosts.includes(host)) %>
+k3s_restore_unreachable: <%= k3s_restore_servers.filter(host => !ansible_play_hosts.includes(host)) %>
 
 # Restoring from a backup.
 k3s_backup_path: >-
@@ -33,26 +33,26 @@ k3s_restore_s3_settings: >-
 k3s_restore_kind: <%= k3s_restore_manifest?.datastore ?? k3s_snapshot?.datastore ?? 'etcd' %>
 k3s_restore_source: "<%= from !== null ? 'own' : k3s_snapshot?.host === null ? 's3' : 'file' %>"
 k3s_restore_release: <%= k3s_restore_manifest?.version ?? k3s_snapshot?.release ?? null %>
-k3s_restore_switches: <%= k3sRestoreSwitches({ k3s_restore_release, kube_is_server, facts }) %>
-k3s_restore_upload: <%= k3s_data_dir %>/server/tsplay-restore
+k3s_restore_changes_release: <%= k3sRestoreSwitches({ k3s_restore_release, kube_is_server, facts }) %>
+k3s_restore_upload_dir: <%= k3s_data_dir %>/server/tsplay-restore
 k3s_restore_time: >-
   <%= k3s_restore_manifest?.time ?? (k3s_snapshot === null ? null : new Date(k3s_snapshot.time * 1000).toISOString().slice(0, 19) + 'Z') %>
 k3s_restore_id: >-
   <%= from !== null ? 'from-' + from : k3s_restore_manifest?.time ?? 'snapshot-' + k3s_snapshot.name %>
 k3s_restore_suffix: before-<%= k3s_restore_id.replaceAll(':', '') %>
-k3s_restore_file_path: >-
-  <%= backup === null ? k3s_snapshot?.path ?? '' : k3s_restore_upload + '/' + k3s_restore_data %>
+k3s_restore_source_path: >-
+  <%= backup === null ? k3s_snapshot?.path ?? '' : k3s_restore_upload_dir + '/' + k3s_restore_data %>
 # The arguments of reset-etcd.sh.
-k3s_reset_words:
+k3s_etcd_reset_args:
   - <%= k3s_binary_path %>
   - <%= k3s_data_dir %>
   - "<%= facts.init === 'openrc' ? k3s_config_dir + '/k3s.env' : systemd_dir + '/k3s.service.env' %>"
   - <%= k3s_restore_source %>
-  - <%= k3s_restore_file_path %>
+  - <%= k3s_restore_source_path %>
 
 # Each server records its progress as "ID STAGE TIME". The restored server goes through `begun` and `reset`; the others record
 # `aside` after moving their old data. A record with a different ID is from an earlier restore and is ignored.
-k3s_restore_file: <%= k3s_config_dir %>/.tsplay-restore
+k3s_restore_progress_file: <%= k3s_config_dir %>/.tsplay-restore
 k3s_restore_states: >-
   <%= Object.fromEntries(k3s_servers.map(host => [host, (hostvars[host].k3s_restore_state?.text ?? '').trim().split(' ')])) %>
 k3s_restore_stages: >-
@@ -60,28 +60,28 @@ k3s_restore_stages: >-
 k3s_restore_stage: <%= k3s_restore_stages[inventory_hostname] ?? 'none' %>
 k3s_restore_resumes: <%= Object.values(k3s_restore_stages).some(stage => stage !== 'none') %>
 # Also stop a server that already has the new data but is not active, because it may be in a restart loop.
-k3s_restore_stops: <%= !['reset', 'aside'].includes(k3s_restore_stage) || facts.k3s.service !== 'active' %>
+k3s_restore_needs_stop: <%= !['reset', 'aside'].includes(k3s_restore_stage) || facts.k3s.service !== 'active' %>
 
 # The token that encrypts the restored data, in the form K10<CA hash>::server:<password>.
 k3s_restore_token: <%= k3sRestoreToken({ k3s_given_token, hostvars, k3s_restore_server }) %>
 k3s_restore_password: <%= (k3s_restore_token ?? '').replace(/^K10[0-9a-f]*::[^:]*:/, '') %>
 # The user-supplied token. Its CA hash may be missing, and is corrected later.
-k3s_given_token: <%= k3sGivenToken({ hostvars, k3s_restore_server, k3s_present_token }) %>
+k3s_given_token: <%= k3sGivenToken({ hostvars, k3s_restore_server, k3s_current_token }) %>
 # K10<CA hash>, available once the restored server is running.
 k3s_restored_hash: <%= /^K10[0-9a-f]+/.exec(hostvars[k3s_restore_server].k3s_restored_token?.text ?? '')?.[0] ?? null %>
-k3s_present_token: <%= k3sPresentToken({ k3s_restore_resumes, hostvars, k3s_restore_server, k3s_servers }) %>
+k3s_current_token: <%= k3sPresentToken({ k3s_restore_resumes, hostvars, k3s_restore_server, k3s_servers }) %>
 # Stores the token from before the restore, because after an interruption some nodes already have the new one.
 k3s_kept_token: <%= k3s_config_dir %>/.tsplay-restore-token
-k3s_other_ca: >-
-  <%= k3s_restore_token !== null && k3s_present_token !== null && k3s_restore_token.split('::')[0] !== k3s_present_token.split('::')[0] %>
-k3s_token_changes: <%= k3sTokenChanges({ k3s_restore_token, k3s_present_token, k3s_servers, hostvars }) %>
+k3s_restore_changes_ca: >-
+  <%= k3s_restore_token !== null && k3s_current_token !== null && k3s_restore_token.split('::')[0] !== k3s_current_token.split('::')[0] %>
+k3s_token_changes: <%= k3sTokenChanges({ k3s_restore_token, k3s_current_token, k3s_servers, hostvars }) %>
 # Use the restored server's own address, because the cluster endpoint may route to a server that is down.
 k3s_rejoin_url: <%= k3sUrl(kube_addresses[k3s_restore_server], k3s_listen_port) %>
 k3s_rejoin_problem: <%= k3sRejoinProblem({ facts, inventory_hostname, k3s_restore_server, kube_server_names }) %>
 k3s_rejoin_file: <%= k3s_config_dir %>/config.yaml.d/99-tsplay-rejoin.yaml
 
 # Includes unreachable hosts, so that their nodes are not treated as stale.
-k3s_inventory_names: <%= k3s_nodes.filter(host => !k3s_lost.includes(host)).map(host => hostvars[host].k3s_called ?? host.toLowerCase()) %>
+k3s_inventory_names: <%= k3s_nodes.filter(host => !k3s_lost.includes(host)).map(host => hostvars[host].k3s_restore_node_name ?? host.toLowerCase()) %>
 k3s_restored_nodes: <%= fromJson(vars.k3s_nodes_after?.stdout || '{"items":[]}').items.map(node => node.metadata) %>
 k3s_stale_nodes: <%= k3s_restored_nodes.map(node => node.name).filter(name => !k3s_inventory_names.includes(name)) %>
 # Messages.
@@ -95,4 +95,4 @@ k3s_restore_report: >-
     k3s_restore_server, k3s_restore_release, k3s_version
   }) %>
 # The tokens that the servers had before the restore.
-k3s_replaced_tokens: <%= k3sReplacedTokens({ k3s_present_token, k3s_servers, hostvars }) %>
+k3s_replaced_tokens: <%= k3sReplacedTokens({ k3s_current_token, k3s_servers, hostvars }) %>

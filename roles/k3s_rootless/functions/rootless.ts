@@ -10,12 +10,12 @@ export const k3sRootlessProblems = pure(
     inventory_hostname: string
     k3s_nodes: Hosts
     facts: HostFacts
-    k3s_rootless_seen: readonly (readonly string[])[]
+    k3s_rootless_probe_fields: readonly (readonly string[])[]
     k3s_rootless_args: string
     k3s_binary_path: string
   }) => {
     const { inventory_hostname: host, facts, k3s_nodes: nodes } = input
-    const hasNoNamespaces = input.k3s_rootless_seen.some(
+    const hasNoNamespaces = input.k3s_rootless_probe_fields.some(
       ([kind, count]) => kind === 'userns' && count === '0',
     )
     const checks: readonly (readonly [boolean, string])[] = [
@@ -37,7 +37,7 @@ export const k3sRootlessProblems = pure(
       ],
       [hasNoNamespaces, 'the kernel allows no user namespaces: raise user.max_user_namespaces'],
       [
-        input.k3s_rootless_seen.some(([kind]) => kind === 'confined'),
+        input.k3s_rootless_probe_fields.some(([kind]) => kind === 'confined'),
         'AppArmor allows no user namespaces: write "abi <abi/4.0>, ' +
           `profile k3s ${input.k3s_binary_path} flags=(unconfined) { userns, }" to /etc/apparmor.d/k3s, and run systemctl reload apparmor`,
       ],
@@ -62,7 +62,7 @@ export const k3sRootlessPackages = pure(({ facts }: { facts: HostFacts }) => [
 
 /** Returns the subordinate UID and GID ranges to add for the user. They start after all existing ranges. */
 export const k3sRootlessRanges = pure(
-  ({ k3s_rootless_seen: seen }: { k3s_rootless_seen: readonly (readonly string[])[] }) =>
+  ({ k3s_rootless_probe_fields: seen }: { k3s_rootless_probe_fields: readonly (readonly string[])[] }) =>
     ['subuid', 'subgid']
       .filter((kind) => !seen.some(([found, , count]) => found === kind && Number(count) >= 65536))
       .map((kind) => {
@@ -75,7 +75,7 @@ export const k3sRootlessRanges = pure(
 
 /** Returns the sysctls to set. Only Debian kernels have a sysctl for unprivileged user namespaces. */
 export const k3sRootlessSysctls = pure(
-  ({ k3s_rootless_seen: seen }: { k3s_rootless_seen: readonly (readonly string[])[] }) => [
+  ({ k3s_rootless_probe_fields: seen }: { k3s_rootless_probe_fields: readonly (readonly string[])[] }) => [
     { name: 'net.ipv4.ip_forward', value: '1' },
     ...(seen.some(([kind]) => kind === 'clone')
       ? [{ name: 'kernel.unprivileged_userns_clone', value: '1' }]

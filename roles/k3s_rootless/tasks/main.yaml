@@ -11,7 +11,7 @@
   script: probe.sh <%= quote(k3s_rootless_user) %>
   changed_when: false
   check_mode: false
-  register: k3s_rootless_look
+  register: k3s_rootless_probe
 
 - name: Check that k3s can run without root
   assert:

@@ -22,13 +22,13 @@
           -newerct "$since" 2>/dev/null
       changed_when: false
       check_mode: false
-      register: k3s_rootless_unread
+      register: k3s_rootless_changed_files
 
     - name: Start k3s
       systemd:
         name: k3s-rootless
         scope: user
-        state: "<%= k3s_rootless_unread.stdout.trim() === '' ? 'started' : 'restarted' %>"
+        state: "<%= k3s_rootless_changed_files.stdout.trim() === '' ? 'started' : 'restarted' %>"
         enabled: true
         daemon_reload: true
       when: "!ansible_check_mode || k3s_rootless_lingers"

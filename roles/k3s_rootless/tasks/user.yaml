@@ -13,7 +13,7 @@
 
 - name: Load kernel modules, now and at boot
   modprobe: { name: <%= item %>, persistent: present }
-  loop: <%= k3s_rootless_seen.filter(([kind]) => kind === 'module').map(([, name]) => name) %>
+  loop: <%= k3s_rootless_probe_fields.filter(([kind]) => kind === 'module').map(([, name]) => name) %>
 
 - name: Enable IP forwarding
   sysctl: { name: <%= item.name %>, value: <%= item.value %>, sysctl_file: /etc/sysctl.d/90-k3s-rootless.conf }
@@ -44,7 +44,7 @@
 - name: Read the delegated cgroup controllers again
   script: probe.sh <%= quote(k3s_rootless_user) %> 5
   changed_when: false
-  register: k3s_rootless_look
+  register: k3s_rootless_probe
   when: "!ansible_check_mode && k3s_rootless_undelegated.length > 0"
 
 - name: Check that control groups are delegated

@@ -29,19 +29,19 @@ export const k3sEncryptionHashes = pure(
 /** Whether this server must restart to load the result of a step. */
 export const k3sEncryptionRestarts = pure(
   (input: {
-    hostvars: HostVars<{ k3s_encryption_done?: TaskResult }>
-    k3s_encryption_first: string
+    hostvars: HostVars<{ k3s_encryption_command_result?: TaskResult }>
+    k3s_encryption_primary: string
     k3s_encryption_hashes: Readonly<Record<string, string>>
     k3s_node_name: string
-    k3s_encryption_first_hash: string
+    k3s_encryption_primary_hash: string
     inventory_hostname: string
   }) => {
     const {
-      k3s_encryption_first: first,
+      k3s_encryption_primary: first,
       k3s_encryption_hashes: hashes,
-      k3s_encryption_first_hash: wanted,
+      k3s_encryption_primary_hash: wanted,
     } = input
-    if (input.hostvars[first]!.k3s_encryption_done?.changed === true) return true
+    if (input.hostvars[first]!.k3s_encryption_command_result?.changed === true) return true
     if (hashes[input.k3s_node_name] !== wanted) return true
     return input.inventory_hostname === first && Object.values(hashes).some((hash) => hash !== wanted)
   },

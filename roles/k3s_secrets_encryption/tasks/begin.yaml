@@ -1,2 +1,2 @@
 - include_tasks: step.yaml
-  when: inventory_hostname === k3s_encryption_first
+  when: inventory_hostname === k3s_encryption_primary

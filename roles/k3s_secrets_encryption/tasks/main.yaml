@@ -6,22 +6,22 @@
 
 - name: Choose the server that runs the commands
   set_fact:
-    k3s_encryption_server: <%= k3s_encryption_first %>
-    k3s_encryption_name: <%= k3s_node_name %>
+    k3s_encryption_server: <%= k3s_encryption_primary %>
+    k3s_encryption_node_name: <%= k3s_node_name %>
 
 - import_tasks: status.yaml
 
 - name: Check for an interrupted attempt to enable encryption
   stat: { path: <%= k3s_encryption_file %> }
-  when: inventory_hostname === k3s_encryption_first
+  when: inventory_hostname === k3s_encryption_primary
   register: k3s_encryption_marker
 
 - name: Plan the steps
   k3s_encryption_plan:
-    status: "<%= hostvars[k3s_encryption_first].k3s_encryption.stdout %>"
-    release: <%= hostvars[k3s_encryption_first].facts.k3s.installed %>
+    status: "<%= hostvars[k3s_encryption_primary].k3s_encryption.stdout %>"
+    release: <%= hostvars[k3s_encryption_primary].facts.k3s.installed %>
     enable: <%= enable %>
     rotate: <%= rotate %>
-    interrupted: <%= hostvars[k3s_encryption_first].k3s_encryption_marker.stat.exists %>
+    interrupted: <%= hostvars[k3s_encryption_primary].k3s_encryption_marker.stat.exists %>
     configured: <%= String(k3s_server_settings['secrets-encryption'] ?? false) === 'true' %>
   register: k3s_encryption_plan

@@ -8,7 +8,7 @@
 - name: Read which keys each server has loaded
   command:
     argv: [<%= k3s_binary_path %>, kubectl, get, nodes, -l, node-role.kubernetes.io/control-plane=true, -o, json]
-  delegate_to: <%= k3s_encryption_first %>
+  delegate_to: <%= k3s_encryption_primary %>
   timeout: 30
   check_mode: false
   changed_when: false

@@ -2,17 +2,17 @@
 
 - name: Remove the marker for enabling encryption
   file: { path: <%= k3s_encryption_file %>, state: absent }
-  when: inventory_hostname === k3s_encryption_first && enable && k3s_encryption_on && k3s_encryption_equal
+  when: inventory_hostname === k3s_encryption_primary && enable && k3s_encryption_on && k3s_encryption_hashes_match
 
 - name: Show the encryption status
   debug: { msg: "<%= k3s_encryption.stdout_lines.filter(line => line.trim() !== '') %>" }
-  when: inventory_hostname === k3s_encryption_first
+  when: inventory_hostname === k3s_encryption_primary
 
 - name: Check that all servers have the same keys
   assert:
-    that: k3s_encryption_equal
+    that: k3s_encryption_hashes_match
     fail_msg: >-
       the servers use different keys, because a run was interrupted: run secrets-encryption.yaml again with
       the same arguments (-e enable=true or -e rotate=true)
     quiet: true
-  when: inventory_hostname === k3s_encryption_first
+  when: inventory_hostname === k3s_encryption_primary

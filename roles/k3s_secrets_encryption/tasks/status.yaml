@@ -7,7 +7,7 @@
   check_mode: false
   changed_when: false
   failed_when: false
-  when: inventory_hostname === k3s_encryption_first
+  when: inventory_hostname === k3s_encryption_primary
   register: k3s_encryption_config
 
 # Retry, because the status is unavailable for a few seconds after k3s starts.
@@ -20,5 +20,5 @@
   until: "!k3s_encryption.failed"
   retries: 60
   delay: 1
-  when: inventory_hostname === k3s_encryption_first
+  when: inventory_hostname === k3s_encryption_primary
   register: k3s_encryption

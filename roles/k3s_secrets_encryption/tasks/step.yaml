@@ -9,9 +9,9 @@
 - name: Run the command of this step
   k3s_command: { argv: "<%= ['secrets-encrypt', ...k3s_encryption_step.command] %>", installation: <%= k3s_installation %> }
   timeout: 120
-  when: k3s_encryption_equal && k3s_encryption_step.from.includes(k3s_encryption_stage) && !k3s_encryption_step_done
-  failed_when: k3s_encryption_done.failed && !/deadline exceeded|Client\.Timeout/.test(k3s_encryption_done.stderr ?? '')
-  register: k3s_encryption_done
+  when: k3s_encryption_hashes_match && k3s_encryption_step.from.includes(k3s_encryption_stage) && !k3s_encryption_step_done
+  failed_when: k3s_encryption_command_result.failed && !/deadline exceeded|Client\.Timeout/.test(k3s_encryption_command_result.stderr ?? '')
+  register: k3s_encryption_command_result
 
 - name: Wait until all Secrets are re-encrypted
   k3s_command: { argv: [secrets-encrypt, status], installation: <%= k3s_installation %> }

@@ -16,13 +16,13 @@
   when: inventory_hostname === k3s_manifest_host && extra_manifests.length > 0
 
 - include_role: { name: kube_ca }
-  when: k3s_gets_own_cas
+  when: k3s_installs_custom_cas
 
 - import_role: { name: k3s_service }
 
 # If the external database already contains a cluster, that cluster's CAs replace the custom ones.
 - include_role: { name: kube_ca, tasks_from: compare }
-  when: k3s_gets_own_cas && k3s_external_database
+  when: k3s_installs_custom_cas && k3s_external_database
 
 - import_tasks: kubeconfigs.yaml
   when: vars.k3s_start_only !== true

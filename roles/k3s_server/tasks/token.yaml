@@ -1,7 +1,7 @@
 - name: Read the cluster's token
   slurp: { src: <%= item %> }
   loop: <%= [k3s_server_data_dir + '/server/token'] %>
-  delegate_to: <%= k3s_token_keeper %>
+  delegate_to: <%= k3s_token_source_host %>
   no_log: true
   failed_when: k3s_tokens.failed && !ansible_check_mode
   register: k3s_tokens

@@ -8,14 +8,14 @@ import type { Setting } from 'tsplay/roles/kube_plan/lib/plan.js'
 type FileResults = LoopResult<string | { dest?: string; path?: string; read?: boolean }>
 
 interface Input {
-  k3s_starts: boolean
+  k3s_needs_start: boolean
   k3s_restart: boolean
   k3s_actual: Installation
   /** Null if the run writes no configuration. */
   k3s_planned: Effective | null
   k3s_from_release: Text
   k3s_release: Text
-  k3s_creates: boolean
+  k3s_creates_cluster: boolean
   k3s_planned_files: readonly string[]
 }
 
@@ -47,8 +47,8 @@ export const k3sChangedFiles = pure((...tasks: readonly (FileResults | undefined
 /** Returns the kube_plan_step arguments that describe whether and why k3s would be started. */
 export const k3sPlannedStep = pure((input: Input) => {
   const { k3s_actual: actual, k3s_from_release: before, k3s_release: after } = input
-  if (!input.k3s_starts) return {}
-  if (actual.role === null) return { action: input.k3s_creates ? 'create' : 'join', note: after }
+  if (!input.k3s_needs_start) return {}
+  if (actual.role === null) return { action: input.k3s_creates_cluster ? 'create' : 'join', note: after }
   const named = changedSettings(input)
   const settings = [
     ...(after === null || before === after ? [] : [{ name: 'release', before, after }]),

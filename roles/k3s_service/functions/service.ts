@@ -92,9 +92,9 @@ export const k3sDriversMayDiffer = pure(
 
 /** Whether a running node, or one with an interrupted upgrade, is switching to a different release. */
 export const k3sChangesRelease = pure(
-  (input: { k3s_from_release: Text; k3s_left_release: Text; k3s_release: Text; facts: HostFacts }) => {
+  (input: { k3s_from_release: Text; k3s_previous_release: Text; k3s_release: Text; facts: HostFacts }) => {
     const { k3s_from_release: from, k3s_release: to } = input
-    const runs = input.facts.k3s.service === 'active' || input.k3s_left_release !== null
+    const runs = input.facts.k3s.service === 'active' || input.k3s_previous_release !== null
     return from !== null && runs && to !== null && from !== to
   },
 )
@@ -149,7 +149,7 @@ export const k3sFailure = pure(
     k3s_unit: string
     k3s_from_release: Text
     ansible_failed_result?: { msg?: string; stderr?: string }
-    k3s_said?: { text?: readonly string[] }
+    k3s_log_errors?: { text?: readonly string[] }
     k3s_rolled_back?: TaskResult
   }) => {
     const { msg, stderr } = input.ansible_failed_result ?? {}
@@ -158,7 +158,7 @@ export const k3sFailure = pure(
     const last = (stderr ?? '').trim().split('\n').at(-1)!
     return [
       `${(msg ?? `${input.k3s_unit} does not run`).split('\n')[0]}${last === '' ? '' : `: ${last}`}`,
-      ...(input.k3s_said?.text ?? []),
+      ...(input.k3s_log_errors?.text ?? []),
       ...(input.k3s_rolled_back?.changed === true ? [`k3s ${input.k3s_from_release} runs again`] : []),
       'Nothing else was changed. Once this is repaired, the same command continues from here.',
     ].join('\n  ')

@@ -2,10 +2,10 @@
 - name: Read the errors from the k3s log
   k3s_log: { unit: <%= k3s_unit %>, since: <%= facts.time.epoch %> }
   failed_when: false
-  register: k3s_said
+  register: k3s_log_errors
 
 - include_role: { name: k3s_upgrade, tasks_from: rollback }
-  when: k3s_upgrade_rollback && k3s_changes_release && (vars.k3s_forgotten !== undefined || !k3s_starts)
+  when: k3s_upgrade_rollback && k3s_changes_release && (vars.k3s_forgotten !== undefined || !k3s_needs_start)
 
 - name: Start k3s again after the database backup
   service: { name: <%= k3s_unit %>, state: started, timeout: <%= k3s_start_timeout %> }

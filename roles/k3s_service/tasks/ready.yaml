@@ -11,7 +11,7 @@
     timeout: <%= k3s_ready_timeout %>
     sleep: 0.5
   delegate_to: <%= k3s_kubectl_host %>
-  when: k3s_can_ask
+  when: k3s_can_query_api
 
 - name: Record the start
   when: vars.k3s_start_only !== true
@@ -20,7 +20,7 @@
     - name: Record that the upgrade is finished
       file: { path: <%= k3s_left_file %>, state: absent }
       changed_when: false
-      when: k3s_left_release !== null || vars.k3s_left?.changed === true
+      when: k3s_previous_release !== null || vars.k3s_left?.changed === true
 
     - name: Record the release of the binary
       script: record-release.sh <%= quote(k3s_binary_path) %> <%= quote(k3s_config_dir) %>/.tsplay-release

@@ -4,10 +4,10 @@
 - name: Restart the node
   block:
     - include_role: { name: kube_node, tasks_from: drain }
-      when: k3s_drains
+      when: k3s_needs_drain
 
     - name: Replace the binary
-      when: k3s_release_path !== k3s_binary_path && (facts.k3s.installed !== k3s_release || k3s_folder_given)
+      when: k3s_release_path !== k3s_binary_path && (facts.k3s.installed !== k3s_release || k3s_is_airgap)
       block:
         - name: Keep the previous release
           file: { path: '<%= k3s_binary_path %>-<%= facts.k3s.installed %>', src: <%= k3s_binary_path %>, state: hard, force: true }
@@ -22,7 +22,7 @@
         - name: Record the previous release
           copy: { content: "<%= facts.k3s.installed + '\\n' %>", dest: <%= k3s_left_file %>, mode: '0600' }
           diff: false
-          when: k3s_changes_release && k3s_left_release === null
+          when: k3s_changes_release && k3s_previous_release === null
           register: k3s_left
 
         - name: Switch to the new release
@@ -32,7 +32,7 @@
     - import_tasks: start.yaml
 
     - include_role: { name: cgroup_driver, tasks_from: agree }
-      when: k3s_is_node && k3s_can_ask && k3s_drivers_may_differ && !ansible_check_mode
+      when: k3s_is_node && k3s_can_query_api && k3s_drivers_may_differ && !ansible_check_mode
 
     - import_tasks: ready.yaml
 
@@ -53,4 +53,4 @@
 
   always:
     - include_role: { name: kube_node, tasks_from: uncordon }
-      when: k3s_drains
+      when: k3s_needs_drain

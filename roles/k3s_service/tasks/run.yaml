@@ -12,10 +12,10 @@
 
 - include_role: { name: kube_node, tasks_from: before }
   vars: { cluster_node_action: "<%= k3s_changes_release ? 'upgrade' : 'restart' %>" }
-  when: cluster_before_node !== null && k3s_starts && facts.k3s.service === 'active' && !vars.kube_drained_before
+  when: cluster_before_node !== null && k3s_needs_start && facts.k3s.service === 'active' && !vars.kube_drained_before
 
 - include_tasks: restart.yaml
-  when: k3s_starts
+  when: k3s_needs_start
 
 # The possible restart stays in the plan if the decision depends on a change that check mode has not applied.
 - name: Plan a possible restart
@@ -28,7 +28,7 @@
 
 # An earlier run started k3s, but was interrupted or timed out before the node became Ready.
 - name: Finish an interrupted start
-  when: "!k3s_starts && !k3s_state.ready"
+  when: "!k3s_needs_start && !k3s_state.ready"
   block:
     - import_tasks: ready.yaml
   rescue:
@@ -36,4 +36,4 @@
 
 - include_role: { name: kube_node, tasks_from: after }
   vars: { cluster_node_action: "<%= k3s_changes_release ? 'upgrade' : 'restart' %>" }
-  when: cluster_after_node !== null && facts.k3s.role !== null && (k3s_starts || !k3s_state.ready)
+  when: cluster_after_node !== null && facts.k3s.role !== null && (k3s_needs_start || !k3s_state.ready)

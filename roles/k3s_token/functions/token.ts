@@ -5,13 +5,13 @@ import type { Hosts, HostVars, LoopResult, TaskResult, Text } from 'tsplay/roles
 export const k3sTokenServer = pure(
   (input: {
     k3s_servers: Hosts
-    hostvars: HostVars<{ k3s_token_made_on?: string }>
-    k3s_token_keepers: Hosts
-    k3s_token_told: Hosts
+    hostvars: HostVars<{ k3s_token_selected_server?: string }>
+    k3s_token_servers_with_old: Hosts
+    k3s_token_servers_with_new: Hosts
     k3s_answering: Hosts
   }) => {
-    const { k3s_token_keepers: keepers, k3s_token_told: told } = input
-    const made = input.k3s_servers.map((host) => input.hostvars[host]!.k3s_token_made_on)
+    const { k3s_token_servers_with_old: keepers, k3s_token_servers_with_new: told } = input
+    const made = input.k3s_servers.map((host) => input.hostvars[host]!.k3s_token_selected_server)
     return (
       made.find((host) => host !== undefined) ??
       keepers.find((host) => told.includes(host)) ??
@@ -47,21 +47,21 @@ export const k3sTokenReport = pure(
 export const k3sTokenNew = pure(
   (input: {
     ansible_check_mode: boolean
-    k3s_token_under_way: boolean
-    hostvars: HostVars<{ k3s_token_now?: TaskResult }>
+    k3s_token_rotation_in_progress: boolean
+    hostvars: HostVars<{ k3s_token_after_rotation?: TaskResult }>
     k3s_token_server: string
   }) =>
-    input.ansible_check_mode && !input.k3s_token_under_way
+    input.ansible_check_mode && !input.k3s_token_rotation_in_progress
       ? 'the-one-that-would-be-made'
-      : input.hostvars[input.k3s_token_server]!.k3s_token_now!.text!.trim().replace(
+      : input.hostvars[input.k3s_token_server]!.k3s_token_after_rotation!.text!.trim().replace(
           /^K10[0-9a-f]*::[^:]*:/,
           '',
         ),
 )
 
 /** Checks that a server rejects the old token and accepts the new one. Returns the problem, or null. */
-export const k3sRotationProblem = pure((input: { k3s_token_tried?: LoopResult }) => {
-  const [old, next] = input.k3s_token_tried?.results ?? []
+export const k3sRotationProblem = pure((input: { k3s_token_test_results?: LoopResult }) => {
+  const [old, next] = input.k3s_token_test_results?.results ?? []
   const isRefusal = (stderr = '') => /not authorized|Unauthorized/.test(stderr)
   if (old?.rc === 0) return 'still accepts the old token'
   if (!isRefusal(old?.stderr)) return 'gave no answer to the old token, which may still be valid'

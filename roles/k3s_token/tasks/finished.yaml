@@ -1,5 +1,5 @@
 - name: Verify the token change
-  when: k3s_token_begins && !ansible_check_mode
+  when: k3s_token_needs_rotation && !ansible_check_mode
   block:
     - import_tasks: try.yaml
 

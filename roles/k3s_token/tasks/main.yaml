@@ -21,7 +21,7 @@
   register: k3s_token_next_stat
 
 - name: Select the server that rotates the token
-  set_fact: { k3s_token_made_on: <%= k3s_token_server %> }
+  set_fact: { k3s_token_selected_server: <%= k3s_token_server %> }
 
 - include_tasks: rotate.yaml
   when: inventory_hostname === k3s_token_server
@@ -30,8 +30,8 @@
 # does not make their data unreadable.
 - name: Store both tokens on every server until all nodes have the new one
   copy: { content: <%= item.text %>, dest: <%= item.path %>, mode: '0600' }
-  loop: <%= k3s_token_both %>
+  loop: <%= k3s_token_state_files %>
   loop_control: { label: <%= item.path %> }
   no_log: true
   diff: false
-  when: k3s_token_begins
+  when: k3s_token_needs_rotation

@@ -1,2 +1,2 @@
 - include_tasks: replace.yaml
-  when: k3s_token_begins
+  when: k3s_token_needs_rotation

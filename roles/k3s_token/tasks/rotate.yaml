@@ -15,33 +15,33 @@
 - name: Read the current token
   slurp: { src: <%= k3s_token_newest_file %> }
   no_log: true
-  register: k3s_token_first
+  register: k3s_token_initial
 
 - name: Save the old token
   copy: { src: <%= k3s_server_data_dir %>/server/token, dest: <%= k3s_token_before_file %>, remote_src: true, force: false, mode: '0600' }
   diff: false
-  when: k3s_token_begins
+  when: k3s_token_needs_rotation
 
 - name: Read the timestamp of the saved token
-  stat: { path: <%= k3s_token_before_now %> }
-  when: k3s_token_begins
+  stat: { path: <%= k3s_token_old_source_file %> }
+  when: k3s_token_needs_rotation
   register: k3s_token_before_time
 
 - name: Read the old token
-  slurp: { src: <%= k3s_token_before_now %> }
+  slurp: { src: <%= k3s_token_old_source_file %> }
   no_log: true
-  when: k3s_token_begins
+  when: k3s_token_needs_rotation
   register: k3s_token_before
 
 # The old token is passed in the environment. k3s accepts a chosen new token only as an argument, so it is briefly visible in ps.
 - name: Change the token
   k3s_command: { argv: <%= k3s_token_command %>, installation: <%= k3s_installation %> }
-  environment: { K3S_TOKEN: <%= k3s_token_first.text.trim() %> }
+  environment: { K3S_TOKEN: <%= k3s_token_initial.text.trim() %> }
   timeout: 120
   no_log: true
-  when: k3s_token_begins && k3s_token_current === k3s_token_old
+  when: k3s_token_needs_rotation && k3s_token_current === k3s_token_old
 
 - name: Read the new token
   slurp: { src: <%= k3s_token_newest_file %> }
   no_log: true
-  register: k3s_token_now
+  register: k3s_token_after_rotation

@@ -7,4 +7,4 @@
   no_log: true
   changed_when: false
   failed_when: false
-  register: k3s_token_tried
+  register: k3s_token_test_results

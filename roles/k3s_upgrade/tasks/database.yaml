@@ -4,7 +4,7 @@
   register: k3s_stopped
 
 - name: Create the backup directory
-  file: { path: <%= k3s_kept_dir %>, state: directory, mode: '0700' }
+  file: { path: <%= k3s_upgrade_backup_dir %>, state: directory, mode: '0700' }
 
 - name: Copy the database
   shell: |
@@ -17,4 +17,4 @@
     mv "$kept.new" "$kept"
   environment:
     db: <%= k3s_data_dir %>/server/db
-    kept: <%= k3s_kept_dir %>/db-<%= facts.k3s.installed %>
+    kept: <%= k3s_upgrade_backup_dir %>/db-<%= facts.k3s.installed %>

@@ -1,6 +1,6 @@
 - name: Find the snapshot
   find:
-    paths: <%= hostvars[k3s_saver].k3s_settings['etcd-snapshot-dir'] ?? k3s_saver_dir + '/db/snapshots' %>
+    paths: <%= hostvars[k3s_snapshot_host].k3s_settings['etcd-snapshot-dir'] ?? k3s_snapshot_host_dir + '/db/snapshots' %>
     patterns: ['<%= k3s_snapshot_name %>*']
   register: k3s_snapshots
 

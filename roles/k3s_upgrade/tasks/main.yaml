@@ -21,10 +21,10 @@
 - name: Validate the release and configuration changes
   k3s_upgrade_check:
     node: <%= k3s_upgrade_node %>
-    place: <%= k3s_upgrade_place %>
+    place: <%= k3s_upgrade_membership %>
     servers: "<%= [...k3s_server_releases, ...k3s_other_releases] %>"
     settings: "<%= kube_is_server && !k3s_keeps_settings ? vars.k3s_upgrade_settings : omit %>"
-    encryption: <%= ['on', 'off'].find(state => state === k3s_key_state) ?? 'none' %>
+    encryption: <%= ['on', 'off'].find(state => state === k3s_secrets_encryption_state) ?? 'none' %>
     problems: "<%= [...k3s_token_problems, ...k3s_unknown_releases] %>"
   register: k3s_upgrade_check
 

@@ -1,27 +1,27 @@
 # A rollback needs the old release, a snapshot from that time, and the token that decrypts the snapshot.
 - name: Save the data before an upgrade
-  when: k3s_upgrade_snapshot && k3s_upgrade_saves
+  when: k3s_upgrade_snapshot && k3s_upgrade_needs_backup
   block:
     - name: Check that a snapshot can be taken
       assert:
-        that: k3s_saver !== null
+        that: k3s_snapshot_host !== null
         fail_msg: >-
           an upgrade begins with a snapshot, but no server of this run is a running member of etcd: run start.yaml, or add such a server to
           --limit. To upgrade without a way back, add -e k3s_upgrade_snapshot=false. No node was upgraded
         quiet: true
 
     - name: Save the data and its token
-      delegate_to: <%= k3s_saver %>
+      delegate_to: <%= k3s_snapshot_host %>
       block:
         - name: Take a snapshot before the upgrade
-          k3s_command: { argv: [etcd-snapshot, save, --name, <%= k3s_snapshot_name %>], installation: "<%= hostvars[k3s_saver].k3s_installation %>" }
+          k3s_command: { argv: [etcd-snapshot, save, --name, <%= k3s_snapshot_name %>], installation: "<%= hostvars[k3s_snapshot_host].k3s_installation %>" }
           when: k3s_has_etcd
 
         - name: Create the backup directory
           file: { path: <%= dirname(k3s_saved_token) %>, state: directory, mode: '0700' }
 
         - name: Save the token that decrypts the snapshot
-          copy: { src: <%= k3s_saver_dir %>/token, remote_src: true, dest: <%= k3s_saved_token %>, mode: '0600' }
+          copy: { src: <%= k3s_snapshot_host_dir %>/token, remote_src: true, dest: <%= k3s_saved_token %>, mode: '0600' }
           no_log: true
 
         - import_tasks: fetch.yaml

@@ -3,9 +3,9 @@ k3s_api_host: <%= k3sUpgradeApiHost({ k3s_api_servers, ansible_play_hosts, ansib
 # The server to read the cluster's settings from, even if all servers are stopped.
 k3s_settings_host: >-
   <%= k3s_api_host ?? k3s_api_servers.find(host => ansible_play_hosts.includes(host) && hostvars[host].facts.k3s.role === 'server') ?? null %>
-k3s_key_state: <%= vars.k3s_encryption_state?.stdout?.trim() ?? null %>
-k3s_has_cluster: <%= k3s_api_host !== null || k3s_key_state !== 'new' %>
-k3s_kept_dir: <%= k3s_data_dir %>/server/tsplay
+k3s_secrets_encryption_state: <%= vars.k3s_encryption_state?.stdout?.trim() ?? null %>
+k3s_has_cluster: <%= k3s_api_host !== null || k3s_secrets_encryption_state !== 'new' %>
+k3s_upgrade_backup_dir: <%= k3s_data_dir %>/server/tsplay
 k3s_snapshot_name: before-<%= (k3s_release ?? '').replace(/[^A-Za-z0-9.]/g, '-') %>
 
 # The hosts that this run updates to match the inventory. All others are left unchanged.
@@ -38,7 +38,7 @@ k3s_upgrade_settings: >-
 k3s_may_lose_settings: >-
   <%= facts.k3s.role === (kube_is_server ? 'server' : 'agent') && !k3s_keeps_settings && (kube_is_server || !facts.k3s.managed) %>
 
-k3s_upgrade_place:
+k3s_upgrade_membership:
   installed: <%= facts.k3s.role %>
   running: <%= facts.k3s.service === 'active' %>
   first: <%= k3s_is_first_server %>
@@ -53,10 +53,10 @@ k3s_token_problems: >-
   <%= k3sTokenProblems({ k3s_external_database, k3s_token_given, k3s_servers, k3s_server_token_text, token, k3s_api_host }) %>
 
 # True on the first server of an upgrade, while no server runs the new release yet.
-k3s_upgrade_saves: <%= k3sUpgradeSaves({ inventory_hostname, k3s_external_database, k3s_server_releases, k3s_other_releases, hostvars }) %>
-k3s_saver: <%= k3sUpgradeSaver({ k3s_has_etcd, inventory_hostname, k3s_server_releases, hostvars }) %>
-k3s_saver_dir: <%= hostvars[k3s_saver].k3s_data_dir %>/server
-k3s_saved_token: <%= k3s_saver_dir %>/tsplay/token-<%= hostvars[k3s_saver].facts.k3s.installed %>
+k3s_upgrade_needs_backup: <%= k3sUpgradeSaves({ inventory_hostname, k3s_external_database, k3s_server_releases, k3s_other_releases, hostvars }) %>
+k3s_snapshot_host: <%= k3sUpgradeSaver({ k3s_has_etcd, inventory_hostname, k3s_server_releases, hostvars }) %>
+k3s_snapshot_host_dir: <%= hostvars[k3s_snapshot_host].k3s_data_dir %>/server
+k3s_saved_token: <%= k3s_snapshot_host_dir %>/tsplay/token-<%= hostvars[k3s_snapshot_host].facts.k3s.installed %>
 
 # Errors for unknown releases that prevent the version skew check.
 k3s_unknown_releases: >-

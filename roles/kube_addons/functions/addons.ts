@@ -90,11 +90,11 @@ export const k3sTraefikValues = pure(({ k3s_traefik_values: values }: { k3s_trae
 /** Returns the error message for invalid addon settings. */
 export const k3sAddonsProblem = pure(
   ({
-    k3s_addons_unclear: unclear,
+    k3s_addons_invalid_sources: unclear,
     k3s_traefik_values: values,
     k3s_disabled: disabled,
   }: {
-    k3s_addons_unclear: readonly string[]
+    k3s_addons_invalid_sources: readonly string[]
     k3s_traefik_values: unknown
     k3s_disabled: readonly string[]
   }) => {
@@ -133,12 +133,12 @@ export const k3sAlteredManifests = pure(
 
 /** Whether the etcd archive matches its checksum in SHA256SUMS. */
 export const k3sEtcdctlIsGood = ({
-  k3s_etcdctl_offered: { stat },
-  k3s_etcdctl_folder: folder,
+  k3s_etcdctl_archive_stat: { stat },
+  k3s_etcdctl_source_dir: folder,
   k3s_etcdctl_name: name,
 }: {
-  k3s_etcdctl_offered: { stat: { exists: boolean; checksum?: string } }
-  k3s_etcdctl_folder: string
+  k3s_etcdctl_archive_stat: { stat: { exists: boolean; checksum?: string } }
+  k3s_etcdctl_source_dir: string
   k3s_etcdctl_name: string
 }) =>
   stat.exists &&

@@ -1,6 +1,6 @@
 # The record gains new objects first and loses old ones last, so an interrupted run never loses track of an applied object.
 - name: Record the objects to apply
-  k8s_manifest: { definition: <%= k3s_addons_note %>, kubectl: <%= kube_kubectl %>, timeout: <%= cluster_addons_timeout %> }
+  k8s_manifest: { definition: <%= k3s_addons_record_configmap %>, kubectl: <%= kube_kubectl %>, timeout: <%= cluster_addons_timeout %> }
   vars: { k3s_addons_lines: "<%= [...k3s_addons.requested, ...k3s_addons.dropped] %>" }
   delegate_to: <%= k3s_addons_speaker %>
   run_once: true
@@ -41,7 +41,7 @@
 
 - name: Record the applied objects
   k8s_manifest:
-    definition: <%= k3s_addons_note %>
+    definition: <%= k3s_addons_record_configmap %>
     state: "<%= k3s_addons_lines.length > 0 ? 'present' : 'absent' %>"
     kubectl: <%= kube_kubectl %>
     timeout: <%= cluster_addons_timeout %>

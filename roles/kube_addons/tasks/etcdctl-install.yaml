@@ -1,6 +1,6 @@
 - name: Create a temporary directory
   tempfile: { state: directory, suffix: .etcd }
-  register: k3s_etcdctl_place
+  register: k3s_etcdctl_temp_dir
 
 - name: Install etcdctl, and clean up
   when: "!ansible_check_mode"
@@ -9,35 +9,35 @@
       get_url:
         url: <%= k3s_etcdctl_mirror %>/<%= k3s_etcdctl_version %>/<%= k3s_etcdctl_name %>.tar.gz
         checksum: sha256:<%= k3s_etcdctl_mirror %>/<%= k3s_etcdctl_version %>/SHA256SUMS
-        dest: <%= k3s_etcdctl_place.path %>/etcd.tar.gz
+        dest: <%= k3s_etcdctl_temp_dir.path %>/etcd.tar.gz
         timeout: 30
       environment: <%= extra_install_envs %>
       when: k3s_etcdctl_dir === null
 
     - name: Compute the checksum of the archive on the controller
-      stat: { path: '<%= k3s_etcdctl_folder %>/<%= k3s_etcdctl_name %>.tar.gz', get_checksum: true }
+      stat: { path: '<%= k3s_etcdctl_source_dir %>/<%= k3s_etcdctl_name %>.tar.gz', get_checksum: true }
       delegate_to: localhost
       become: false
       when: k3s_etcdctl_dir !== null
-      register: k3s_etcdctl_offered
+      register: k3s_etcdctl_archive_stat
 
     - name: Check the archive
       assert:
-        that: k3sEtcdctlIsGood({ k3s_etcdctl_offered, k3s_etcdctl_folder, k3s_etcdctl_name })
-        fail_msg: <%= k3s_etcdctl_folder %> has no <%= k3s_etcdctl_name %>.tar.gz that matches the checksum in SHA256SUMS
+        that: k3sEtcdctlIsGood({ k3s_etcdctl_archive_stat, k3s_etcdctl_source_dir, k3s_etcdctl_name })
+        fail_msg: <%= k3s_etcdctl_source_dir %> has no <%= k3s_etcdctl_name %>.tar.gz that matches the checksum in SHA256SUMS
         quiet: true
       when: k3s_etcdctl_dir !== null
 
     - name: Copy the archive to the host
-      copy: { src: '<%= k3s_etcdctl_folder %>/<%= k3s_etcdctl_name %>.tar.gz', dest: <%= k3s_etcdctl_place.path %>/etcd.tar.gz, mode: '0600' }
+      copy: { src: '<%= k3s_etcdctl_source_dir %>/<%= k3s_etcdctl_name %>.tar.gz', dest: <%= k3s_etcdctl_temp_dir.path %>/etcd.tar.gz, mode: '0600' }
       when: k3s_etcdctl_dir !== null
 
     - name: Unpack etcd
-      unarchive: { src: <%= k3s_etcdctl_place.path %>/etcd.tar.gz, dest: <%= k3s_etcdctl_place.path %>, remote_src: true }
+      unarchive: { src: <%= k3s_etcdctl_temp_dir.path %>/etcd.tar.gz, dest: <%= k3s_etcdctl_temp_dir.path %>, remote_src: true }
 
     - name: Install etcdctl
       copy:
-        src: <%= k3s_etcdctl_place.path %>/<%= k3s_etcdctl_name %>/etcdctl
+        src: <%= k3s_etcdctl_temp_dir.path %>/<%= k3s_etcdctl_name %>/etcdctl
         dest: <%= k3s_etcdctl_path %>
         remote_src: true
         mode: '0755'
@@ -47,4 +47,4 @@
 
   always:
     - name: Remove the temporary directory
-      file: { path: <%= k3s_etcdctl_place.path %>, state: absent }
+      file: { path: <%= k3s_etcdctl_temp_dir.path %>, state: absent }

@@ -3,10 +3,10 @@
   check_mode: false
   changed_when: false
   failed_when: false
-  register: k3s_etcdctl_seen
+  register: k3s_etcdctl_version_result
 
 - include_tasks: etcdctl-install.yaml
-  when: "!(k3s_etcdctl_seen.stdout ?? '').split('\\n').includes('etcdctl version: ' + k3s_etcdctl_version.replace(/^v/, ''))"
+  when: "!(k3s_etcdctl_version_result.stdout ?? '').split('\\n').includes('etcdctl version: ' + k3s_etcdctl_version.replace(/^v/, ''))"
 
 # Only root may read the keys of etcd, so only root may run this.
 - name: Configure etcdctl for the embedded etcd

@@ -1,7 +1,7 @@
 - name: Check the requested objects
   assert:
     that:
-      - k3s_addons_unclear.length === 0
+      - k3s_addons_invalid_sources.length === 0
       - k3s_traefik_values === null || !vars.k3s_disabled?.includes('traefik')
       - cluster_charts === null || cluster_charts.length === 0 || vars.k3s_helm_controller
     fail_msg: <%= k3s_addons_problem %>
@@ -19,8 +19,8 @@
 
 - name: Check the checksums of the manifests
   assert:
-    that: k3s_addons_altered.length === 0
-    fail_msg: "the SHA-256 checksum does not match: <%= k3s_addons_altered.join(', ') %>. Nothing was applied"
+    that: k3s_addons_checksum_mismatches.length === 0
+    fail_msg: "the SHA-256 checksum does not match: <%= k3s_addons_checksum_mismatches.join(', ') %>. Nothing was applied"
     quiet: true
   run_once: true
 

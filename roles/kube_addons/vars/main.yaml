@@ -1,13 +1,13 @@
 # Internal variables: do not set them.
-k3s_addons_asked: <%= [cluster_manifests, cluster_charts, k3s_traefik_values, cluster_namespaces].some(given => given !== null) %>
+k3s_addons_requested: <%= [cluster_manifests, cluster_charts, k3s_traefik_values, cluster_namespaces].some(given => given !== null) %>
 # The server to run kubectl on. Prefers one whose API responded to k3s_health.
 k3s_addons_speaker: <%= kube_api_servers.find(host => hostvars[host].k3s_health_nodes?.rc === 0) ?? kube_api_servers[0] %>
 
 # The manifests, normalized to mappings with file, url or objects.
 k3s_addons_sources: <%= k3sManifestSources({ cluster_manifests }) %>
-k3s_addons_unclear: <%= k3sUnclearManifests({ k3s_addons_sources }) %>
+k3s_addons_invalid_sources: <%= k3sUnclearManifests({ k3s_addons_sources }) %>
 k3s_addons_remote: <%= k3s_addons_sources.filter(item => item.url !== undefined) %>
-k3s_addons_altered: >-
+k3s_addons_checksum_mismatches: >-
   <%= k3sAlteredManifests({ k3s_addons_fetched: vars.k3s_addons_fetched }) %>
 # The base directory for relative manifest paths.
 k3s_addons_dir: <%= playbook_dir %>
@@ -20,7 +20,7 @@ k3s_addons_charts: <%= k3sCharts({ cluster_charts }) %>
 k3s_addons_traefik: <%= k3sTraefikValues({ k3s_traefik_values }) %>
 
 # The record of applied objects, which the next run reads. `k3s_addons_lines` is set by the tasks.
-k3s_addons_note:
+k3s_addons_record_configmap:
   apiVersion: v1
   kind: ConfigMap
   metadata: { name: tsplay-addons, namespace: kube-system }
@@ -29,7 +29,7 @@ k3s_addons_note:
 # The archive name follows the etcd releases.
 k3s_etcdctl_name: etcd-<%= k3s_etcdctl_version %>-linux-<%= facts.arch %>
 k3s_etcdctl_path: <%= kube_paths.bin %>/etcdctl
-k3s_etcdctl_folder: <%= kubeControllerPath(k3s_etcdctl_dir ?? '.', playbook_dir) %>
+k3s_etcdctl_source_dir: <%= kubeControllerPath(k3s_etcdctl_dir ?? '.', playbook_dir) %>
 k3s_etcdctl_tls: <%= kube_data_dir %>/server/tls/etcd
 k3s_addons_problem: >-
-  <%= k3sAddonsProblem({ k3s_addons_unclear, k3s_traefik_values, k3s_disabled: vars.k3s_disabled ?? [] }) %>
+  <%= k3sAddonsProblem({ k3s_addons_invalid_sources, k3s_traefik_values, k3s_disabled: vars.k3s_disabled ?? [] }) %>

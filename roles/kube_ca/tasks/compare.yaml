@@ -2,7 +2,7 @@
   inspect:
     script: 'cd "$1" 2>/dev/null || exit 0; shift; for name; do [ ! -e "$name.crt" ] || { echo "== $name"; cat "$name.crt"; echo; }; done'
     argv: <%= [kube_authorities.dir, ...kube_authorities.names] %>
-  register: kube_ca_present
+  register: kube_ca_current
 
 - name: Check that the server has no other CAs
-  kube_ca_files: { source: <%= kube_ca_request %>, present: <%= kube_ca_present.stdout %> }
+  kube_ca_files: { source: <%= kube_ca_request %>, present: <%= kube_ca_current.stdout %> }

@@ -5,4 +5,4 @@
     schedulable: true
     labels: { tsplay.dev/cordoned: null }
   delegate_to: <%= kube_other_api_host %>
-  when: kube_returns
+  when: kube_should_uncordon

@@ -20,11 +20,11 @@
 
 - name: Check for an interrupted patch run
   stat: { path: /var/lib/tsplay-patching }
-  register: kube_patch_mark
+  register: kube_patch_marker
 
 - name: Store the pending updates
   set_fact:
-    kube_patch: <%= kubePendingUpdates(kube_patch_pending.stdout_lines, kube_patch_reboot.stdout, kube_patch_mark.stat.exists) %>
+    kube_patch: <%= kubePendingUpdates(kube_patch_pending.stdout_lines, kube_patch_reboot.stdout, kube_patch_marker.stat.exists) %>
 
 - name: Show the updates
   debug: { msg: <%= kube_patch.report %> }

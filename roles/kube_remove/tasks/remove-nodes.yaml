@@ -6,7 +6,7 @@
 
     - include_role: { name: kube_node, tasks_from: before }
       vars: { cluster_node_action: remove }
-      when: cluster_before_node !== null && kube_leaving_host_answers
+      when: cluster_before_node !== null && kube_leaving_host_reachable
 
 # A server is stopped before its etcd member is removed, so that it cannot rejoin. If a removal fails, the node is restored.
 - name: Remove the nodes
@@ -81,8 +81,8 @@
 
 # Release the virtual address before the other servers block this host in their firewalls.
 - include_role: { name: api_vip, tasks_from: remove }
-  when: kube_leaving_host_answers && kube_own_facts?.api_vip === true && kube_removed_names.includes(kube_leaving_node.name)
+  when: kube_leaving_host_reachable && kube_own_facts?.api_vip === true && kube_removed_names.includes(kube_leaving_node.name)
 
 - include_role: { name: kube_node, tasks_from: after }
   vars: { cluster_node_action: remove }
-  when: cluster_after_node !== null && kube_leaving_host_answers && kube_removed_names.includes(kube_leaving_node.name)
+  when: cluster_after_node !== null && kube_leaving_host_reachable && kube_removed_names.includes(kube_leaving_node.name)

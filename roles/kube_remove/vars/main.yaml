@@ -9,11 +9,11 @@ kube_inventory_hosts: <%= kubeInventoryHosts({ kube_nodes, kube_servers, hostvar
 # This host's node if it is being removed, otherwise null.
 kube_leaving_node: <%= kube_removal.leave.find(node => node.host === inventory_hostname) ?? null %>
 
-# kube_leaving_runs is true if the node is still Ready but its host is unreachable, so the service cannot be stopped.
-kube_leaving_seen: <%= vars.kube_leaving_down?.seen ?? ' Ready=True' %>
-kube_leaving_runs: <%= vars.kube_leaving_facts?.unreachable === true && kube_leaving_node.ready && kube_leaving_seen.includes(' Ready=True') %>
+# kube_leaving_still_running is true if the node is still Ready but its host is unreachable, so the service cannot be stopped.
+kube_leaving_conditions: <%= vars.kube_leaving_down?.seen ?? ' Ready=True' %>
+kube_leaving_still_running: <%= vars.kube_leaving_facts?.unreachable === true && kube_leaving_node.ready && kube_leaving_conditions.includes(' Ready=True') %>
 
-kube_leaving_host_answers: <%= kube_leaving_node !== null && vars.kube_leaving_facts?.unreachable !== true %>
+kube_leaving_host_reachable: <%= kube_leaving_node !== null && vars.kube_leaving_facts?.unreachable !== true %>
 
 kube_removal_drains: >-
   <%= kubeRemovalDrains({ kube_removal, hostvars, k3s_drain: cluster_drain, k3s_drain_timeout: cluster_drain_timeout }) %>

@@ -7,7 +7,7 @@
   check_mode: false
   changed_when: false
   failed_when: false
-  when: inventory_hostname === kube_status_first
+  when: inventory_hostname === kube_status_first_server
   register: kube_status_query
 
 - name: Query the other servers
@@ -16,7 +16,7 @@
   check_mode: false
   changed_when: false
   failed_when: false
-  when: kube_status_running.includes(inventory_hostname) && hostvars[kube_status_first].kube_status_query.rc !== 0
+  when: kube_status_running.includes(inventory_hostname) && hostvars[kube_status_first_server].kube_status_query.rc !== 0
   register: kube_status_retry
 
 - include_role: { name: kube_distribution, tasks_from: members }

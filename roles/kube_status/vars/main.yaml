@@ -1,11 +1,11 @@
 # Servers of this run whose service is active; with --limit there may be none.
 kube_status_running: >-
   <%= kube_servers.filter(host => /^state active$/m.test(hostvars[host].kube_status_probe?.stdout ?? '')) %>
-kube_status_first: <%= kube_status_running[0] ?? null %>
+kube_status_first_server: <%= kube_status_running[0] ?? null %>
 # The first server that responded, and its output.
-kube_status_answers: <%= kubeStatusAnswers({ kube_status_running, hostvars }) %>
-kube_status_answered: <%= kube_status_answers[0]?.host ?? null %>
-kube_status_said: <%= kube_status_answers[0]?.text ?? null %>
+kube_status_responses: <%= kubeStatusAnswers({ kube_status_running, hostvars }) %>
+kube_status_answered: <%= kube_status_responses[0]?.host ?? null %>
+kube_status_said: <%= kube_status_responses[0]?.text ?? null %>
 kube_status_names: <%= kubeStatusNames({ kube_status_said }) %>
 # Whether this host runs a registered kubelet.
 kube_status_is_node: <%= kubeStatusIsNode({ kube_status_probe, kube_status_names, kube_node_name }) %>

@@ -5,7 +5,7 @@
   loop_control: { label: "<%= item.slice(1, 3).join(' ') %>" }
   check_mode: false
   changed_when: false
-  register: k3s_person_answers
+  register: k3s_person_query_results
 
 - name: Plan the access
   set_fact: { k3s_person_plan: "<%= k3sPersonPlan(k3s_person, k3s_person_objects) %>" }

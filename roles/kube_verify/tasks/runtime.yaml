@@ -10,6 +10,6 @@
 
     - name: Store the cgroup driver for the test
       set_fact:
-        kube_verify_runtime: { node: <%= kube_node_name %>, driver: "<%= kubeRuntimeDriver({ container_runtime, cgroup_said: kube_verify_said }) %>" }
+        kube_verify_runtime: { node: <%= kube_node_name %>, driver: "<%= kubeRuntimeDriver({ container_runtime, cgroup_said: kube_verify_runtime_output }) %>" }
       vars:
-        kube_verify_said: "<%= cgroup_answer.rc === 0 ? cgroup_answer.stdout : '' %>"
+        kube_verify_runtime_output: "<%= cgroup_answer.rc === 0 ? cgroup_answer.stdout : '' %>"

@@ -8,7 +8,7 @@
     ports: <%= kube_ports %>
     nodes: <%= fromJson(kube_verify_nodes.stdout).items %>
     objects: <%= kube_verify_objects %>
-    answers: <%= vars.kube_verify_asked?.stdout_lines ?? [] %>
+    answers: <%= vars.kube_verify_kubelet_results?.stdout_lines ?? [] %>
     runtimes: <%= kube_verify_runtimes %>
   register: kube_verify_plan
 
@@ -41,4 +41,4 @@
     stdin: <%= kube_verify_plan.questions.join('\n') %>
   changed_when: false
   when: kube_verify_plan.questions.length > 0
-  register: kube_verify_asked
+  register: kube_verify_kubelet_results

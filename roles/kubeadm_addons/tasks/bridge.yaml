@@ -1,9 +1,9 @@
 - name: Wait until every node has a pod CIDR
   command:
-    argv: <%= [...kubeadm_kubectl_argv, 'get', 'nodes', '-o', kubeadm_columns] %>
+    argv: <%= [...kubeadm_kubectl_argv, 'get', 'nodes', '-o', kubeadm_jsonpath] %>
     expand_argument_vars: false
   vars:
-    kubeadm_columns: 'jsonpath={range .items[*]}{.metadata.name}|{.spec.podCIDR}|{.status.addresses[?(@.type=="InternalIP")].address}{"\n"}{end}'
+    kubeadm_jsonpath: 'jsonpath={range .items[*]}{.metadata.name}|{.spec.podCIDR}|{.status.addresses[?(@.type=="InternalIP")].address}{"\n"}{end}'
   delegate_to: <%= kubeadm_api_host %>
   run_once: true
   check_mode: false

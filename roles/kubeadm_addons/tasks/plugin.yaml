@@ -4,10 +4,10 @@
 # Keep the current mode: Calico reads it only when it creates its IP pool, and a new value would only restart Calico.
 - name: Read the current Calico VXLAN mode
   command:
-    argv: <%= [...kubeadm_kubectl_argv, 'get', 'daemonset', 'calico-node', '--namespace=kube-system', '--ignore-not-found', '-o', kubeadm_columns] %>
+    argv: <%= [...kubeadm_kubectl_argv, 'get', 'daemonset', 'calico-node', '--namespace=kube-system', '--ignore-not-found', '-o', kubeadm_jsonpath] %>
     expand_argument_vars: false
   vars:
-    kubeadm_columns: 'jsonpath={.spec.template.spec.containers[*].env[?(@.name=="CALICO_IPV4POOL_VXLAN")].value}'
+    kubeadm_jsonpath: 'jsonpath={.spec.template.spec.containers[*].env[?(@.name=="CALICO_IPV4POOL_VXLAN")].value}'
   delegate_to: <%= kubeadm_api_host %>
   run_once: true
   check_mode: false

@@ -15,7 +15,7 @@ export const kubeadmCandidates = pure(
     ansible_play_hosts: Hosts
     hostvars: HostVars<{
       facts: Facts
-      kubeadm_node_reading: NodeReading
+      kubeadm_live_node_settings: NodeReading
       kubeadm_settings: NodeSettings
       kubeadm_runs_pods: boolean
       api_vip: Text
@@ -28,7 +28,7 @@ export const kubeadmCandidates = pure(
         const own = input.hostvars[host]!
         return {
           host,
-          reading: own.kubeadm_node_reading,
+          reading: own.kubeadm_live_node_settings,
           wanted: own.kubeadm_settings,
           schedulable: own.kubeadm_runs_pods,
           vip: own.api_vip !== null,
@@ -60,10 +60,14 @@ export const kubeadmDataSettings = pure(({ cluster: { networking, apiServer } }:
 }))
 
 export const kubeadmDescription = pure(
-  (input: { kubeadm_cluster_reading: ClusterReading; kubeadm_node_reading: NodeReading; facts: Facts }) =>
+  (input: {
+    kubeadm_cluster_reading: ClusterReading
+    kubeadm_live_node_settings: NodeReading
+    facts: Facts
+  }) =>
     describeCluster({
       cluster: input.kubeadm_cluster_reading,
-      server: input.kubeadm_node_reading,
+      server: input.kubeadm_live_node_settings,
       recorded: JSON.parse(input.facts.kubeadm.state.fixed ?? 'null'),
       nftables: input.facts.firewall?.nftables === 'active',
     }),

@@ -11,7 +11,7 @@
 
 - name: Read the settings of the node
   kubeadm_node_settings: { cluster: <%= kubeadm_cluster_reading %> }
-  register: kubeadm_node_reading
+  register: kubeadm_live_node_settings
 
 - name: Compare the node settings with the inventory
   kubeadm_adoption:

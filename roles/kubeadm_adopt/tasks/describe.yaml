@@ -6,9 +6,9 @@
 
 - name: Read the settings of the server
   kubeadm_node_settings: { cluster: <%= kubeadm_cluster_reading %> }
-  register: kubeadm_node_reading
+  register: kubeadm_live_node_settings
 
 - name: Describe the cluster
   set_fact:
     kube_description: >-
-      <%= kubeadmDescription({ kubeadm_cluster_reading, kubeadm_node_reading, facts }) %>
+      <%= kubeadmDescription({ kubeadm_cluster_reading, kubeadm_live_node_settings, facts }) %>

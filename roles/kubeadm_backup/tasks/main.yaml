@@ -14,12 +14,12 @@
 
     - name: Create the backup directory on the controller
       file: { path: <%= item %>, state: directory, mode: '0700' }
-      loop: <%= [kubeControllerPath(backup_dir), kubeadm_backup_folder, kubeadm_backup_part] %>
+      loop: <%= [kubeControllerPath(backup_dir), kubeadm_backup_cluster_dir, kubeadm_backup_staging_dir] %>
       delegate_to: localhost
       become: false
 
     - name: Copy the files to the controller
-      fetch: { src: '/var/lib/tsplay-kubeadm/backup/<%= item %>', dest: '<%= kubeadm_backup_part %>/<%= item %>', flat: true }
+      fetch: { src: '/var/lib/tsplay-kubeadm/backup/<%= item %>', dest: '<%= kubeadm_backup_staging_dir %>/<%= item %>', flat: true }
       loop: [SHA256SUMS, manifest.json, snapshot, kubernetes.tar]
       diff: false
       when: "!ansible_check_mode"
@@ -35,7 +35,7 @@
       changed_when: false
 
     - name: Delete an incomplete backup from the controller
-      file: { path: <%= kubeadm_backup_part %>, state: absent }
+      file: { path: <%= kubeadm_backup_staging_dir %>, state: absent }
       delegate_to: localhost
       become: false
       changed_when: false

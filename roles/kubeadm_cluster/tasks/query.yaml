@@ -4,7 +4,7 @@
 - name: Wait for the list of nodes and etcd members
   kubeadm_cluster_info: &query { kubectl: <%= kubeadm_kubectl %>, etcd: <%= kubeadm_has_etcd %> }
   when: kube_is_server
-  until: kubeadm_info.answered === true || !vars.kubeadm_waits
+  until: kubeadm_info.answered === true || !vars.kubeadm_wait_for_api
   retries: 20
   delay: 3
   failed_when: false

@@ -16,4 +16,4 @@
   vars: { kubeadm_was_started: "<%= facts.kubeadm.state.joined !== undefined || (facts.kubeadm.holds_ports && facts.kubeadm.has_data) %>" }
 
 - import_tasks: query.yaml
-  vars: { kubeadm_waits: <%= facts.kubeadm.state.joined !== undefined && !ansible_check_mode %> }
+  vars: { kubeadm_wait_for_api: <%= facts.kubeadm.state.joined !== undefined && !ansible_check_mode %> }

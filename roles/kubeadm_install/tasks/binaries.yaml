@@ -16,7 +16,7 @@
     dest: <%= kubeadm_release_dir %>/<%= item.name %>
     mode: '0755'
     validate: sh -c 'echo "<%= item.sha256 %>  $0" | sha256sum --check --status || { echo "its checksum is not that in <%= item.name %>.sha256" >&2; exit 1; }' %s
-  loop: <%= kubeadm_offered.programs.filter(program => kubeadm_missing_programs.includes(program.name)) %>
+  loop: <%= kubeadm_airgap_files.programs.filter(program => kubeadm_missing_programs.includes(program.name)) %>
   loop_control: { label: <%= item.name %> }
 
 - name: Write the kubelet unit

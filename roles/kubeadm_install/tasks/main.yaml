@@ -27,5 +27,5 @@
   when: "!kubeadm_plugins.stat.exists && !kubeadm_state.adopted"
 
 - include_tasks: image.yaml
-  loop: <%= kubeadm_offered.images.filter(image => !facts.kubeadm.staged.includes(kubeadm_release + '/' + image.record)) %>
+  loop: <%= kubeadm_airgap_files.images.filter(image => !facts.kubeadm.staged.includes(kubeadm_release + '/' + image.record)) %>
   loop_control: { loop_var: kubeadm_image, label: <%= kubeadm_image.name %> }

@@ -9,12 +9,12 @@
     etcd: <%= kubeadm_has_etcd %>
   delegate_to: <%= kubeadm_api_host %>
   when: "!ansible_check_mode"
-  register: kubeadm_former
+  register: kubeadm_stale_removal
 
 - name: Check that the stale member and node were removed
   assert:
-    that: "!kubeadm_former.stdout_lines[0].startsWith('kept ')"
-    fail_msg: "the host cannot join, and keeps its data: <%= kubeadm_former.stdout_lines[0] %>"
+    that: "!kubeadm_stale_removal.stdout_lines[0].startsWith('kept ')"
+    fail_msg: "the host cannot join, and keeps its data: <%= kubeadm_stale_removal.stdout_lines[0] %>"
     quiet: true
   when: "!ansible_check_mode"
 

@@ -1,11 +1,11 @@
 - include_role: { name: kube_node, tasks_from: before }
-  vars: &action { cluster_node_action: "<%= kubeadm_upgrades ? 'upgrade' : 'restart' %>" }
+  vars: &action { cluster_node_action: "<%= kubeadm_is_upgrade ? 'upgrade' : 'restart' %>" }
   when: cluster_before_node !== null
 
 - include_role: { name: kubeadm_cluster, tasks_from: quorum }
 
 - include_tasks: drain.yaml
-  when: kubeadm_drains
+  when: kubeadm_needs_drain
 
 - name: Change the cgroup driver
   when: kubeadm_changes_driver
@@ -22,13 +22,13 @@
 
 - name: Update the kubelet configuration with kubeadm
   kubeadm_step: { src: kubelet-config.sh, installation: <%= kubeadm_installation %> }
-  when: kubeadm_upgrades || kubeadm_state.kubelet_patches !== kubeadm_wanted.kubelet_patches
+  when: kubeadm_is_upgrade || kubeadm_state.kubelet_patches !== kubeadm_wanted.kubelet_patches
 
 - import_tasks: kubelet-files.yaml
 
 - include_role: { name: kubeadm_install, tasks_from: activate }
   vars: { kubeadm_activated: <%= kubeadm_node_programs %> }
-  when: kubeadm_upgrades || !kubeadm_state.adopted
+  when: kubeadm_is_upgrade || !kubeadm_state.adopted
 
 - name: Plan the restart
   kube_plan_step: { action: restart, note: kubelet, settings: <%= kubeadm_planned_settings %> }
@@ -52,7 +52,7 @@
 
 - include_role: { name: kube_node, tasks_from: uncordon }
   vars: { kube_other_api_host: <%= kubeadm_other_server %> }
-  when: kubeadm_drains
+  when: kubeadm_needs_drain
 
 - name: Record the settings of the kubelet, and delete other releases
   kubeadm_step:

@@ -17,7 +17,7 @@
   loop: [/etc/kubernetes/tsplay/patches, /etc/kubernetes/tsplay/kubelet]
 
 - import_tasks: write.yaml
-  vars: { kubeadm_written: <%= kubeadm_config_files %>, kubeadm_pruned: /etc/kubernetes/tsplay/patches }
+  vars: { kubeadm_files_to_write: <%= kubeadm_config_files %>, kubeadm_prune_dir: /etc/kubernetes/tsplay/patches }
 
 # tsplay does not manage the runtime of an adopted node.
 - include_tasks: runtime.yaml

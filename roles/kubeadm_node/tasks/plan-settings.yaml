@@ -1,6 +1,6 @@
 - name: Compare the settings with the inventory
   kubeadm_setting_changes: { files: "<%= [...kubeadm_config_files, ...kubeadmKubeletFiles({ kubeadm_settings })] %>" }
-  register: kubeadm_compared
+  register: kubeadm_settings_diff
 
 - name: Plan the settings
-  kube_plan_step: { settings: <%= kubeadm_compared.settings %> }
+  kube_plan_step: { settings: <%= kubeadm_settings_diff.settings %> }

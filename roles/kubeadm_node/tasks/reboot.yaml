@@ -10,7 +10,7 @@
   vars:
     cluster_node_action: reboot
     # patch.yaml reboots the host only if the updates require it.
-    kubeadm_reboots: <%= vars.kube_patch_reboot?.stdout !== '' %>
+    kubeadm_should_reboot: <%= vars.kube_patch_reboot?.stdout !== '' %>
   block:
     - include_role: { name: kube_node, tasks_from: before }
       when: cluster_before_node !== null
@@ -25,7 +25,7 @@
 
     - name: Reboot the host
       reboot: { reboot_timeout: <%= vars.cluster_reboot_timeout ?? 600 %>, test_command: systemctl is-active --quiet kubelet }
-      when: kubeadm_reboots
+      when: kubeadm_should_reboot
 
     - name: Wait for the control plane of the host
       kubeadm_step: { src: rebooted.sh, installation: <%= kubeadm_installation %> }
@@ -46,7 +46,7 @@
     - name: Record that the host was rebooted
       shell: mkdir -p /etc/kubernetes/tsplay && cat /proc/sys/kernel/random/boot_id >/etc/kubernetes/tsplay/rebooted
       changed_when: false
-      when: kubeadm_reboots
+      when: kubeadm_should_reboot
 
     - include_role: { name: kube_node, tasks_from: after }
       when: cluster_after_node !== null

@@ -1,11 +1,11 @@
 # containerd reads these files on every pull, so it needs no restart.
 - name: Check that no unmanaged registry file would be overwritten
   assert:
-    that: kubeadm_foreign_files.length === 0
-    fail_msg: "tsplay has not written <%= kubeadm_foreign_files.join(', ') %>: move the settings to registries_config_yaml, and delete the file"
+    that: kubeadm_unmanaged_files.length === 0
+    fail_msg: "tsplay has not written <%= kubeadm_unmanaged_files.join(', ') %>: move the settings to registries_config_yaml, and delete the file"
     quiet: true
   vars:
-    kubeadm_foreign_files: <%= kubeadm_registry_files.map(file => file.dest).filter(path => kubeadm_runtime_files.stdout_lines.includes(path + ' 0')) %>
+    kubeadm_unmanaged_files: <%= kubeadm_registry_files.map(file => file.dest).filter(path => kubeadm_runtime_files.stdout_lines.includes(path + ' 0')) %>
 
 - name: Create the registry directories
   file: { path: <%= item %>, state: directory, mode: '0755' }

@@ -3,7 +3,7 @@
   command:
     argv: ['<%= kubeadm_paths.bin %>/kubeadm', config, images, list, '--kubernetes-version=<%= kubeadm_release %>', '--image-repository=<%= kubeadm_image_repository %>']
   changed_when: false
-  when: kubeadm_upgrades && !ansible_check_mode
+  when: kubeadm_is_upgrade && !ansible_check_mode
   register: kubeadm_listed_images
 
 - name: Find the proxy and registry files

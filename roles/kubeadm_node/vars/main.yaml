@@ -1,9 +1,9 @@
 kubeadm_config_files: <%= kubeadmConfigFiles({ kubeadm_settings }) %>
 kubeadm_mounted_files: <%= kubeadmMountedFiles({ kubeadm_settings }) %>
 
-kubeadm_upgrades: <%= facts.kubeadm.installed !== kubeadm_release %>
+kubeadm_is_upgrade: <%= facts.kubeadm.installed !== kubeadm_release %>
 kubeadm_changes_driver: <%= kubeadm_state.driver !== kube_cgroup_driver %>
-kubeadm_drains: <%= kubeadmDrains({ kubeadm_wanted, kubeadm_state, cluster_upgrade_drain, kubeadm_hosts }) %>
+kubeadm_needs_drain: <%= kubeadmDrains({ kubeadm_wanted, kubeadm_state, cluster_upgrade_drain, kubeadm_hosts }) %>
 # The server that drains this node. Prefer another server, because the local API server may restart.
 kubeadm_other_server: <%= kubeadm_answering.find(host => host !== inventory_hostname) ?? kubeadm_api_host %>
 

@@ -16,18 +16,18 @@
   block:
     # Create it first, so that an invalid path fails before the test runs.
     - name: Create the results directory
-      file: { path: <%= conformance_saved %>, state: directory }
+      file: { path: <%= conformance_output_dir %>, state: directory }
       delegate_to: localhost
       become: false
       changed_when: false
 
     - name: Start the container
-      script: start.sh <%= conformance_places %> <%= [conformance_timeout, conformance_image, ...conformance_settings.options].map(quote).join(' ') %>
+      script: start.sh <%= conformance_script_args %> <%= [conformance_timeout, conformance_image, ...conformance_settings.options].map(quote).join(' ') %>
       environment: { TEST_ARGS: <%= conformance_args %> }
       changed_when: false
 
     - name: Wait for the test to finish
-      script: wait.sh <%= conformance_work %>
+      script: wait.sh <%= conformance_work_dir %>
       until: conformance_run.stdout?.trim() !== 'running'
       retries: <%= conformance_timeout %>
       delay: 1
@@ -35,18 +35,18 @@
       register: conformance_run
 
     - name: List the results
-      find: { paths: <%= conformance_work %>/results, recurse: true }
+      find: { paths: <%= conformance_work_dir %>/results, recurse: true }
       register: conformance_files
 
     - name: Fetch the results
-      fetch: { src: <%= item %>, dest: "<%= conformance_saved + item.slice(`${conformance_work}/results`.length) %>", flat: true }
+      fetch: { src: <%= item %>, dest: "<%= conformance_output_dir + item.slice(`${conformance_work_dir}/results`.length) %>", flat: true }
       loop: <%= conformance_files.files.map(file => file.path) %>
       changed_when: false
   always:
     - name: Clean up after the test
-      script: clean.sh <%= conformance_places %>
+      script: clean.sh <%= conformance_script_args %>
       changed_when: false
 
 - name: Show the result
-  node_conformance_result: { output: <%= conformance_run.stdout %>, saved: <%= conformance_saved %> }
+  node_conformance_result: { output: <%= conformance_run.stdout %>, saved: <%= conformance_output_dir %> }
   when: "!ansible_check_mode"

@@ -11,17 +11,17 @@
 
 - name: Delete outdated files
   file: { path: <%= item %>, state: absent }
-  loop: <%= node_prep_unwanted %>
+  loop: <%= node_prep_obsolete_files %>
   register: node_prep_gone
 
 - name: Record the original kernel settings
-  script: remember.sh <%= quote(kube_paths.host_record) %> <%= node_prep_before.map(line => quote(line)).join(' ') %>
-  when: node_prep_before.length > 0
+  script: remember.sh <%= quote(kube_paths.host_record) %> <%= node_prep_original_sysctls.map(line => quote(line)).join(' ') %>
+  when: node_prep_original_sysctls.length > 0
 
 - name: Apply kernel settings
   command:
     argv: [sysctl, -q, -w, "<%= item %>=<%= node_prep_wanted[item] %>"]
-  loop: <%= node_prep_stale %>
+  loop: <%= node_prep_outdated_sysctls %>
 
 - name: Reload NetworkManager
   service: { name: NetworkManager, state: reloaded }

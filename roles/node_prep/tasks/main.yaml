@@ -16,7 +16,7 @@
 - import_tasks: probe.yaml
 
 - include_tasks: modules.yaml
-  when: node_prep_missing.length > 0
+  when: node_prep_unloaded_modules.length > 0
 
 - import_tasks: files.yaml
 
@@ -24,7 +24,7 @@
   when: node_prep_is_old_redhat && node_prep_units.some(unit => unit.startsWith('nm-cloud-setup'))
 
 - include_tasks: raspberry.yaml
-  when: node_prep_is_pi && !node_prep_counts_memory
+  when: node_prep_is_pi && !node_prep_has_memory_cgroup
 
 - name: Enable the OpenRC cgroups service
   service: { name: cgroups, state: started, enabled: true }
@@ -40,7 +40,7 @@
 # Check the running kernel, because the firmware may add its own parameters.
 - name: Check memory accounting on the Raspberry Pi
   assert:
-    that: node_prep_counts_memory
+    that: node_prep_has_memory_cgroup
     fail_msg: >-
       the kernel of this Raspberry Pi does not account for memory, though it was started with: <%= facts.cmdline %>. The firmware may
       add cgroup_disable=memory: update it (rpi-eeprom-update), and check which file it reads

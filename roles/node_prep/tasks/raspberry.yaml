@@ -2,14 +2,14 @@
   script: boot.sh look <%= node_prep_boot_arguments %>
   check_mode: false
   changed_when: false
-  failed_when: node_prep_boot_look.rc !== 0
-  register: node_prep_boot_look
+  failed_when: node_prep_boot_probe.rc !== 0
+  register: node_prep_boot_probe
 
 - name: Enable memory accounting on the kernel command line
   script: boot.sh set <%= node_prep_boot_arguments %>
-  when: node_prep_boot_look.stdout.trim().endsWith(' changes')
+  when: node_prep_boot_probe.stdout.trim().endsWith(' changes')
   register: node_prep_boot
 
 - name: Record the change to the kernel command line
-  script: remember.sh <%= quote(kube_paths.host_record) %> <%= quote('boot ' + node_prep_boot_look.stdout.trim().replace(/ changes$/, '')) %>
-  when: node_prep_boot_look.stdout.trim().endsWith(' changes')
+  script: remember.sh <%= quote(kube_paths.host_record) %> <%= quote('boot ' + node_prep_boot_probe.stdout.trim().replace(/ changes$/, '')) %>
+  when: node_prep_boot_probe.stdout.trim().endsWith(' changes')

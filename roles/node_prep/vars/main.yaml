@@ -10,25 +10,25 @@ node_prep_is_selinux: <%= facts.selinux !== 'disabled' && ['redhat', 'suse'].inc
 
 # The arguments for probe.sh: file paths, and sysctls with their wanted values.
 node_prep_paths: <%= node_prep_all_files.map(file => file.path).join(' ') %>
-node_prep_pairs: <%= Object.entries(node_prep_wanted).map(([key, value]) => key + '=' + value) %>
+node_prep_sysctl_args: <%= Object.entries(node_prep_wanted).map(([key, value]) => key + '=' + value) %>
 # The output of probe.sh, split into words. The first word of a line is the kind of finding.
-node_prep_said: <%= (vars.node_prep_look?.stdout_lines ?? []).map(line => line.split(' ')) %>
-node_prep_missing: <%= node_prep_said.filter(([key]) => key === 'missing').map(words => words[1]) %>
-node_prep_loadable: <%= node_prep_said.filter(([key]) => key === 'loadable').map(words => words[1]) %>
-node_prep_absent: <%= node_prep_missing.filter(name => !node_prep_loadable.includes(name)) %>
+node_prep_probe_fields: <%= (vars.node_prep_probe?.stdout_lines ?? []).map(line => line.split(' ')) %>
+node_prep_unloaded_modules: <%= node_prep_probe_fields.filter(([key]) => key === 'missing').map(words => words[1]) %>
+node_prep_loadable: <%= node_prep_probe_fields.filter(([key]) => key === 'loadable').map(words => words[1]) %>
+node_prep_unavailable_modules: <%= node_prep_unloaded_modules.filter(name => !node_prep_loadable.includes(name)) %>
 node_prep_installs_modules: <%= kubeModulesPackage(node_prep_os, node_prep_is_pi) !== null %>
-node_prep_in_other_kernel: <%= node_prep_said.filter(([key]) => key === 'elsewhere').map(words => words[1]) %>
-node_prep_units: <%= node_prep_said.filter(([key]) => key === 'unit').map(words => words[1]) %>
-node_prep_stale: <%= node_prep_said.filter(([key]) => key === 'sysctl').map(words => words[1]) %>
-node_prep_before: >-
-  <%= node_prep_said.filter(([key, , ...now]) => key === 'sysctl' && now.join('') !== '').map(words => words.join(' ')) %>
-node_prep_iptables: <%= node_prep_said.find(([key]) => key === 'iptables')?.[1] ?? '' %>
+node_prep_in_other_kernel: <%= node_prep_probe_fields.filter(([key]) => key === 'elsewhere').map(words => words[1]) %>
+node_prep_units: <%= node_prep_probe_fields.filter(([key]) => key === 'unit').map(words => words[1]) %>
+node_prep_outdated_sysctls: <%= node_prep_probe_fields.filter(([key]) => key === 'sysctl').map(words => words[1]) %>
+node_prep_original_sysctls: >-
+  <%= node_prep_probe_fields.filter(([key, , ...now]) => key === 'sysctl' && now.join('') !== '').map(words => words.join(' ')) %>
+node_prep_iptables: <%= node_prep_probe_fields.find(([key]) => key === 'iptables')?.[1] ?? '' %>
 # These iptables versions have a known bug: https://github.com/k3s-io/k3s/issues/3117
 node_prep_old_iptables: <%= /^v1\.8\.[0-4]$/.test(node_prep_iptables) %>
 
 node_prep_has_ipv6: <%= [...kube_networks.pods, ...kube_networks.services].some(cidr => cidr.includes(':')) %>
 # The accept_ra settings of interfaces whose router advertisements the kernel handles.
-node_prep_advertised: <%= node_prep_said.filter(([key]) => key === 'advertised').map(words => words[1]) %>
+node_prep_advertised: <%= node_prep_probe_fields.filter(([key]) => key === 'advertised').map(words => words[1]) %>
 node_prep_wanted: >-
   <%= kubeKernelSettings({ node_prep_modules, node_prep_has_ipv6, node_prep_advertised, node_prep_cis, node_prep_sysctls }) %>
 
@@ -49,8 +49,8 @@ node_prep_own_files:
 node_prep_all_files: <%= [...node_prep_own_files, ...kube_host_files] %>
 node_prep_files: <%= node_prep_all_files.filter(file => file.lines.length > 0) %>
 # The files from an earlier run that are no longer needed.
-node_prep_unwanted: >-
-  <%= node_prep_said.filter(([key, path]) => key === 'ours' && !node_prep_files.some(file => file.path === path)).map(words => words[1]) %>
+node_prep_obsolete_files: >-
+  <%= node_prep_probe_fields.filter(([key, path]) => key === 'ours' && !node_prep_files.some(file => file.path === path)).map(words => words[1]) %>
 
 # Required packages that a default installation lacks: https://docs.k3s.io/installation/requirements
 node_prep_all_packages: >-
@@ -61,8 +61,8 @@ node_prep_all_packages: >-
 node_prep_boot_files: <%= kubeBootFiles({ node_prep_boot_file, node_prep_os, node_prep_major }) %>
 node_prep_boot_arguments: <%= [node_prep_boot_root, ...node_prep_boot_files].map(word => quote(word)).join(' ') %>
 node_prep_boot_root: ''
-node_prep_counts_memory: <%= facts.cgroup.controllers.includes('memory') %>
+node_prep_has_memory_cgroup: <%= facts.cgroup.controllers.includes('memory') %>
 node_prep_needs_reboot: >-
-  <%= [vars.node_prep_boot, vars.node_prep_cloud].some(result => result?.changed) || (node_prep_is_pi && !node_prep_counts_memory && !node_prep_booted) %>
+  <%= [vars.node_prep_boot, vars.node_prep_cloud].some(result => result?.changed) || (node_prep_is_pi && !node_prep_has_memory_cgroup && !node_prep_cmdline_enables_memory) %>
 # True if the kernel was already booted with the parameter, in which case another reboot would not help.
-node_prep_booted: <%= facts.cmdline.split(' ').includes('cgroup_enable=memory') %>
+node_prep_cmdline_enables_memory: <%= facts.cmdline.split(' ').includes('cgroup_enable=memory') %>

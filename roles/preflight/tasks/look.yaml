@@ -5,10 +5,10 @@
   register: preflight_targets
 
 - name: Check ports, disk space, kernel modules and connections
-  script: probe.sh <%= preflight_look_words.map(word => quote(word)).join(' ') %>
+  script: probe.sh <%= preflight_probe_args.map(word => quote(word)).join(' ') %>
   changed_when: false
   check_mode: false
-  register: preflight_look
+  register: preflight_probe
 
 - include_role: { name: container_runtime, tasks_from: offered }
   when: facts.package_manager === 'dnf'

@@ -17,13 +17,13 @@
 - name: Check that this host can be a node
   kube_preflight:
     identity: <%= preflight_identity %>
-    others: <%= preflight_compared.twins[inventory_hostname] ?? [] %>
-    usual_clock_ms: <%= preflight_compared.clock_ms %>
+    others: <%= preflight_host_comparison.twins[inventory_hostname] ?? [] %>
+    usual_clock_ms: <%= preflight_host_comparison.clock_ms %>
     taken: <%= preflight_taken %>
     host: <%= preflight_host %>
     limits: <%= preflight_limits %>
     cluster: <%= preflight_cluster %>
-    findings: <%= [vars.preflight_look, vars.container_runtime_offered].flatMap(result => result?.stdout_lines ?? []) %>
+    findings: <%= [vars.preflight_probe, vars.container_runtime_offered].flatMap(result => result?.stdout_lines ?? []) %>
     problems: <%= kube_check.problems %>
     warnings: <%= kube_check.warnings %>
     skip: <%= preflight_skip %>

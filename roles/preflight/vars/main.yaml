@@ -15,25 +15,25 @@ preflight_identity:
   mac: <%= facts.network.interfaces.find(link => link.name === facts.network.default_ipv4.interface)?.mac ?? null %>
   product_uuid: <%= kubeProductUuid(facts) %>
   clock_ms: <%= facts.time.offset_ms %>
-preflight_compared: <%= kubeComparedHosts({ preflight_hosts, hostvars }) %>
+preflight_host_comparison: <%= kubeComparedHosts({ preflight_hosts, hostvars }) %>
 
 # The nodes that a new node must reach. Hosts with an active firewall are excluded, because this run opens their ports later.
-preflight_closed: <%= vars.manage_firewall !== false && preflight_firewalls.includes('active') %>
+preflight_is_firewalled: <%= vars.manage_firewall !== false && preflight_firewalls.includes('active') %>
 preflight_firewalls: <%= ['ufw', 'firewalld', 'nftables'].map(kind => facts.firewall[kind]) %>
-preflight_open_hosts: <%= preflight_hosts.filter(host => !hostvars[host].preflight_closed) %>
+preflight_open_hosts: <%= preflight_hosts.filter(host => !hostvars[host].preflight_is_firewalled) %>
 preflight_peers: >-
   <%= preflight_other_hosts.map(host => ({ address: kube_addresses[host], ports: hostvars[host].kube_ports })) %>
 # Agents connect only to servers.
 preflight_open_servers: <%= preflight_open_hosts.filter(host => kube_servers.includes(host)) %>
 preflight_other_hosts: "<%= kube_is_server ? preflight_open_hosts.filter(host => host !== inventory_hostname) : preflight_open_servers %>"
 # Whether to probe the load balancer. It accepts connections only once a server is running.
-preflight_balancer: <%= api_vip === null && kube_endpoint_server === null && kube_running_servers.some(host => preflight_open_servers.includes(host)) %>
-preflight_look_words:
+preflight_checks_balancer: <%= api_vip === null && kube_endpoint_server === null && kube_running_servers.some(host => preflight_open_servers.includes(host)) %>
+preflight_probe_args:
   - <%= kube_data_dir %>
   - <%= String(preflight_connect_timeout) %>
   - <%= preflight_targets.ports.join(' ') %>
   - <%= preflight_targets.peers.join(' ') %>
-  - "<%= preflight_balancer ? api_endpoint + '/' + api_port : '' %>"
+  - "<%= preflight_checks_balancer ? api_endpoint + '/' + api_port : '' %>"
   - "<%= ipVersion(api_endpoint) === null ? api_endpoint : '' %>"
   - <%= preflight_targets.kernel_module ?? '' %>
   - "<%= kube_installed.installed === null ? kube_paths.bin : '' %>"

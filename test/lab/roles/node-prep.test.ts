@@ -42,11 +42,11 @@ it('reboots a Raspberry Pi once after changing cmdline.txt, and not again if tha
   k3s.write('agent-1', file, 'console=tty1 root=PARTUUID=1 rootwait\n', 0o644)
   const before = await bootOf('agent-1')
   // Simulate firmware that honours the file, and firmware that ignores it.
-  const heeds = { node_prep_is_pi: true, node_prep_counts_memory: `<%= facts.boot_id !== '${before}' %>` }
+  const heeds = { node_prep_is_pi: true, node_prep_has_memory_cgroup: `<%= facts.boot_id !== '${before}' %>` }
   const ignores = {
     node_prep_is_pi: true,
-    node_prep_counts_memory: false,
-    node_prep_booted: `<%= facts.boot_id !== '${before}' %>`,
+    node_prep_has_memory_cgroup: false,
+    node_prep_cmdline_enables_memory: `<%= facts.boot_id !== '${before}' %>`,
   }
   const prepared = await prepares('agent-1', heeds)
   expect(failures(prepared)).toBe('')

@@ -31,7 +31,7 @@ const partsOf = (...parts: object[]): string => {
   const look = {
     script: `${root}roles/k3s_rootless/files/probe.sh debian`,
     changed_when: false,
-    register: 'k3s_rootless_look',
+    register: 'k3s_rootless_probe',
   }
   const path = join(lab.dir, 'rootless-playbook.yaml')
   const tasks = [look, ...parts]

@@ -84,7 +84,7 @@ it('uses the edited function of a copied role, which imports from other shipped 
   appendFileSync(join(dir, 'roles/kube_scale/lib/scale.ts'), '// Edited.\n')
   const file = join(dir, 'roles/k3s_reset/functions/reset.ts')
   writeFileSync(file, readFileSync(file, 'utf8').replace("'k3s-agent'", "'edited'"))
-  const call = printing('k3sResetServices({ k3s_reset_ours: [] }).join()')
+  const call = printing('k3sResetServices({ k3s_reset_owned_items: [] }).join()')
   expect((await play(call, { dir })).messages).toEqual(['h1: k3s,edited'])
   expect((await play(call)).messages).toEqual(['h1: k3s,k3s-agent'])
 })

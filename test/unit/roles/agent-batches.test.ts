@@ -11,7 +11,7 @@ async function batches(agents: string, atOnce: number | string): Promise<number[
     runs: letter === letter.toUpperCase(),
   }))
   const given = {
-    k3s_agent_places: places,
+    k3s_agent_placements: places,
     cluster_agents_at_once: atOnce,
     k3s_agents: places.map((_, index) => `a${index}`),
     kube_wanted_labels: {},

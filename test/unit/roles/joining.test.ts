@@ -21,7 +21,7 @@ function configs(
       network: { default_ipv4: { address: '192.0.2.1' } },
     }
     const magic = { groups, ansible_play_hosts: names, facts, ansible_check_mode: false }
-    return [name, { vars: { k3s_token_keeper: 's1', ...more, ...vars }, magic }]
+    return [name, { vars: { k3s_token_source_host: 's1', ...more, ...vars }, magic }]
   })
   return onEach(roles, Object.fromEntries(given), 'k3s_config') as Record<string, Config>
 }

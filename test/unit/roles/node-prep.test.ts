@@ -26,7 +26,7 @@ const host = {
   k3s_binary_path: '/usr/local/bin/k3s',
   k3s_unit: 'k3s',
   systemd_dir: '/etc/systemd/system',
-  node_prep_look: { stdout_lines: [] as string[] },
+  node_prep_probe: { stdout_lines: [] as string[] },
 }
 
 /** Evaluates the named role variables for each of the given hosts. */
@@ -100,9 +100,9 @@ it('selects the packages and the boot file for each operating system', async () 
 it('handles old iptables, loadable kernel modules, CIS settings and NetworkManager', async () => {
   const look = { stdout_lines: ['iptables v1.8.4', 'loadable br_netfilter', 'unit NetworkManager'] }
   const names = ['k3s_host_settings', 'node_prep_files']
-  const cis = { node_prep_look: look, node_prep_cis: true }
-  const own = { node_prep_look: look, k3s_user_config: { 'prefer-bundled-bin': false } }
-  const newer = { node_prep_look: { stdout_lines: ['iptables v1.8.9'] } }
+  const cis = { node_prep_probe: look, node_prep_cis: true }
+  const own = { node_prep_probe: look, k3s_user_config: { 'prefer-bundled-bin': false } }
+  const newer = { node_prep_probe: { stdout_lines: ['iptables v1.8.9'] } }
   const [[settings, files], [ofOwn], [ofNewer]] = (await values(names, cis, own, newer)) as [
     unknown[],
     unknown[],
@@ -129,11 +129,11 @@ it('enables IPv6 forwarding only for an IPv6 pod network', async () => {
 
 it('removes files of the role that would now be empty', async () => {
   const paths = ['/etc/rancher/k3s/config.yaml.d/05-tsplay-host.yaml', '/etc/sysctl.d/90-tsplay-k3s.conf']
-  const node_prep_look = { stdout_lines: paths.map((path) => `ours ${path}`) }
+  const node_prep_probe = { stdout_lines: paths.map((path) => `ours ${path}`) }
   const found = await values(
-    ['node_prep_unwanted'],
-    { node_prep_look },
-    { node_prep_look, node_prep_cis: true },
+    ['node_prep_obsolete_files'],
+    { node_prep_probe },
+    { node_prep_probe, node_prep_cis: true },
   )
   expect(found).toEqual([[[paths[0]]], [[]]])
 })

@@ -58,7 +58,7 @@ function problems(
   const check = (host: keyof typeof hosts) => {
     const own = Object.fromEntries(args.map(([name, values]) => [name, values[host]]))
     const others = Object.values(args.find(([name]) => name === 'identity')![1])
-    const findings = (hosts[host] as Given).vars?.preflight_look as { stdout_lines: string[] } | undefined
+    const findings = (hosts[host] as Given).vars?.preflight_probe as { stdout_lines: string[] } | undefined
     const all = { ...own, others, findings: findings?.stdout_lines ?? [] }
     const result = kubePreflightModule.run(kubePreflightModule.args.parse(all), {} as never)
     return (result as { fields: Record<typeof field, string[]> }).fields[field]
@@ -147,7 +147,7 @@ it.each<[string, Host, RegExp]>([
   ],
   [
     'a kernel without a module',
-    { vars: { preflight_look: { stdout_lines: ['disk 9000 /', 'missing vxlan'] } } },
+    { vars: { preflight_probe: { stdout_lines: ['disk 9000 /', 'missing vxlan'] } } },
     /^kernel: the module vxlan is missing: install/,
   ],
   [
@@ -159,7 +159,7 @@ it.each<[string, Host, RegExp]>([
   ],
   [
     'repositories without containerd',
-    { vars: { preflight_look: { stdout_lines: ['unoffered containerd'] } } },
+    { vars: { preflight_probe: { stdout_lines: ['unoffered containerd'] } } },
     /^runtime: .* set containerd_packages: \[containerd.io\] and container_runtime_repository: \{/,
   ],
 ])('rejects only the host with %s', (_, host, message) => {
@@ -169,7 +169,7 @@ it.each<[string, Host, RegExp]>([
 it('accepts a missing module if node_prep installs its package', () => {
   const rocky = {
     facts: { os: { family: 'redhat', id: 'rocky', version: '10.0', major: '10' } },
-    vars: { preflight_look: { stdout_lines: ['missing br_netfilter'] } },
+    vars: { preflight_probe: { stdout_lines: ['missing br_netfilter'] } },
   }
   expect(problems({ a: rocky })).toEqual(fine)
 })
@@ -346,7 +346,7 @@ it('tests the load balancer from a new node only if a server is running', () => 
       s: { vars, magic: { ...magic, facts: running } },
       a: { vars, magic: { ...magic, facts } },
     }
-    return (onEach(['k3s_cluster', 'preflight'], hosts, 'preflight_look_words').a as string[])[4]
+    return (onEach(['k3s_cluster', 'preflight'], hosts, 'preflight_probe_args').a as string[])[4]
   }
   expect(tried('active', '192.0.2.10')).toBe('192.0.2.10/6443')
   expect([tried('absent', '192.0.2.10'), tried('active', 's')]).toEqual(['', ''])

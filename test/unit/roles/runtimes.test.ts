@@ -132,7 +132,7 @@ disabled_plugins = [
     ],
   ])('is parsed for the cgroup driver %s', async (driver, stdout) => {
     const given = { cgroup_answer: { rc: 0, stdout } }
-    expect(await value(variableFiles('cgroup_driver'), 'cgroup_driver_now', given)).toBe(driver)
+    expect(await value(variableFiles('cgroup_driver'), 'cgroup_current_driver', given)).toBe(driver)
   })
 })
 
@@ -257,7 +257,7 @@ describe('the embedded containerd', () => {
     ]
     const found = [...written, '/data/server/manifests/registries.yaml']
     const unwanted = (given: object) =>
-      value(runtimeFiles, 'container_runtime_unwanted', {
+      value(runtimeFiles, 'container_runtime_obsolete_files', {
         ...cluster,
         container_runtime_found: { stdout_lines: found },
         ...given,

@@ -100,15 +100,15 @@ k3s_node_config: >-
   <%= combine(k3s_network_config, k3s_runtime_config, k3s_user_config, k3s_kubelet_args.length === 0 ? {} : { 'kubelet-arg': k3s_kubelet_args }) %>
 
 # ServiceLB uses only labelled nodes. If the inventory selects hosts for it, its labels are removed from the others.
-k3s_servicelb_chosen: >-
+k3s_servicelb_has_selection: >-
   <%= k3s_nodes.some(host => (hostvars[host].k3s_servicelb ?? null) === true || (hostvars[host].k3s_servicelb_pool ?? null) !== null) %>
 k3s_servicelb_pools: <%= [k3s_servicelb_pool ?? []].flat().flatMap(pools => pools.split(',')).map(pool => pool.trim()) %>
 # The pools of hosts that belong to several pools. Such a host gets one label per pool.
 k3s_servicelb_shared: >-
   <%= unique(k3s_nodes.map(host => hostvars[host].k3s_servicelb_pools ?? []).filter(pools => pools.length > 1).flat()) %>
-k3s_servicelb_used: <%= k3s_servicelb_chosen && k3s_servicelb !== false && (k3s_servicelb === true || k3s_servicelb_pools.length > 0) %>
+k3s_servicelb_used: <%= k3s_servicelb_has_selection && k3s_servicelb !== false && (k3s_servicelb === true || k3s_servicelb_pools.length > 0) %>
 k3s_servicelb_labels: >-
-  <%= k3sServicelbLabels({ k3s_servicelb_chosen, k3s_servicelb, k3s_servicelb_used, k3s_servicelb_pools, k3s_servicelb_shared }) %>
+  <%= k3sServicelbLabels({ k3s_servicelb_has_selection, k3s_servicelb, k3s_servicelb_used, k3s_servicelb_pools, k3s_servicelb_shared }) %>
 
 # The Pod Security admission config for kube-apiserver. The user's own kube-apiserver arguments come last and override it.
 k3s_admission_file: <%= k3s_config_dir %>/psa.yaml
@@ -145,7 +145,7 @@ k3s_early_agents: <%= k3s_agents.filter(host => groups.k3s_new_cluster?.includes
 k3s_cluster_release: >-
   <%= k3sInheritedRelease({ facts, groups, k3s_channel, k3s_servers, hostvars, k3s_server_versions: vars.k3s_server_versions }) %>
 # The hosts that were already Ready and on which this run has not started k3s.
-k3s_steady_hosts: >-
+k3s_unchanged_ready_hosts: >-
   <%= ansible_play_hosts.filter(host => hostvars[host].k3s_state?.ready && !hostvars[host].k3s_started) %>
 
 # Settings derived from the results of node_prep. The user's settings take precedence.

@@ -2,12 +2,12 @@
 k3s_loaded_file: <%= k3s_config_dir %>/.tsplay-loaded
 # Stores the previous release while an upgrade is unfinished.
 k3s_left_file: <%= k3s_config_dir %>/.tsplay-left
-k3s_left_release: <%= vars.k3s_state?.previous_release ?? null %>
-k3s_from_release: <%= k3s_left_release ?? facts.k3s.installed %>
+k3s_previous_release: <%= vars.k3s_state?.previous_release ?? null %>
+k3s_from_release: <%= k3s_previous_release ?? facts.k3s.installed %>
 # k3s reads this file only when the node registers. Afterwards, labels and taints are changed through the API.
 k3s_registration_file: 00-tsplay-registration.yaml
 k3s_openrc: <%= facts.init === 'openrc' %>
-k3s_folder_given: <%= (vars.airgap_dir ?? null) !== null %>
+k3s_is_airgap: <%= (vars.airgap_dir ?? null) !== null %>
 
 # The address and port through which the node joins the cluster.
 k3s_joined_at: >-
@@ -23,10 +23,10 @@ k3s_fixed_files:
   - { src: environment.ejs, dest: <%= k3s_env_file %>, mode: '0600', read: true, used: true }
   - { src: registration.yaml.ejs, dest: '<%= k3s_config_dir %>/config.yaml.d/<%= k3s_registration_file %>', mode: '0600', read: false, used: true }
   - { src: psa.yaml.ejs, dest: <%= k3s_admission_file %>, mode: '0600', read: true, used: '<%= kube_is_server && k3s_pod_security !== null %>' }
-k3s_given_files: >-
+k3s_extra_files: >-
   <%= Object.entries(k3s_files).map(([name, content]) => ({ src: 'file.ejs', dest: `${k3s_files_dir}/${name}`, mode: '0600', read: true, content })) %>
 k3s_secret_templates: [environment.ejs, file.ejs]
-k3s_service_files: <%= [...k3s_fixed_files.filter(file => file.used), ...k3s_given_files] %>
+k3s_service_files: <%= [...k3s_fixed_files.filter(file => file.used), ...k3s_extra_files] %>
 
 # The kube-apiserver admission config, which sets the default Pod Security Standard for namespaces.
 k3s_admission: <%= k3sAdmission({ k3s_pod_security }) %>
@@ -39,7 +39,7 @@ k3s_restart: >-
     k3s_fetched: vars.k3s_fetched, k3s_runtime_files: vars.k3s_runtime_files, k3s_runtime_gone: vars.k3s_runtime_gone,
     k3s_unit_files: vars.k3s_unit_files, k3s_secret_files: vars.k3s_secret_files, k3s_nvidia: vars.k3s_nvidia
   }) %>
-k3s_starts: <%= k3s_restart || vars.k3s_started_early === true || !k3s_state.running %>
+k3s_needs_start: <%= k3s_restart || vars.k3s_started_early === true || !k3s_state.running %>
 # k3s keeps the cgroup drivers of its containerd and kubelet consistent, unless the user overrides one.
 k3s_drivers_may_differ: >-
   <%= k3sDriversMayDiffer({
@@ -47,17 +47,17 @@ k3s_drivers_may_differ: >-
     containerd_config_extra: vars.containerd_config_extra
   }) %>
 # Whether a running node, or one with a failed or interrupted upgrade, is switching to a different release.
-k3s_changes_release: <%= k3sChangesRelease({ k3s_from_release, k3s_left_release, k3s_release, facts }) %>
-k3s_drains: >-
+k3s_changes_release: <%= k3sChangesRelease({ k3s_from_release, k3s_previous_release, k3s_release, facts }) %>
+k3s_needs_drain: >-
   <%= k3sDrains({
     k3s_is_node, kube_members, k3s_changes_release, facts, cluster_upgrade_drain, k3s_from_release, k3s_release,
     kube_drained_before: vars.kube_drained_before
   }) %>
 # Whether an API server is available to query. A cluster's first servers may start before any API does.
-k3s_can_ask: <%= k3sCanAsk({ k3s_is_node, k3s_kubectl_host, inventory_hostname, kube_is_server, hostvars }) %>
+k3s_can_query_api: <%= k3sCanAsk({ k3s_is_node, k3s_kubectl_host, inventory_hostname, kube_is_server, hostvars }) %>
 
 k3s_failure: >-
   <%= k3sFailure({
-    k3s_unit, k3s_from_release, ansible_failed_result: vars.ansible_failed_result, k3s_said: vars.k3s_said,
+    k3s_unit, k3s_from_release, ansible_failed_result: vars.ansible_failed_result, k3s_log_errors: vars.k3s_log_errors,
     k3s_rolled_back: vars.k3s_rolled_back
   }) %>

@@ -176,7 +176,7 @@ it('resolves load balancer addresses and finds peers without an address', () => 
 })
 
 it('lists the leftovers, unknown options and services of a reset', () => {
-  expect(k3sResetRest(vars({ k3s_reset_left: ['files /a', 'mounts /c', 'files /b'] }))).toBe(
+  expect(k3sResetRest(vars({ k3s_reset_leftovers: ['files /a', 'mounts /c', 'files /b'] }))).toBe(
     'files: /a, /b; mounts: /c',
   )
   expect(k3sResetUnknown(vars({ k3s_reset_keep: ['logs', 'log'], k3s_reset_also: ['cni', 'all'] }))).toEqual([
@@ -184,7 +184,7 @@ it('lists the leftovers, unknown options and services of a reset', () => {
     'all',
   ])
   const lines = ['service k3s-node', 'files /etc/systemd/system/k3s-old.service', 'files /etc/init.d/k3s']
-  expect(k3sResetServices(vars({ k3s_reset_ours: lines }))).toEqual([
+  expect(k3sResetServices(vars({ k3s_reset_owned_items: lines }))).toEqual([
     'k3s',
     'k3s-agent',
     'k3s-node',
@@ -196,16 +196,20 @@ it('resumes a token change on the server of the interrupted run', () => {
   const given = {
     k3s_servers: ['s1', 's2'],
     hostvars: { s1: {}, s2: {} },
-    k3s_token_keepers: [],
-    k3s_token_told: [],
+    k3s_token_servers_with_old: [],
+    k3s_token_servers_with_new: [],
     k3s_answering: ['s1'],
   }
   expect(k3sTokenServer(vars(given))).toBe('s1')
-  expect(k3sTokenServer(vars({ ...given, k3s_token_told: ['s2'] }))).toBe('s2')
-  expect(k3sTokenServer(vars({ ...given, k3s_token_keepers: ['s1', 's2'], k3s_token_told: ['s2'] }))).toBe(
-    's2',
-  )
-  expect(k3sTokenServer(vars({ ...given, hostvars: { s1: {}, s2: { k3s_token_made_on: 's2' } } }))).toBe('s2')
+  expect(k3sTokenServer(vars({ ...given, k3s_token_servers_with_new: ['s2'] }))).toBe('s2')
+  expect(
+    k3sTokenServer(
+      vars({ ...given, k3s_token_servers_with_old: ['s1', 's2'], k3s_token_servers_with_new: ['s2'] }),
+    ),
+  ).toBe('s2')
+  expect(
+    k3sTokenServer(vars({ ...given, hostvars: { s1: {}, s2: { k3s_token_selected_server: 's2' } } })),
+  ).toBe('s2')
 })
 
 it.each([

@@ -56,14 +56,14 @@ describe('restore tokens', () => {
     [undefined, null, null],
   ])('expands the given token %j using the current token %j', (text, present, expected) => {
     const hostvars = { s1: { k3s_snapshot_token_given: text === undefined ? undefined : { text } } }
-    const given = { hostvars, k3s_restore_server: 's1', k3s_present_token: present }
+    const given = { hostvars, k3s_restore_server: 's1', k3s_current_token: present }
     expect(k3sGivenToken(vars(given))).toBe(expected)
   })
 
   it('uses the saved token as the current one when resuming', () => {
     const hostvars = {
-      s1: { k3s_kept_token_file: { text: 'old' }, k3s_present_token_file: { text: '' } },
-      s2: { k3s_present_token_file: { text: 'new\n' } },
+      s1: { k3s_pre_restore_token_file: { text: 'old' }, k3s_current_token_file: { text: '' } },
+      s2: { k3s_current_token_file: { text: 'new\n' } },
     }
     const given = { hostvars, k3s_restore_server: 's1', k3s_servers: ['s1', 's2'] }
     expect(k3sPresentToken(vars({ ...given, k3s_restore_resumes: true }))).toBe('old')
@@ -72,7 +72,7 @@ describe('restore tokens', () => {
 
   it('replaces both tokens of an interrupted token change', () => {
     const hostvars = { s1: { k3s_previous_token_file: { text: 'K10a::server:old\n' } } }
-    const tokens = { k3s_present_token: 'K10a::server:new', k3s_restore_token: 'K10a::server:backup' }
+    const tokens = { k3s_current_token: 'K10a::server:new', k3s_restore_token: 'K10a::server:backup' }
     expect(k3sTokenChanges(vars({ ...tokens, k3s_servers: ['s1'], hostvars }))).toEqual([
       ['new', 'backup'],
       ['old', 'backup'],
@@ -81,7 +81,7 @@ describe('restore tokens', () => {
 
   it('replaces the password and the CA hash only if they differ', () => {
     const changes = (present: string | null, next: string | null) =>
-      k3sTokenChanges(vars({ k3s_present_token: present, k3s_restore_token: next, k3s_servers: [] }))
+      k3sTokenChanges(vars({ k3s_current_token: present, k3s_restore_token: next, k3s_servers: [] }))
     expect(changes('K10a::server:x', 'K10b::server:y')).toEqual([
       ['x', 'y'],
       ['K10a', 'K10b'],

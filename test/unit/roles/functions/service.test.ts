@@ -51,7 +51,7 @@ describe('a release change', () => {
   const change = {
     k3s_from_release: 'v1.33.1+k3s1',
     k3s_release: 'v1.34.1+k3s1',
-    k3s_left_release: null,
+    k3s_previous_release: null,
     facts: running,
   }
 
@@ -61,7 +61,7 @@ describe('a release change', () => {
     ['is none on a node that does not run', { facts: { k3s: { service: 'inactive' } } }, false],
     [
       'is one where an upgrade was interrupted',
-      { facts: { k3s: { service: 'inactive' } }, k3s_left_release: 'v1.33.1+k3s1' },
+      { facts: { k3s: { service: 'inactive' } }, k3s_previous_release: 'v1.33.1+k3s1' },
       true,
     ],
     ['is none on a new node', { k3s_from_release: null }, false],
@@ -124,7 +124,7 @@ it('formats a failure with the reason first and the next step last', () => {
     k3s_unit: 'k3s',
     k3s_from_release: 'v1',
     ansible_failed_result: failed,
-    k3s_said: { text: ['the port is in use'] },
+    k3s_log_errors: { text: ['the port is in use'] },
     k3s_rolled_back: { changed: true },
   }
   expect(k3sFailure(vars(given)).split('\n  ')).toEqual([

@@ -29,7 +29,7 @@ it.each([
   [refused, refused, 'refuses the new token'],
   [{ rc: 1, stderr: 'connection refused' }, { rc: 0 }, expect.stringContaining('may still be valid')],
 ])('verifies a token rotation from the responses %j and %j', (old, next, problem) => {
-  expect(k3sRotationProblem(vars({ k3s_token_tried: { results: [old, next] } }))).toEqual(problem)
+  expect(k3sRotationProblem(vars({ k3s_token_test_results: { results: [old, next] } }))).toEqual(problem)
 })
 
 it('refuses an upgrade while the release of a server is unknown', () => {
