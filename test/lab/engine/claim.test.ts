@@ -133,7 +133,7 @@ describe.concurrent('a stale host lock', () => {
     expect(next.code, next.stdout).toBe(0)
   })
 
-  it('is released by tsplay unlock if it came from another machine and its connection is idle', async () => {
+  it('is released by tsplay unlock if its holder is an idle connection from another machine', async () => {
     const host = 'server-2'
     await leaveLock(host, 'agent-2')
     // Rewrite the file in place: sed -i would create a new file, which is not locked.

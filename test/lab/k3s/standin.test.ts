@@ -260,7 +260,7 @@ describe('etcd', () => {
     await eventually(async () => expect(await kubectl('server-2', 'get --raw /readyz')).toBe('ok'))
   })
 
-  it('survives a power cut of the join server, and agents can still restart', async () => {
+  it('stays available when the first server loses power, and lets agents restart', async () => {
     await kubectl('server-2', 'create namespace before')
     await lab.cut('server-1')
     await eventually(async () => expect(await ready('server-2', 'server-1')).toBe('Unknown'), 40_000)
@@ -381,7 +381,7 @@ describe('operations', () => {
     await eventually(async () => expect(await voter('server-2')).toBe('True'))
   })
 
-  it('enabling encryption later gives each server its own key, so others cannot read its Secrets', async () => {
+  it('servers cannot read each other’s Secrets if encryption is enabled through a restart', async () => {
     for (const name of ['server-1', 'server-2'])
       await sh(name, "echo 'secrets-encryption: true' >> /etc/rancher/k3s/config.yaml; systemctl restart k3s")
     const secret = '{"apiVersion":"v1","kind":"Secret","metadata":{"name":"one"},"stringData":{"a":"b"}}'

@@ -177,7 +177,7 @@ describe('an upgrade', () => {
     await etcd.holds('not-rolled-back')
   })
 
-  it('continues on a rerun after two interrupts aborted it', async () => {
+  it('resumes on a rerun after being aborted with a second Ctrl-C', async () => {
     const [stop, abort] = [new AbortController(), new AbortController()]
     const killed = await playWatched(wanting(beyond), 'upgrade', [], {
       stop: stop.signal,

@@ -46,7 +46,7 @@ describe.each(shellNames)('under %s', (shell) => {
   test('kubeadm_step times out while waiting', () =>
     expect(step('wait_until "it works" false', {})).rejects.toThrow(/waited 2 s until it works/))
 
-  test('kubeadm_quorum fails if etcd does not answer, unless the local member is not running', async () => {
+  test('kubeadm_quorum fails if etcd does not respond, but tolerates a stopped local member', async () => {
     const node = { name: 'server-1', addresses: [] }
     await expect(runOn(host, 'kubeadm_quorum', node, true)).rejects.toThrow(/etcd does not answer/)
     await runOn(host, 'kubeadm_quorum', { ...node, local: true }, true)

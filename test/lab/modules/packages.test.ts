@@ -170,7 +170,7 @@ describe.each(shellNames)('rpm_key under %s', (shell) => {
   const file = '/opt/key one.asc'
   const have = async () => (await sh("rpm -q gpg-pubkey --qf '%{SUMMARY}\\n' | sort")).split('\n')
 
-  test('imports files with one key or two', async () => {
+  test('imports a file that contains one or two keys', async () => {
     await sh(`rm -f /opt/both.asc '${file}'`)
     await host.upload(Buffer.from(keyOne.text), file)
     await host.upload(Buffer.from(keyOne.text + keyTwo.text), '/opt/both.asc')

@@ -38,7 +38,7 @@ describe('systemd', () => {
     await converges('service', { name: 'lab-s', state: 'stopped', enabled: false })
   })
 
-  test('enables an init script, and a unit that only has Also=', async () => {
+  test('enables an init script, and a unit whose [Install] section has only Also=', async () => {
     const script =
       '#!/bin/sh\\n### BEGIN INIT INFO\\n# Provides: lab-old\\n# Default-Start: 2 3 4 5\\n# Default-Stop: 0 6\\n### END INIT INFO\\nexit 0\\n'
     await sh(

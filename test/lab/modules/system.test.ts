@@ -106,7 +106,7 @@ test('adds, selects and removes alternatives', async () => {
 describe('reboot', () => {
   afterAll(() => lab.exec('server-1', 'sudo ln -sf dash /bin/sh'))
   test.each(shellNames)(
-    'times out if the host never goes down, and otherwise waits for a new boot ID, under %s',
+    'waits for a new boot ID and times out if the host does not reboot, under %s',
     async (shell) => {
       await host.close()
       host = await connectWithShell(lab, 'server-1', shell)

@@ -219,7 +219,7 @@ describe('addons', () => {
     expect(log.stdout).toMatch(/group=100\n(.*\n)*active\nno etcd$/m)
   })
 
-  it('write k3s_files, restart k3s when they change, and remove files that are no longer listed', async () => {
+  it('sync k3s_files to the hosts and restart k3s when the files change', async () => {
     const look = async () =>
       Promise.all(
         hosts.map(async (name) => {

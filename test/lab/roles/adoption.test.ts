@@ -125,7 +125,7 @@ it('scale.yaml refuses a server that would deploy a disabled component', async (
   expect(failures(refused)).toContain('server-2 would deploy traefik, which server-1 disables')
 })
 
-it('status.yaml and upgrade.yaml use the settings on the hosts, and restart nothing if the release is unchanged', async () => {
+it('status.yaml and a no-op upgrade.yaml accept a minimal inventory and restart nothing', async () => {
   const before = await processes()
   expect(failures(await play(minimal(), 'status'))).toBe('')
   expect(failures(await play(minimal({ k3s_version: oldVersion }), 'upgrade'))).toBe('')

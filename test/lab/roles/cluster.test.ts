@@ -231,7 +231,7 @@ describe('reset.yaml', () => {
     expect(changes(await play(lab.inventoryPath, 'reset', '-e', 'confirm=tsplay-lab'))).toEqual(none)
   })
 
-  it('allows a new cluster on hosts that were prepared in shards', async () => {
+  it('leaves hosts that can be prepared in shards and form a new cluster', async () => {
     const shards = await Promise.all(
       ['1/2', '2/2'].map((shard) => play(lab.inventoryPath, 'prepare', '--shard', shard)),
     )
@@ -250,22 +250,19 @@ describe('a first server that lost its disk', () => {
   it.each([
     ['server-1', 'server-2', 'server-3'],
     ['server-2', 'server-1', 'server-3'],
-  ])(
-    'does not create a second cluster and must first be removed from etcd, with %s listed first',
-    async (...order) => {
-      await lab.fresh('server-1')
-      const inventory = readInventory(lab)
-      const { server } = inventory.k3s_cluster.children
-      server.hosts = Object.fromEntries(order.map((name) => [name, server.hosts[name]!]))
-      const refused = await play(writeInventory(lab, 'reinstalled', inventory), 'cluster')
-      expect(refused.code).toBe(2)
-      expect(failures(refused)).toContain(
-        'etcd still has its member: run remove-node.yaml -e node=server-1, and then scale.yaml',
-      )
-      expect(changedTasks(refused)).toEqual([])
-      expect((await lab.exec('server-1', 'systemctl is-active k3s')).code).not.toBe(0)
-    },
-  )
+  ])('is rejected until its old etcd member is removed, with %s listed first', async (...order) => {
+    await lab.fresh('server-1')
+    const inventory = readInventory(lab)
+    const { server } = inventory.k3s_cluster.children
+    server.hosts = Object.fromEntries(order.map((name) => [name, server.hosts[name]!]))
+    const refused = await play(writeInventory(lab, 'reinstalled', inventory), 'cluster')
+    expect(refused.code).toBe(2)
+    expect(failures(refused)).toContain(
+      'etcd still has its member: run remove-node.yaml -e node=server-1, and then scale.yaml',
+    )
+    expect(changedTasks(refused)).toEqual([])
+    expect((await lab.exec('server-1', 'systemctl is-active k3s')).code).not.toBe(0)
+  })
 })
 
 describe('a new cluster whose first server does not become Ready', () => {

@@ -40,7 +40,7 @@ async function runRole(role: string, vars: object = {}): Promise<number | undefi
 beforeAll(() => lab.fresh(host))
 afterAll(() => lab.fresh(host))
 
-it('reset empties the disks of k3s, keeps volumes and shares, and removes the interfaces of Cilium', async () => {
+it('reset wipes the k3s disks and Cilium interfaces, but preserves volume data', async () => {
   const disks = '/srv/k3s/server/db /srv/k3s/agent /srv/k3s/storage /var/lib/kubelet'
   await sh(`mkdir -p /etc/rancher/k3s /var/lib/rancher /srv/volume; ln -s /srv/k3s /var/lib/rancher/k3s
     for disk in ${disks}; do mkdir -p $disk; mount -t tmpfs disk $disk; touch $disk/.old; done
@@ -74,7 +74,7 @@ it('enabling IPv6 forwarding preserves router advertisements, and reset restores
   expect(await sh(accepted)).toBe('1 0 0')
 })
 
-it('preflight rejects a read-only binary directory, and a single-stack node address in a dual-stack cluster', async () => {
+it('preflight rejects a read-only k3s_bin_dir and an IPv4-only node in a dual-stack cluster', async () => {
   await sh('mkdir /srv/usr; mount -t tmpfs -o ro none /srv/usr')
   const refused = await tryRole('preflight', {
     k3s_bin_dir: '/srv/usr/bin',
@@ -101,7 +101,7 @@ it('airgap_dir uploads the custom images that match the architecture of the host
 })
 
 it.each(['host', 'controller'])(
-  'a download by the %s from a mirror with {tag} is retried after a broken transfer',
+  'the %s retries an interrupted download from a mirror URL containing {tag}',
   async (by) => {
     let transfers = 0
     const mirror = createServer(({ url = '' }, response) => {
@@ -124,7 +124,7 @@ it.each(['host', 'controller'])(
   },
 )
 
-it('firewall_enable opens the tables that nftables loads on startup in the same run', async () => {
+it('firewall_enable starts nftables and adds allow rules to its existing tables in one run', async () => {
   await sh(
     `printf '%s\\n' 'flush ruleset' 'table inet filter {' 'chain forward { type filter hook forward priority 0; policy drop; }' '}' >/etc/nftables.conf`,
   )
@@ -158,7 +158,7 @@ it('node_prep_swap_off disables an fstab entry even if swap is already off', asy
   expect(await sh('grep sdz /etc/fstab')).toBe('# /dev/sdz none swap sw 0 0')
 })
 
-it('airgap_dir configures an external containerd with the pause image from the archive', async () => {
+it('an external containerd uses the pause image of the air-gap archive', async () => {
   // Mimic Ubuntu's package, which has no /etc/containerd.
   await sh("echo 'path-exclude=/etc/containerd*' >/etc/dpkg/dpkg.cfg.d/no-settings")
   for (const role of ['container_runtime', 'cgroup_driver'])
@@ -169,7 +169,7 @@ it('airgap_dir configures an external containerd with the pause image from the a
 })
 
 it.each([0, 1])(
-  'the cgroup driver is empty if the kubelet does not answer, with %i retries',
+  'reports an empty cgroup driver if the kubelet does not respond after %i retries',
   async (retries) => {
     const tasks = [
       { include_role: { name: 'cgroup_driver', tasks_from: 'effective' } },

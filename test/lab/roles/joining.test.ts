@@ -72,7 +72,7 @@ describe('an inventory that works with k3s-ansible', () => {
     expect((await lab.exec('server-1', 'test -s ~/.kube/config')).code).toBe(0)
   })
 
-  it('may list a server among the agents without turning it into one', async () => {
+  it('treats a host that is in both the server and agent groups as a server', async () => {
     const both = inventoryOf({ servers: ['server-1'], agents: ['agent-1', 'server-1'] })
     isDone(await play(both, 'cluster'))
     expect(await k3s.sh('server-1', 'systemctl is-active k3s')).toMatchObject({ text: 'active\n' })

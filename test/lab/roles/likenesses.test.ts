@@ -42,7 +42,7 @@ vi.setConfig({ testTimeout: 400_000 })
 beforeEach(() => lab().fresh(host))
 afterAll(() => lab().fresh(host))
 
-it('Rocky: a missing default package is refused with the settings, and nothing changes', async () => {
+it('Rocky: preflight reports a missing package and suggests working settings', async () => {
   await sh(`${install('dnf createrepo-c')}
 mv /usr/bin/apt-get /usr/bin/apt-get.hidden
 mkdir -p /srv/rpm /etc/yum.repos.d && createrepo_c -q /srv/rpm
@@ -58,7 +58,7 @@ ${release('rocky', 'rhel centos fedora', '10.0')}`)
   expect(failures(await play(inventory(settings), 'preflight'))).toBe('')
 })
 
-it('Ubuntu: the run waits for cloud-init and for the lock of dpkg, and creates /etc/containerd', async () => {
+it('Ubuntu: the run waits for cloud-init and the dpkg lock, and creates /etc/containerd', async () => {
   await sh(`${release('ubuntu', 'debian', '22.04')}
 echo 'path-exclude=/etc/containerd*' >/etc/dpkg/dpkg.cfg.d/likeness
 mkdir /run/cloud-init && touch /run/cloud-init/status.json`)
@@ -75,7 +75,7 @@ mkdir /run/cloud-init && touch /run/cloud-init/status.json`)
   expect(await sh('containerd config dump')).toContain('SystemdCgroup = true')
 })
 
-it('the settings of containerd from Docker, which have no version, are converted', async () => {
+it('converts the unversioned containerd configuration that Docker ships', async () => {
   await sh(`${install('containerd')}
 printf '#root = "/var/lib/containerd"\\ndisabled_plugins = ["cri"]\\n' >/etc/containerd/config.toml
 systemctl restart containerd`)

@@ -37,7 +37,7 @@ beforeAll(async () => {
 })
 afterAll(() => Promise.all(nodes.map((name) => lab.fresh(name))))
 
-it('reboots a Raspberry Pi once after changing cmdline.txt, and not again if that had no effect', async () => {
+it('reboots a Raspberry Pi only once after changing cmdline.txt, even if the change has no effect', async () => {
   const file = '/boot/firmware/cmdline.txt'
   k3s.write('agent-1', file, 'console=tty1 root=PARTUUID=1 rootwait\n', 0o644)
   const before = await bootOf('agent-1')

@@ -133,7 +133,7 @@ describe('with k3s', () => {
   })
 
   it.each(['scale', 'cluster', 'status'])(
-    '%s.yaml leaves foreign hosts alone while they are spares',
+    '%s.yaml does not touch spare hosts that belong to another cluster',
     async (playbook) => {
       const run = await play(
         inventoryOf(['server-1'], ['agent-1', ...names], { cluster_pool_sizes: { agent: 1 } }),
@@ -168,7 +168,7 @@ describe('with k3s', () => {
     expect(run.output).not.toContain('so it is left alone')
   })
 
-  it('an agent of another cluster is neither stopped nor wiped, although this cluster still lists its node', async () => {
+  it('refuses to remove a listed node whose host has since joined another cluster', async () => {
     await lab.fresh('agent-1')
     expect(
       failures(await play(inventoryOf(['server-2'], ['agent-1'], { cluster_context: 'prod' }), 'scale')),

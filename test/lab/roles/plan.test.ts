@@ -128,7 +128,7 @@ it('plans removals, and reset needs no confirmation in check mode', async () => 
   expect(stepsOf(await run('reset', '--check'))).toEqual([`wipe ${hosts.join(' ')}`])
 })
 
-it('k3s-killall.sh keeps the data, the uninstall script deletes it, and a user’s script is not overwritten', async () => {
+it('k3s-killall.sh preserves the data, uninstalling deletes it, and a custom script is kept', async () => {
   expect(await sh('agent-2', 'cat /usr/local/bin/k3s-killall.sh')).toBe('mine')
   const state =
     'systemctl is-active k3s-agent; iptables-save | grep -c KUBE-; ls /var/lib/rancher/k3s/agent/client-ca.crt'

@@ -145,7 +145,7 @@ it('reports each unsuitable host with its reasons, and changes no host', async (
   expect(refusals(skipped)).toEqual({ 'agent-2': expect.stringMatching(/^(leftovers: [^;]*(; )?){4}$/) })
 })
 
-it('uses the inventory network if nodes have the same address on their default route', async () => {
+it('uses the inventory addresses if several nodes share a default-route address', async () => {
   const two = ['server-1', 'agent-1']
   await Promise.all(two.map((name) => lab.fresh(name)))
   const nat = [

@@ -99,8 +99,8 @@ beforeAll(async () => {
 
 afterAll(() => Promise.all(nodes.map((name) => lab.fresh(name))))
 
-describe('the removal of an agent', () => {
-  it('is refused for a node that nobody knows, which are named', async () => {
+describe('removing an agent', () => {
+  it('rejects an unknown node name and lists the valid names', async () => {
     const refused = await remove('agent-9')
     expect([refused.code, changes(refused)]).toEqual([2, Object.fromEntries(nodes.map((name) => [name, 0]))])
     expect(failures(refused)).toMatch(
@@ -108,7 +108,7 @@ describe('the removal of an agent', () => {
     )
   })
 
-  it('is given up where a budget keeps a pod, and the node works as before', async () => {
+  it('aborts if a disruption budget blocks the drain, and leaves the node in service', async () => {
     expect(await waitFor(async () => (await kubectl('get pods')).includes('Running'), 20_000, 300)).toBe(true)
     const kept = await remove('agent-2', '-e', 'cluster_drain_timeout=2')
     expect(kept.code).toBe(2)
@@ -117,14 +117,14 @@ describe('the removal of an agent', () => {
     expect(await lab.exec('agent-2', 'systemctl is-active k3s-agent')).toMatchObject({ code: 0 })
   })
 
-  it('gives the node its pods back when it is killed in the middle', async () => {
+  it('uncordons the node if the run is interrupted or killed', async () => {
     expect(await interrupted('SIGINT')).toBe(130)
     await becomes('agent-2 Ready')
     await interrupted('SIGKILL')
     await becomes('agent-2 Ready')
   })
 
-  it('uncordons a node that a killed removal has left, and no other', async () => {
+  it('uncordons only the nodes that an interrupted removal left cordoned', async () => {
     await kubectl('label node agent-2 --overwrite tsplay.dev/cordoned=removal')
     for (const name of ['agent-1', 'agent-2']) await kubectl(`cordon ${name}`)
     expect(wrong(await play(lab.inventoryPath, 'scale'))).toBe('')
@@ -132,7 +132,7 @@ describe('the removal of an agent', () => {
     await kubectl('uncordon agent-1')
   })
 
-  it('is completed by a second run where the host lost its power in the first', async () => {
+  it('completes on a rerun after the host lost power', async () => {
     const first = remove('agent-2', '-e', 'cluster_drain_timeout=6')
     await becomes('agent-2 Ready,SchedulingDisabled')
     await lab.cut('agent-2')
@@ -148,8 +148,8 @@ describe('the removal of an agent', () => {
   })
 })
 
-describe('the removal of a server', () => {
-  it('is refused where those that stay would be no majority, with the numbers', async () => {
+describe('removing a server', () => {
+  it('is refused if etcd would lose its quorum, and reports the member counts', async () => {
     await lab.cut('server-3')
     await becomes('server-3 NotReady')
     const written = await watchDisks(lab, ['server-1', 'server-2', 'agent-1'])
@@ -162,13 +162,13 @@ describe('the removal of a server', () => {
     expect(await lab.exec('server-2', 'systemctl is-active k3s')).toMatchObject({ code: 0 })
   })
 
-  it('needs no way to its host where that is dead', async () => {
+  it('succeeds if the host is unreachable', async () => {
     const removed = await remove('server-3')
     expect(wrong(removed)).toBe('')
     expect(await cluster()).toEqual(['agent-1 Ready', 'server-1 Ready', 'server-2 Ready'])
   })
 
-  it('that was the first leaves a cluster that goes on, and nobody restarts', async () => {
+  it('keeps the other nodes running without a restart when the first server is removed', async () => {
     const before = [await started('server-2'), await started('agent-1')]
     const removed = await remove('server-1')
     expect(wrong(removed)).toBe('')
@@ -180,13 +180,13 @@ describe('the removal of a server', () => {
     expect([await started('server-2'), await started('agent-1')]).toEqual(before)
   })
 
-  it('is repeated without a change', async () => {
+  it('changes nothing on a second run', async () => {
     const again = await remove('server-1')
     expect(wrong(again)).toBe('')
     expect(Math.max(...Object.values(changes(again)))).toBe(0)
   })
 
-  it('is refused where it is the last', async () => {
+  it('is refused for the last server', async () => {
     const written = await watchDisks(lab, ['server-1', 'server-2', 'agent-1'])
     const refused = await remove('server-2')
     expect(refused.code).toBe(2)
@@ -195,7 +195,7 @@ describe('the removal of a server', () => {
     expect(await cluster()).toEqual(['agent-1 Ready', 'server-2 Ready'])
   })
 
-  it('that was the first is undone: it joins the others and makes no second cluster', async () => {
+  it('lets the former first server rejoin without creating a second cluster', async () => {
     const joined = await play(lab.inventoryPath, 'scale', '--limit', 'server-1,server-2,agent-1')
     expect(wrong(joined)).toBe('')
     expect(await cluster('server-1')).toEqual(['agent-1 Ready', 'server-1 Ready', 'server-2 Ready'])

@@ -135,7 +135,7 @@ describe('distribution runtimes', () => {
     expect(made.output).not.toContain(secret.slice(-32))
   })
 
-  it('are unchanged by a second run, as is the controller kubeconfig', async () => {
+  it('do not change on a second run', async () => {
     const again = await play(inventoryOf('v1.33.10+k3s1'), 'cluster')
     expect(failures(again)).toBe('')
     expect(changes(again)).toEqual(none)
@@ -263,7 +263,7 @@ describe('a download', () => {
 describe('the effective runtime configuration', () => {
   const plain = { registries_config_yaml: null }
 
-  it('is verified against the kubelet and runtime after a start, and a restart picks up the NVIDIA runtime', async () => {
+  it('is verified after k3s starts, and includes the NVIDIA runtime after a restart', async () => {
     const mine = '/etc/rancher/k3s/config.yaml.d/99-mine.yaml'
     await k3s.sh('agent-2', `echo 'kubelet-arg: [cgroup-driver=cgroupfs]' >${mine}`)
     const early = await play(inventoryOf('v1.34.2+k3s1', {}, {}, plain), 'cluster', '--limit', 'agent-2')

@@ -73,7 +73,7 @@ beforeAll(async () => {
 
 afterAll(() => Promise.all(hosts.map((name) => lab.fresh(name))))
 
-describe('what cannot be', () => {
+describe('invalid scaling options', () => {
   it.each([
     [['pool=gpuu'], /no pool is called gpuu; pools are groups of agents: .*gpu/],
     [['pool=server', 'replicas=1'], /servers are not a pool/],
@@ -93,8 +93,8 @@ describe('what cannot be', () => {
   })
 })
 
-describe('a host that cannot be beside the nodes that are there', () => {
-  it('is refused for its name, its machine-id and its clock, and is not touched', async () => {
+describe('a new host that conflicts with the cluster', () => {
+  it('is rejected for a duplicate hostname, a duplicate machine-id and clock skew', async () => {
     // A clock that is ahead cannot be had on hosts that share a kernel: the program that tells it is.
     const date = '#!/bin/sh\nexec /usr/bin/date -d "+90 seconds" "$@"\n'
     const { stdout: id } = await lab.exec('agent-1', 'cat /etc/machine-id')
@@ -116,7 +116,7 @@ describe('a host that cannot be beside the nodes that are there', () => {
     expect(said).toMatch(/clock: [89]\d s ahead of the other hosts/)
   })
 
-  it('is refused where there is no room for it, and where it would be told what the cluster is not', async () => {
+  it('is rejected if the pod network is full, the token is wrong or the release is too old', async () => {
     const dropIn = '/etc/rancher/k3s/config.yaml.d/small.yaml'
     await lab.exec('server-1', `echo 'cluster-cidr: 10.42.0.0/23' | sudo tee ${dropIn}`)
     const small = await refused('pool=gpu', 'replicas=1')
@@ -134,7 +134,7 @@ describe('a host that cannot be beside the nodes that are there', () => {
 })
 
 describe('a pool', () => {
-  it('takes one host in, and nothing but the firewall is looked at elsewhere', async () => {
+  it('joins one host without reconfiguring k3s on the other nodes', async () => {
     const joined = await scale('pool=gpu', 'replicas=1')
     expect(wrong(joined)).toBe('')
     expect(await cluster()).toEqual(['agent-1 Ready', 'agent-2 Ready', 'server-1 Ready'])
@@ -144,21 +144,21 @@ describe('a pool', () => {
     expect(joined.output).toMatch(/gpu: 1 of 1 nodes Ready: agent-2/)
   })
 
-  it('registers its nodes with its labels and taints, and the peers let them in', async () => {
+  it('applies its labels and taints to new nodes, and allows them through the firewalls', async () => {
     const node = await lab.exec('server-1', 'sudo k3s kubectl get node agent-2 -o json')
     expect(node.stdout).toMatch(/"pool": "gpu"[\s\S]*"key": "gpu"/)
     const address = lab.hosts.find((host) => host.name === 'agent-2')!.address
     expect((await lab.exec('agent-1', 'sudo ufw status')).stdout).toContain(address)
   })
 
-  it('that is as wanted does not change', async () => {
+  it('does not change if it already has the requested size', async () => {
     const again = await scale('pool=gpu', 'replicas=1')
     expect([again.code, Math.max(...Object.values(changes(again)))]).toEqual([0, 0])
     expect(tasksOn(again, 'agent-1')).toEqual([])
     expect(tasksOn(again, 'agent-2')).toEqual([])
   })
 
-  it('grows to the inventory, and shrinks from its end by those that can leave', async () => {
+  it('grows to the inventory size, and removes its last node only after a successful drain', async () => {
     expect(wrong(await scale())).toBe('')
     expect(await cluster()).toContain('gpu-2 Ready')
     const address = lab.hosts.find((host) => host.name === 'server-3')!.address
@@ -179,7 +179,7 @@ describe('a pool', () => {
     expect((await lab.exec('agent-1', 'sudo ufw status')).stdout).not.toContain(address)
   })
 
-  it('cleans a host that a run which was cut left half removed', async () => {
+  it('finishes cleaning up a host after an interrupted removal', async () => {
     await lab.exec('server-3', 'sudo mkdir -p /etc/rancher/k3s /var/lib/rancher/k3s/agent')
     // Without the record of a removal, the files are not known to be from tsplay.
     expect(changes(await scale('pool=gpu', 'replicas=1'))['server-3']).toBe(0)
@@ -189,8 +189,8 @@ describe('a pool', () => {
   })
 })
 
-describe('a node that the inventory does not know', () => {
-  it('keeps its name to itself', async () => {
+describe('a node that is missing from the inventory', () => {
+  it('prevents a new host from using its name', async () => {
     const text = readInventory(lab)
     const { server, agent } = text.k3s_cluster.children
     agent.hosts = { 'agent-1': agent.hosts['agent-1']!, spare: server.hosts['server-3']! }
@@ -201,7 +201,7 @@ describe('a node that the inventory does not know', () => {
     await lab.exec('server-3', 'sudo hostname server-3')
   })
 
-  it('is told of, and goes only when that is asked for', async () => {
+  it('is reported, and removed only with prune=true', async () => {
     const text = readInventory(lab)
     const { server, agent } = text.k3s_cluster.children
     server.hosts = { 'server-1': server.hosts['server-1']! }

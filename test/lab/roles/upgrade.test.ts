@@ -106,7 +106,7 @@ beforeAll(async () => {
 
 afterAll(freshHosts)
 
-describe('before any host is touched', () => {
+describe('validation before an upgrade', () => {
   const refused = async (inventory: string): Promise<string> => {
     const before = await started()
     const touched = await watchDisks(lab, nodes)
@@ -117,7 +117,7 @@ describe('before any host is touched', () => {
     return failures(ran)
   }
 
-  it('says everything that cannot work', async () => {
+  it('reports all version and configuration problems', async () => {
     // All releases are there, or the run would end before it connects. Nobody reads the files.
     const older = 'v1.33.5+k3s1'
     const releases = join(lab.dir, 'releases')
@@ -159,7 +159,7 @@ describe('before any host is touched', () => {
     expect(said).not.toContain('mistyped')
   })
 
-  it('takes no file that is not the release’s', async () => {
+  it('rejects a binary with the wrong checksum or version', async () => {
     const altered = join(lab.dir, 'altered')
     cpSync(join(lab.dir, 'k3s', to), altered, { recursive: true })
     writeFileSync(join(altered, 'k3s'), '#!/bin/sh\necho evil\n')
@@ -177,8 +177,8 @@ describe('before any host is touched', () => {
   })
 })
 
-describe('an upgrade that meets an obstacle', () => {
-  it('leaves a node as it was when its pods may not go', async () => {
+describe('an upgrade with failures', () => {
+  it('leaves a node unchanged if a disruption budget blocks the drain', async () => {
     k3s.write('server-1', '/root/guarded.yaml', guarded)
     await kubectl('apply -f /root/guarded.yaml')
     await expect.poll(() => kubectl('get pods -n precious'), { timeout: 20_000 }).toContain('Running')
@@ -190,7 +190,7 @@ describe('an upgrade that meets an obstacle', () => {
     await kubectl('delete -f /root/guarded.yaml')
   })
 
-  it('keeps the old release where the disk is full', async () => {
+  it('keeps the old release if the disk is full', async () => {
     // It may have been brought there already.
     await k3s.sh('agent-2', `rm -f /usr/local/bin/k3s-${to}`)
     const full = 'size=$(du -sk /usr/local/bin | cut -f1); mkdir /tmp/old; cp -a /usr/local/bin/. /tmp/old'
@@ -206,7 +206,7 @@ describe('an upgrade that meets an obstacle', () => {
     await etcd.holds('disk-full')
   })
 
-  it('stops at a server that does not come up, with quorum and data', async () => {
+  it('stops at a server that fails to start, without losing quorum or data', async () => {
     breakStart('server-2', to, 'illegal instruction')
     const stopped = await play(wanting(to, quick), 'upgrade')
     expect(stopped.code).toBe(2)
@@ -231,7 +231,7 @@ describe('an upgrade that meets an obstacle', () => {
     expect(Number(text), 'starts').toBeGreaterThanOrEqual(3)
   })
 
-  it('does not take a server back to the minor release before, and names the backup', async () => {
+  it('does not roll a server back to the previous minor release, and names the snapshot to restore', async () => {
     breakStart('server-2', to)
     const stopped = await play(wanting(to, { ...quick, k3s_upgrade_rollback: true }), 'upgrade')
     expect(stopped.code).toBe(2)
@@ -243,7 +243,7 @@ describe('an upgrade that meets an obstacle', () => {
     expect(await versions()).toMatchObject({ 'server-1': to, 'server-3': from })
   })
 
-  it('goes on where it ended, and gives an agent its old release back at once', async () => {
+  it('resumes on a rerun, and rolls back an agent that fails to start', async () => {
     await lab.exec('server-2', `sudo rm ${faultFile}`)
     breakStart('agent-1', to)
     const back = { ...quick, k3s_upgrade_rollback: true, cluster_agents_at_once: 1 }
@@ -255,7 +255,7 @@ describe('an upgrade that meets an obstacle', () => {
     expect(await kubectl('get nodes')).not.toContain('SchedulingDisabled')
   })
 
-  it('comes to its end, and keeps what a way back needs', async () => {
+  it('completes on a rerun, and keeps the snapshot, token and binary for a rollback', async () => {
     await lab.exec('agent-1', `sudo rm ${faultFile}`)
     // Both would be allowed at once, but for their zones.
     const zones = { 'agent-1': { cluster_node_zone: 'b' }, 'agent-2': { cluster_node_zone: 'a' } }
@@ -283,7 +283,7 @@ describe('an upgrade that meets an obstacle', () => {
 })
 
 if (isNightly)
-  describe('an upgrade that is interrupted', () => {
+  describe('an interrupted upgrade', () => {
     /** Sends a signal once the run has come to a task; resolves with its exit code. */
     const interrupted = (
       inventory: string,
@@ -302,14 +302,14 @@ if (isNightly)
         child.on('close', (code) => resolve(code))
       })
 
-    it('by Ctrl-C gives the node back that it has emptied', async () => {
+    it('uncordons the drained node after Ctrl-C', async () => {
       const code = await interrupted(wanting(beyond), 'Drain the node', 'SIGINT')
       expect(code).toBe(130)
       await etcd.holds('interrupted')
       expect(await kubectl('get nodes')).not.toContain('SchedulingDisabled')
     })
 
-    it('by a cut in the middle of a restart is taken up by the next run', async () => {
+    it('resumes on a rerun after being killed during a restart', async () => {
       await interrupted(wanting(beyond), '"Start k3s"', 'SIGKILL')
       // The next one is cut, too, when all agents are being restarted.
       const hasty = wanting(beyond, { cluster_agents_at_once: '100%', cluster_upgrade_drain: 'never' })

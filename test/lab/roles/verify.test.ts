@@ -15,7 +15,7 @@ afterAll(async () => {
 })
 
 // The lab's stand-in for k3s runs no containers. What the test finds on a real cluster is in test/unit/roles/lib/verify.test.ts.
-it('where no pods run, tells which nodes and what that leaves unproven, and leaves nothing behind', async () => {
+it('reports nodes where pods do not start, lists the skipped checks, and deletes its namespace', async () => {
   const inventory = readInventory(lab)
   for (const { hosts } of Object.values(inventory.k3s_cluster.children))
     for (const name of Object.keys(hosts)) if (!nodes.includes(name)) delete hosts[name]

@@ -150,7 +150,7 @@ describe('an sshd with a long banner and MaxSessions 1', () => {
 })
 
 describe('an sshd that allows only keyboard-interactive authentication', () => {
-  it('receives the password through PAM, and a wrong password only once', async () => {
+  it('accepts the password through PAM, and is sent a wrong password only once', async () => {
     const own = await ownSshd(lab, host.name, [
       'AuthenticationMethods keyboard-interactive',
       'KbdInteractiveAuthentication yes',
@@ -179,7 +179,7 @@ describe('an sshd that allows only keyboard-interactive authentication', () => {
 })
 
 describe('an sshd that requires a key and a password', () => {
-  it('receives both, and a wrong password only once', async () => {
+  it('accepts both credentials, and is sent a wrong password only once', async () => {
     const both = await ownSshd(lab, host.name, [
       'AuthenticationMethods publickey,password',
       'PasswordAuthentication yes',

@@ -193,7 +193,7 @@ describe('connection options', () => {
     expect(refused.code).toBe(2)
     expect(refused.stdout).toContain('unreachable=0    failed=1')
   })
-  it('reads the become password from a variable, set in a private file or from the environment', async () => {
+  it('reads ansible_become_password from a variable file or the environment', async () => {
     const hosts = folder.write('own/hosts.yaml', 'all: { hosts: { one: {} } }\n')
     const login = ['-u', user, '--key-file', key, '-e', '{"becoming": true}', '-vv']
     const given = async (value: string): Promise<Ended> => {

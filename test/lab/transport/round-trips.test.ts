@@ -87,7 +87,7 @@ describe('round trips', { timeout: 240_000 }, () => {
     expect(await trips(tasks)).toBeLessThanOrEqual(alone + 2 * tasks.length + login)
   })
 
-  it('a task that writes needs one round trip if the previous tasks wrote other files', async () => {
+  it('consecutive tasks that write different files need one round trip each', async () => {
     const tasks = [
       ...numbers(8).map((n) => `file: { path: ${place}/new-folder-${n}, state: directory }`),
       ...numbers(8).map((n) => `copy: { dest: ${place}/other-${n}, content: new, mode: "0644" }`),

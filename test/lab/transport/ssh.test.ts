@@ -209,7 +209,7 @@ describe('a real sshd', () => {
     return running
   }
 
-  it('that dies during a script gives a lost result, and the script is not sent again', async () => {
+  it('that dies during a script causes a lost result, and the script is not retried', async () => {
     const own = await sshd()
     const host = await connectTo(own)
     const file = `/tmp/tsp-${randomBytes(4).toString('hex')}`

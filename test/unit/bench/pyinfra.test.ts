@@ -10,7 +10,7 @@ const results = (totals: string) => `--> Results:
 --> Disconnecting from hosts...
 `
 
-it('accepts pyinfra totals that equal the expected changes plus the commands', () => {
+it('accepts pyinfra results whose change count includes the commands', () => {
   expect(() => checkResults(results('100   90   -   10  '), mixTasks(), 2, 70)).not.toThrow()
   expect(() => checkResults(results('100   20   -   80  '), mixTasks(), 2, 0)).not.toThrow()
 })

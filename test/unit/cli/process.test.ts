@@ -102,7 +102,7 @@ async function server(): Promise<TestServer> {
 it.each([
   ['a directory', 'copy: { src: tree, dest: target }'],
   ['a large file', 'copy: { src: small, dest: large }'],
-])('exits after a failed task, although %s was prefetched for the next one', { timeout }, async (_, next) => {
+])('exits after a failed task even if the next task has prefetched %s', { timeout }, async (_, next) => {
   const host = await server()
   const dir = folderWithLarge()
   const tree = Array.from({ length: 200 }, (_, index) => [`tree/${index}`, 'text'])

@@ -58,7 +58,7 @@ it.each([
   expect([text('clear'), open('secret', 'prod')]).toEqual(['old', 'old'])
 })
 
-it('follows a symlink, and rekeys to the typed password even if the environment names a password file', async () => {
+it('rekey follows a symlink, and prefers the typed password to ANSIBLE_VAULT_PASSWORD_FILE', async () => {
   const { dir, vault, open } = project()
   symlinkSync('clear', join(dir, 'link'))
   await vault('encrypt link +dev +prod --encrypt-vault-id prod')

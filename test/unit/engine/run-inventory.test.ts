@@ -39,7 +39,7 @@ ${later('extra', '<%= own %> <%= vars.ansible_port %>')}`,
     expect(ran.messages).toEqual(['h1: 7 2222'])
   })
 
-  it('respects --limit, and a later pattern needs only one of its groups to exist', async () => {
+  it('respects --limit, and lets a later play combine the new group with an unknown one', async () => {
     const playbook = `${head}    - add_host: { name: n1, groups: [new] }\n${later('new:nothing', 'x')}`
     const ran = await play(playbook)
     expect(ran.messages).toEqual(['n1: x'])

@@ -121,7 +121,7 @@ describe('sources', () => {
     expect(load({}, ['h:x,']).messages).toEqual(['-i h:x,: "x" is not a port (1 to 65535)'])
   })
 
-  it('may be directories with JSON and YAML files, where group_vars is not a source', () => {
+  it('may be directories of JSON and YAML files, with variables in group_vars', () => {
     const files = {
       'inv/01.json': '{"g": {"hosts": {"h": {"v": 1}, "7": {}}}}',
       'inv/02.yaml': 'g: {hosts: {h: {v: 2}}}',

@@ -183,7 +183,7 @@ it('with --send, tasks have the same results as in a local run', async () => {
   expect(pod).toEqual(local)
 })
 
-it('files that are sent automatically, or are also missing on the controller, need no --send', async () => {
+it('does not require --send for files that are sent automatically or do not exist', async () => {
   const { local, pod } = await compare(sentOrAbsent)
   expect(pod).toEqual(local)
 })

@@ -43,7 +43,7 @@ describe('files that all servers share', () => {
     expect(readShared(server, ['cred/passwd'])['cred/passwd']?.content).toBe('rotated')
   })
 
-  it('stop k3s if the local copy is newer, e.g. after restoring to before a token change', () => {
+  it('make k3s exit if the local copy is newer than the datastore', () => {
     reconcile(server, shared(now - 60_000), paths)
     writeUsers(server, 'new-token', undefined)
     expect(() => reconcile(server, shared(now - 60_000), paths)).toThrow(

@@ -352,7 +352,7 @@ it('accepts an empty condition, a list as message, and a task file of another ro
   expect(JSON.stringify(ran.events)).toContain('"msg":"one\\ntwo"')
 })
 
-it('evaluates templates in lookup terms only if they are literals in the file', async () => {
+it('evaluates templates in literal lookup terms, but not in command output', async () => {
   const ran = await play(
     inJinja(
       "command: printf '%s' '{{ '{{ 6 * 7 }}' }}'\n      register: out",
@@ -422,7 +422,7 @@ it('fails on a variable that refers to itself through hostvars', async () => {
   expect(ran.stdout).toContain('circular variable reference')
 })
 
-it('fails if a Python module in library/ needs a missing Ansible, instead of running the native module', async () => {
+it('fails if library/ overrides a native module and Ansible is not installed', async () => {
   const ran = await play('- { hosts: web, gather_facts: false, tasks: [{ ping: {} }] }', {
     files: { 'library/ping.py': '' },
   })

@@ -134,7 +134,7 @@ describe.skipIf(!hasAnsible)('with Ansible', () => {
     expect(ran.stdout).toContain('note is a Python module, and h1 has no /no/python')
   })
 
-  it('rejects tasks that cannot run through Python either, before the run', async () => {
+  it('rejects tasks before the run if neither a native nor a Python module supports them', async () => {
     // A wrapper script, like a pyenv shim.
     const bin = temporaryFolder({
       'ansible-playbook': `#!/bin/sh\nexec ${ansibleBin}/ansible-playbook "$@"\n`,

@@ -136,7 +136,7 @@ describe.runIf(chromium)('--report html in a browser', () => {
     )
   })
 
-  it('groups tasks by play, and opens with those that changed or failed', async () => {
+  it('groups tasks by play, and initially shows only changed and failed tasks', async () => {
     const [start, begin, one, ...rest] = eventsOf([])
     const { task } = one as Extract<RunEvent, { type: 'task_started' }>
     const playOf = (name: string, ...statuses: HostTaskResult['status'][]): RunEvent[] => [

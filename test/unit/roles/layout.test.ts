@@ -40,7 +40,7 @@ describe('a run loads only the files of its distribution', () => {
     ])
   })
 
-  it('loads both distributions for a user playbook, which may change the inventory', () => {
+  it('loads both distributions for a user playbook, because it may change the inventory', () => {
     const site = `- import_playbook: ${root}/playbooks/backup.yaml\n`
     const read = filesRead('site.yaml', { 'inventory.yaml': nodes(''), 'site.yaml': site })
     expect(read.filter((path) => /parts\/.*backup/.test(path))).toHaveLength(2)
@@ -103,7 +103,7 @@ describe('a renamed setting', () => {
     expect((await run(`${name}: {}`)).stderr).toContain(`did you mean '${meant}'?`)
   })
 
-  it('lets set_fact with the old name override the new name in the inventory', async () => {
+  it('prefers the old name in set_fact to the new name in the inventory', async () => {
     const book = show.replace('  tasks:\n', '  tasks:\n    - set_fact: { k3s_agents_at_once: 7 }\n')
     expect((await run('cluster_agents_at_once: 4', [], book)).messages).toEqual(['a: 7 7 7'])
   })

@@ -143,7 +143,7 @@ describe.each(shells())('the files that a reset finds, under $name', ({ argv, en
     expect(look(files)).toEqual(['files data/agent', 'files data/server'])
   })
 
-  test('leaves the files of another kubelet unless they are requested', () => {
+  test('preserves the files of another kubelet unless their removal is requested', () => {
     const files = { ...kubeadm, 'bin/k3s': '' }
     const shared = ['var/lib/kubelet', 'var/lib/cni']
     expect(look(files)).toEqual(['files bin/k3s', ...shared.map((path) => `left kubelet ${path}`)])

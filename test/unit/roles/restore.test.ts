@@ -68,7 +68,7 @@ describe.each(shells())('reset-etcd.sh under $name', ({ argv, env, close }) => {
     }
   }
 
-  test('resets etcd to its own data with S3 disabled, even after an interruption', () => {
+  test('resets etcd from its local data with S3 disabled, even after an interruption', () => {
     expect(run(['own', '', '--tls-san', 'x'])).toMatchObject({
       status: 0,
       stderr: '',

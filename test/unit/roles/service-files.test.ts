@@ -50,7 +50,7 @@ describe('the OpenRC service', () => {
     if (!checked.error) expect(checked.stdout).toBe('')
   })
 
-  it('runs the same command as the systemd unit, and restarts it without a limit', async () => {
+  it('runs the same command as the systemd unit, with unlimited restarts', async () => {
     const text = await rendered('openrc.ejs', { k3s_args: args })
     const told = sh(
       `${text}\nprintf '%s\\n' "$command $command_args" "$supervisor $respawn_delay $respawn_max"`,

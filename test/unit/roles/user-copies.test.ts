@@ -27,7 +27,7 @@ describe.each(shells())('user-copies.sh under $name', ({ argv, env, close }) => 
       .map((path) => path.replace(join(home, '/'), ''))
   }
 
-  test('finds the kubeconfig copy and its backups, and their directory if it has no other files', () => {
+  test('finds the kubeconfig copy, its backups, and their directory if it is otherwise empty', () => {
     expect(found({ '.kube/config': copy, '.kube/config.12.2026-12-23@12:50:55~': config('[::1]') })).toEqual([
       '.kube/config',
       '.kube/config.12.2026-12-23@12:50:55~',

@@ -63,7 +63,7 @@ describe('the variable types in an argument spec', () => {
     expect((await play(asking, { files, answers: ['yes'] })).messages).toEqual(expectedMessages)
   })
 
-  it('apply to a dynamically included role, and to the whole play of a role', async () => {
+  it('apply in a dynamically included role, and in the play that lists the role', async () => {
     const late = playbook.replace(
       'roles: [r]',
       'vars: { which: r }\n  tasks: [{ include_role: { name: <%= which %> } }]',

@@ -47,7 +47,7 @@ it('probes a file again after it was written', async () => {
   expect(await happened(...writing('a', 'b', 'a', 'A'))).toBe('a b a A +a +b a +a A +A')
 })
 
-it('probes again after a write if the files read or written are not known exactly', async () => {
+it('probes again after a write if it cannot determine which files a task accesses', async () => {
   expect(await happened(...writing('a', 'link', 'b'))).toBe('a link b +a link +link +b')
   expect(await happened(...writing('more', 'a'))).toBe('more a +more a +a')
   expect(await happened(...writing('passwd', 'a'))).toBe('passwd a +passwd a +a')

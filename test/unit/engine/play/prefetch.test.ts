@@ -380,7 +380,7 @@ describe('createPrefetcher', () => {
     return { prefetcher, nodes, read, take, clock, stepAt }
   }
 
-  it('returns a result only once, only for the same iteration, and not after it expires', () => {
+  it('returns a prefetched result once, for the same iteration, until it expires', () => {
     const { read, take, clock, stepAt } = setUp()
     expect(read(0)).toEqual([1, 2, 3])
     expect(take(1, { ...stepAt(1), layers: [{ name: 'loop-vars', vars: new Map() }] })).toBe(false)

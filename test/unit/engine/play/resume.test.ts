@@ -216,7 +216,7 @@ export const always = defineModule({
     expect(ground.ran()).toBe('a-h1 a-h2 b-h1 b-h2 c-h1 c-h2 two-h1 two-h2')
   })
 
-  it('continues at the first edited task, and restarts from the beginning after other changes', async () => {
+  it('continues at the first edited task, but starts over if another input has changed', async () => {
     const ground = playground({ 'text.ejs': 'one\n' })
     const site = (more: string): string =>
       playbook(

@@ -165,7 +165,7 @@ describe('validation while a shard runs', () => {
     expect(ran.stdout).toContain(`reading ${message} cannot run in shards`)
   })
 
-  it('fails a task that reads a host from a play whose pattern has an unknown group', async () => {
+  it('rejects reading a variable of another host even if its play names an unknown group', async () => {
     const first = book(`include_tasks: "{{ 'read' }}.yaml"`).replace('all', 'h2')
     const second = book('set_fact: { seen: "{{ 1 }}" }').replace('all', 'h1,absent')
     const files = { 'read.yaml': '- debug: { msg: "{{ hostvars.h1.seen | default(0) }}" }\n' }

@@ -92,7 +92,7 @@ describe('meta: end_role', () => {
     },
   )
 
-  it('ends one iteration of a looped include_role, or a role listed in the play', async () => {
+  it('ends the current iteration of a looped include_role, and ends a role listed under roles', async () => {
     const looped = await play(
       '- hosts: web\n  gather_facts: false\n  tasks: [{ include_role: { name: r }, loop: [1, 2] }]\n',
       { files },

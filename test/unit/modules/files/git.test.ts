@@ -96,7 +96,7 @@ describe.each(shellNames)('under %s', (name) => {
     await unchanged({ dest: folder(), clone: false })
   })
 
-  test('supports a trailing slash in dest, a remote branch, reference, and an old commit with depth', async () => {
+  test('checks out a remote branch or a shallow old commit into a dest with a trailing slash', async () => {
     commit(`newer ${name}`)
     const old = run('rev-parse', 'old')
     for (const given of [

@@ -61,7 +61,7 @@ test('accepts an owner that an earlier task would create', async () => {
   expect(statuses).toEqual(['changed', 'changed'])
 })
 
-test('in a real run, a command with check_mode: true is skipped unless creates predicts a change', async () => {
+test('check_mode: true skips a command, or predicts a change if its creates path is missing', async () => {
   const { messages } = await play(`
 - hosts: web
   gather_facts: false

@@ -280,7 +280,7 @@ describe('apt-get command lines', () => {
   test.each([
     ['0 upgraded, 0 newly installed, 0 to remove and 7 not upgraded.\n', false],
     ['1 upgraded, 0 newly installed, 0 to remove and 7 not upgraded.\nSetting up a (2) ...\n', undefined],
-  ])('updating the lists alone is not a change if packages are named: %j', async (printed, changed) => {
+  ])('does not count a cache update as a change when installing packages: %j', async (printed, changed) => {
     const args = apt.args.parse({ name: 'a', state: 'latest', update_cache: true })
     const change = apt.diff(args, readPackages('manager apt\npackage installed a 1 amd64\n'))!
     const stdout = Buffer.from(`Reading package lists...\n${printed}`)

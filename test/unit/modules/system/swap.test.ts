@@ -90,7 +90,7 @@ describe.each(available.filter(({ name }) => name !== 'busybox'))('under $name',
     expect((await runModule(swap, { state: 'absent', fstab: table }, on, false)).change).toBeUndefined()
   })
 
-  test('masks a unit with a file, whose name has escapes, and no alias of its device', async () => {
+  test('masks a swap unit whose name contains escapes, and ignores its device aliases', async () => {
     const unit = 'dev-disk-by\\x2dlabel-data.swap'
     const systemctl = `#!/bin/sh
 printf 'systemctl %s\\n' "$*" >>'${log}'

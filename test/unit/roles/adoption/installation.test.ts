@@ -184,7 +184,7 @@ describe('settingChanges', () => {
     ).toEqual(['disable adds', 'kubelet-arg loses', 'docker loses', 'token loses', 'selinux adds'])
   })
 
-  it('includes preserved drop-ins, but not those of a unit that is renamed', () => {
+  it('includes existing drop-ins unless their unit is renamed', () => {
     const adopted = (name: string) => {
       const unit = `/etc/systemd/system/${name}.service`
       const { kept } = installation({

@@ -13,6 +13,9 @@ it.each([
   ['', false, false],
   ['a kernel was installed after the boot', false, true],
   ['', true, true],
-])('without updates, the reason %j and an unfinished turn (%s) decide', (reason, isUnfinished, due) => {
-  expect(kubePendingUpdates(['any runc 1.3'], reason, isUnfinished).due).toBe(due)
-})
+])(
+  'without updates, a node is due only if it needs a reboot (%j) or was interrupted (%s)',
+  (reason, isUnfinished, due) => {
+    expect(kubePendingUpdates(['any runc 1.3'], reason, isUnfinished).due).toBe(due)
+  },
+)

@@ -120,7 +120,7 @@ describe('the suggested inventory lines', () => {
 })
 
 describe('discard_settings', () => {
-  it('allows losing settings, including those that no variable can express', () => {
+  it('permits dropping settings, including those without an inventory variable', () => {
     const nodes = [candidate('s1', edited('kube-apiserver', '--allow-privileged=true', '--event-ttl=2h'))]
     expect(refusalOf(request(nodes))).toMatch(
       /lacks the flag --allow-privileged.*event-ttl.*discard_settings/s,

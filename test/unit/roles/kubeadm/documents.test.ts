@@ -78,7 +78,7 @@ it.each([
   ['CrossSubnet', 'Always', 'Always'],
   ['CrossSubnet', '', 'CrossSubnet'],
   ['Never', 'Always', 'Never'],
-])('a Calico manifest with VXLAN mode %s and requested mode %j gets %s', (given, wanted, value) => {
+])('Calico VXLAN mode: %s in the manifest and %j in the request result in %s', (given, wanted, value) => {
   const text = `spec: { template: { spec: { containers: [{ name: calico-node, env: [{ name: CALICO_IPV4POOL_VXLAN, value: ${given} }] }] } } }`
   const [daemonSet] = kubeadmNetworkObjects(text, '10.1.0.0/16', wanted)
   expect(daemonSet!.spec!.template!.spec.containers[0]!.env![0]!.value).toBe(value)
@@ -87,7 +87,7 @@ it.each([
 it.each([
   ['{"cniVersion":"0.4.0","supportedVersions":["0.3.1","0.4.0"]}', '0.4.0'],
   ['{"cniVersion":"1.0.0","supportedVersions":["0.4.0","1.0.0"]}', '1.0.0'],
-])('the bridge config uses the CNI version of a plugin that reports %s', (answer, version) => {
+])('the bridge config picks a supported CNI version if the plugin reports %s', (answer, version) => {
   const files = kubeadmBridgeFiles(['a|10.1.0.0/24|192.0.2.1'], 'a', '10.1.0.0/16', answer)
   expect(JSON.parse(files[1]!.content).cniVersion).toBe(version)
 })

@@ -213,7 +213,7 @@ describe('k8s_manifest', () => {
     await converge('k8s_manifest', { definition: maps, state: 'absent' })
   })
 
-  test('removes a key that kubectl has applied as stringData, and masks data in errors', async () => {
+  test('removes a Secret key that kubectl applied as stringData, and masks Secret data in errors', async () => {
     const secret = (stringData: object) => object('Secret', 'earlier', { stringData })
     writeFileSync(join(home(), 'secret.json'), JSON.stringify(secret({ a: '1', gone: 'x' })))
     await kubectl('apply', '-f', join(home(), 'secret.json'))
@@ -257,7 +257,7 @@ test.each(shellNames)('k8s_wait in %s follows a new node with a watch', async (s
   )
 })
 
-test('k8s_wait reports why a node is not Ready, and can tolerate only a missing network plugin', async () => {
+test('k8s_wait with without_network tolerates a missing network plugin, but reports other problems', async () => {
   const network = 'container runtime network not ready: NetworkReady=false'
   const report = (message: string) =>
     setStatus('node/bare', { conditions: [{ type: 'Ready', status: 'False', message }] })

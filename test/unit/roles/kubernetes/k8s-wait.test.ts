@@ -37,7 +37,7 @@ test('`since` requires `ready`', () => {
   expect(error?.issues[0]?.message).toBe('since needs ready: true')
 })
 
-test('a check that times out means "not yet", and a lost host is an error', async () => {
+test('treats a timed-out check as an unmet condition, and a lost connection as an error', async () => {
   const look = (kind: HostError['kind']) =>
     k8sWait.probe(
       { ...localHost(['sh']), query: () => Promise.reject(new HostError(kind, kind)) },

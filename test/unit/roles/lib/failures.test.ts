@@ -71,7 +71,7 @@ it('distinguishes permanent k3s exits from those caused by load or by another se
     expect(line('fatal', message)).not.toMatch(lasting)
 })
 
-it('treats a rejected agent as final, but not authorization errors while a server starts', () => {
+it('treats a rejected agent as a permanent failure, and startup errors as transient', () => {
   const final = new RegExp(logPatterns.final)
   const at = 'Failed to validate connection to cluster at https://a:6443: '
   expect(line('error', `${at}token CA hash does not match the Cluster CA certificate hash`)).toMatch(final)

@@ -88,7 +88,7 @@ describe('the firewall of a large cluster', () => {
     ])
   })
 
-  it('keeps an existing block while nodes lack facts, minus the addresses of removed nodes', () => {
+  it('keeps existing CIDR blocks if facts are missing, but excludes removed nodes', () => {
     const peers = numbers(0, 63).map((n) => peer(n, null))
     const allowed = ['10.0.0.0/26', '192.0.2.0/30'].map((from) => ({ from, ports: ['10250'] }))
     expect(sourcesOf(peers, { allowed, gone: ['10.0.0.63', '192.0.2.3'] } as object)[1]).toEqual([

@@ -96,7 +96,7 @@ describe('a node gets node-ip and flannel-iface', () => {
     expect(planned([make(1, { current }), make(2)])).toEqual({ ...current, problem: null })
   })
 
-  it('even if it is running, when another host has the same default address', () => {
+  it('if it shares its default address with another host, even when already running', () => {
     expect(planned([virtualBox(1, { current: none }), virtualBox(2)])).toMatchObject({
       nodeIp: '192.168.56.11',
     })

@@ -4,7 +4,7 @@ import { maskText } from '../../../../roles/kube_plan/lib/masks.js'
 import type { Recorded } from '../../../../roles/kube_plan/lib/plan.js'
 import { settingChanges } from '../../../../roles/kubeadm_node/lib/setting-changes.js'
 
-it('orders the steps, and merges steps of one batch and identical settings', () => {
+it('sorts the steps, and merges those with the same batch and settings', () => {
   const release = [{ name: 'release', before: 'v1', after: 'v2' }]
   const steps = (
     host: string,

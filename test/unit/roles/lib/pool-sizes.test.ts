@@ -25,7 +25,7 @@ it('prefers existing nodes, then other hosts in inventory order', () => {
   expect(beyondSize(one, groups, ['c', 'b'])).toEqual(['c', 'a'])
 })
 
-it('without an API, does not replace an unreachable host that may be a node', () => {
+it('does not replace an unreachable host with a spare while the API is unavailable', () => {
   expect(spareWithoutApi(one, groups, { s: true, a: false, c: false })).toEqual(['a', 'c'])
   expect(spareWithoutApi(one, groups, { s: false, a: false })).toEqual(['b', 'c'])
   expect(spareWithoutApi(one, groups, { s: true, b: true, c: true })).toEqual(['a'])

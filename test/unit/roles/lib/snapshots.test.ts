@@ -53,7 +53,7 @@ describe('snapshots', () => {
     expect([snapshotsInS3(''), snapshotsInS3('{"items":null}')]).toEqual([[], []])
   })
 
-  it('are selected by name, and latest is the newest on the first server that has any', () => {
+  it('are selected by name, where "latest" means the newest on the first server with snapshots', () => {
     const all = [
       ...disk('s1', 'x-s1-1790000000', 'x-s1-1790043200'),
       ...disk('s2', 'x-s2-1790043202'),
@@ -87,7 +87,7 @@ describe('the token of a snapshot', () => {
     ])
   })
 
-  it('is the old or the new one during a token change, depending on the time', () => {
+  it('depends on the snapshot time while a token rotation is in progress', () => {
     const changing = [
       ...files,
       file('/server/.tsplay-token-before', at(4)),

@@ -107,7 +107,7 @@ describe('version skew', () => {
     .map(([minor, patch]) => `v1.${minor}.${patch}+k3s1`)
   const minor = (version: string) => Number(version.split('.')[1])
 
-  it('allows servers one minor apart, and agents that are not newer and at most three older', () => {
+  it('allows a skew of one minor version between servers, and agents up to three versions behind', () => {
     fc.assert(
       fc.property(release, release, fc.boolean(), (to, others, server) => {
         const apart = minor(others) - minor(to)

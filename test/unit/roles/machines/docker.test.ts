@@ -32,7 +32,7 @@ describe('planCluster', () => {
     expect(plan(request).settings.image).toBe(image)
   })
 
-  it('keeps existing settings that the request omits, and fills gaps in the agent numbers', () => {
+  it('keeps existing settings that the request omits', () => {
     const { settings: kept, wanted, surplus } = plan({}, running)
     expect([kept, wanted.length, surplus]).toEqual([settings, 11, []])
   })

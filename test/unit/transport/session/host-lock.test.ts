@@ -59,7 +59,7 @@ describe.skipIf(!hasFlock).each(shells.map((shell) => ({ name: shell.join(' '), 
       expect(await change(open(own), own)).toBe('done\n')
     })
 
-    it('makes older runs and runs with a wait time wait for its release', async () => {
+    it('blocks a run until it is released if that run is older or has a wait timeout', async () => {
       const folder = temporaryFolder()
       const [held, older, patient] = [lock(folder, '5-a'), lock(folder, '4-b'), lock(folder, '6-c', 60)]
       const holder = open(held)

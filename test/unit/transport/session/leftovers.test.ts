@@ -61,7 +61,7 @@ describe.each(shells.map((shell) => ({ name: shell.join(' '), shell })))(
       await eventually(() => !existsSync(left))
     })
 
-    it("sweeps only tsplay's temporary files, even if a list names others", async () => {
+    it('removes only tsplay temporary files, even if the cleanup list names other files', async () => {
       const folder = temporaryFolder()
       const [file, last] = [part(folder, 'file'), part(folder)]
       const readOnly = `rm() { return 1; }\n${dropTempFiles}fs_drop "$file" "$last"`
