@@ -68,7 +68,7 @@ function enter(name: string, lines: string) {
   )
 }
 
-describe('a host with a certificate', () => {
+describe('a host certificate', () => {
   it.each(names)('is trusted if its CA is known (%s), including after a rekey', async (kind) => {
     const connection = await enter(kind, authority(kind, kind))
     expect(await connection.upload(Buffer.alloc(300_000, kind), `/tmp/tsp-${kind}`)).toMatchObject({
@@ -80,10 +80,10 @@ describe('a host with a certificate', () => {
   })
 
   it.each([
-    ['whose authority is another', 'ed25519', 'ecdsa', 'its authority is not in known_hosts'],
-    ['for other names', 'stranger', 'ed25519', 'it is for 192.0.2.*, not for'],
-    ['that is over', 'expired', 'ed25519', 'it expired on 202'],
-  ] as const)('%s is rejected, unless the plain key is known', async (_, name, ca, message) => {
+    ['signed by an unknown CA', 'ed25519', 'ecdsa', 'its authority is not in known_hosts'],
+    ['issued for other hosts', 'stranger', 'ed25519', 'it is for 192.0.2.*, not for'],
+    ['past its expiry date', 'expired', 'ed25519', 'it expired on 202'],
+  ] as const)('is rejected if it is %s, unless the plain key is known', async (_, name, ca, message) => {
     const lines = authority(name, ca)
     await expect(enter(name, lines)).rejects.toMatchObject({
       code: 'host-key-unknown',

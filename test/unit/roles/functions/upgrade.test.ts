@@ -80,7 +80,7 @@ it('assumes that servers outside the run keep their release', () => {
 
 it.each([
   [
-    'before the first server',
+    'no server upgraded yet',
     [
       ['v1', 'v2'],
       ['v1', 'v2'],
@@ -88,15 +88,15 @@ it.each([
     true,
   ],
   [
-    'not after it',
+    'first server already upgraded',
     [
       ['v2', 'v2'],
       ['v1', 'v2'],
     ],
     false,
   ],
-  ['not for a new cluster', [[null, 'v2']], false],
-  ['not where nothing changes', [['v2', 'v2']], false],
+  ['new cluster', [[null, 'v2']], false],
+  ['unchanged release', [['v2', 'v2']], false],
 ])('saves a snapshot only before the first server is upgraded: %s', (_, releases, expected) => {
   const servers = releases.map(([from, to], at) => ({ name: `s${at + 1}`, from, to }))
   const hostvars = Object.fromEntries(
